@@ -1,9 +1,12 @@
 package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.diagram.Print;
 import gossipkit.grading.core.result.StateTable;
 import gossipkit.grading.remote.host.CallName;
+import gossipkit.grading.remote.host.Limits;
+import gossipkit.grading.remote.host.Printed;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.Run;
 import gossipkit.tests.Subject;
@@ -11,6 +14,7 @@ import gossipkit.tests.story.Event;
 import gossipkit.tests.story.Moment;
 import gossipkit.tests.story.Story;
 import java.lang.reflect.Method;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -22,7 +26,10 @@ final class RunRecorder implements AutoCloseable {
 
     private static final int PRINTS_MAX = 500;
 
-    private final PrintTap tap = new PrintTap();
+    /** So many characters fit into the bytes that a sandbox passes on, so both isolations show the same. */
+    private static final int CHARS_MAX = Limits.PRINTED_BYTES_OF_CALL / 4;
+
+    private final Printed printed = new Printed(0, System.out);
     private final Deque<Taken> prints = new ArrayDeque<>();
     private CallStory calls = new CallStory();
     private long rehearsals = Subject.rehearsals();
@@ -60,7 +67,8 @@ final class RunRecorder implements AutoCloseable {
     }
 
     private void takePrinted(String object, String call) {
-        String text = tap.takeRecent();
+        String all = new String(printed.takeRecent(), StandardCharsets.UTF_8);
+        String text = all.length() <= CHARS_MAX ? all : all.substring(0, Harmless.endAt(all, CHARS_MAX)) + "...";
         if (!text.isBlank()) {
             if (prints.size() == PRINTS_MAX) {
                 prints.removeFirst();
@@ -134,6 +142,6 @@ final class RunRecorder implements AutoCloseable {
 
     @Override
     public void close() {
-        tap.close();
+        printed.uninstall();
     }
 }

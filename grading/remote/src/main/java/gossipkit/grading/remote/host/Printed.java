@@ -1,44 +1,57 @@
 package gossipkit.grading.remote.host;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
-/** What the submission prints, up to a limit: its standard output is not the pipe. */
+/** Takes the place of both standard streams, and keeps what is printed up to a limit. */
 public final class Printed extends OutputStream {
 
+    private final PrintStream out = System.out;
+    private final PrintStream err = System.err;
     private final ByteArrayOutputStream recent = new ByteArrayOutputStream();
+    private final int bytesMax;
+    private final OutputStream echo;
     private long taken;
 
-    /** Takes the place of both standard streams. */
-    public static Printed install() {
-        Printed printed = new Printed();
-        PrintStream stream = new PrintStream(printed, true, StandardCharsets.UTF_8);
+    /**
+     * Starts to capture.
+     *
+     * @param bytesMax how much it keeps in all; after that it keeps the beginning of what each call prints
+     * @param echo also gets all that is printed
+     */
+    public Printed(int bytesMax, OutputStream echo) {
+        this.bytesMax = bytesMax;
+        this.echo = echo;
+        PrintStream stream = new PrintStream(this, true, StandardCharsets.UTF_8);
         System.setOut(stream);
         System.setErr(stream);
-        return printed;
+    }
+
+    /** Captures what a submission prints in a host, whose standard output is the pipe. */
+    public static Printed install() {
+        return new Printed(Limits.PRINTED_BYTES, nullOutputStream());
     }
 
     @Override
-    public synchronized void write(int b) {
-        if (room() > 0) {
-            taken++;
-            recent.write(b);
-        }
+    public void write(int b) throws IOException {
+        write(new byte[] {(byte) b});
     }
 
     @Override
-    public synchronized void write(byte[] bytes, int from, int length) {
+    public synchronized void write(byte[] bytes, int from, int length) throws IOException {
         int room = Math.min(length, room());
         if (room > 0) {
             taken += room;
             recent.write(bytes, from, room);
         }
+        echo.write(bytes, from, length);
     }
 
     private int room() {
-        return (int) Math.max(Limits.PRINTED_BYTES - taken, Limits.PRINTED_BYTES_OF_CALL - recent.size());
+        return (int) Math.max(bytesMax - taken, Limits.PRINTED_BYTES_OF_CALL - recent.size());
     }
 
     /** What was printed since this was last asked. */
@@ -46,5 +59,11 @@ public final class Printed extends OutputStream {
         byte[] bytes = recent.toByteArray();
         recent.reset();
         return bytes;
+    }
+
+    /** Puts the earlier streams back. Closing does not, since code under test may close its standard output. */
+    public void uninstall() {
+        System.setOut(out);
+        System.setErr(err);
     }
 }
