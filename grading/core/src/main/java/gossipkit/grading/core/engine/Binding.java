@@ -32,28 +32,21 @@ public final class Binding implements Subject.Maker {
      *
      * @param seed rules everything that the checks choose at random
      */
-    public static void bind(LoadedSubject subject, long seed) {
-        bind(subject, seed, new CallSample());
-    }
-
-    /** As {@link #bind(LoadedSubject, long)}; that sample keeps some of the calls. */
-    public static Binding bind(LoadedSubject subject, long seed, CallSample sample) {
-        Binding binding = new Binding(subject, null, sample);
-        bind(binding, seed);
-        return binding;
+    public static Binding bind(LoadedSubject subject, long seed) {
+        return bind(subject, seed, null, new CallSample(false));
     }
 
     /** @param recorder is told of each call; null if nobody wants to know */
     static Binding bind(LoadedSubject subject, long seed, RunRecorder recorder) {
-        Binding binding = new Binding(subject, recorder, new CallSample());
-
-        bind(binding, seed);
-        return binding;
+        return bind(subject, seed, recorder, new CallSample(false));
     }
 
-    private static void bind(Binding binding, long seed) {
+    /** @param sample keeps some of the calls */
+    static Binding bind(LoadedSubject subject, long seed, RunRecorder recorder, CallSample sample) {
+        Binding binding = new Binding(subject, recorder, sample);
         Subject.bind(binding, seed);
         GuardedObject.forgetRun();
+        return binding;
     }
 
     /** Serves no run that was abandoned. */

@@ -6,6 +6,7 @@ import gossipkit.grading.core.submission.Instances;
 import java.lang.reflect.InvocationHandler;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Keeps the calls on some members of each check, for an {@link OtherOrderRun}. Which ones depends on the check alone,
@@ -21,12 +22,7 @@ public final class CallSample {
     private CheckInfo check;
     private boolean open;
     private int made;
-    private RecordedMember.Allowance allowance;
-
-    /** A sample that keeps nothing. */
-    CallSample() {
-        this(false);
-    }
+    private AtomicInteger callsLeft;
 
     CallSample(boolean wanted) {
         this.wanted = wanted;
@@ -37,7 +33,7 @@ public final class CallSample {
         if (next != check) {
             check = next;
             made = 0;
-            allowance = new RecordedMember.Allowance(CALLS_OF_CHECK);
+            callsLeft = new AtomicInteger(CALLS_OF_CHECK);
         }
         open = wanted && counts && !next.hidden() && !next.isGuarantee();
     }
@@ -49,10 +45,10 @@ public final class CallSample {
 
     /** Makes a member, as {@link Instances#make} does. */
     InvocationHandler make(Part part, Instances instances, Object... arguments) throws Throwable {
-        if (!open || made++ % EVERY != 0 || allowance.isSpent()) {
+        if (!open || made++ % EVERY != 0 || callsLeft.get() <= 0) {
             return instances.make(arguments);
         }
-        RecordedMember member = new RecordedMember(check, part.contract(), allowance, arguments);
+        RecordedMember member = new RecordedMember(check, part.contract(), callsLeft, arguments);
         members.add(member);
         return member.make(instances);
     }

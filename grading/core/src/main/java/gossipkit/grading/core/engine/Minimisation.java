@@ -46,7 +46,7 @@ final class Minimisation {
         }
         // The points are decided by now, so these calls need not fit into what the grade has left.
         subject.budget().renew();
-        Binding binding = Binding.bind(subject, seed, new CallSample());
+        Binding binding = Binding.bind(subject, seed);
         Optional<Shortest> shortest =
                 new Minimisation(subject, killSwitch, failed.check(), failed.sample()).withSameMistake();
         binding.requireNoFault();

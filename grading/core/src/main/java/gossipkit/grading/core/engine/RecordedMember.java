@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -28,25 +29,13 @@ final class RecordedMember {
 
     private final CheckInfo check;
     private final Contract contract;
-    private final Allowance allowance;
+    /** How many more calls the members of its check may keep. */
+    private final AtomicInteger callsLeft;
+
     private final Object[] arguments;
     private final InstantSource clock;
     private final Instant born;
     private final List<Call> calls = new ArrayList<>();
-
-    /** How many more calls the members of one check may keep. */
-    static final class Allowance {
-
-        private int left;
-
-        Allowance(int calls) {
-            left = calls;
-        }
-
-        boolean isSpent() {
-            return left <= 0;
-        }
-    }
 
     /** One call, with copies of its arguments. */
     record Call(Operation operation, Object[] arguments, Instant at) {
@@ -63,10 +52,10 @@ final class RecordedMember {
     }
 
     /** A random stream grows from one number, see {@link Instances#make}, and that is kept. */
-    RecordedMember(CheckInfo check, Contract contract, Allowance allowance, Object[] arguments) {
+    RecordedMember(CheckInfo check, Contract contract, AtomicInteger callsLeft, Object[] arguments) {
         this.check = check;
         this.contract = contract;
-        this.allowance = allowance;
+        this.callsLeft = callsLeft;
         this.arguments = Stream.of(arguments).map(RecordedMember::repeatable).toArray();
         this.clock = Stream.of(arguments)
                 .filter(InstantSource.class::isInstance)
@@ -74,7 +63,7 @@ final class RecordedMember {
                 .findFirst()
                 .orElse(InstantSource.fixed(Instant.EPOCH));
         this.born = clock.instant();
-        allowance.left--;
+        callsLeft.decrementAndGet();
     }
 
     static Object repeatable(Object argument) {
@@ -95,10 +84,10 @@ final class RecordedMember {
     }
 
     private void keep(Method method, Object[] given) {
-        if (calls.size() < CALLS_MAX && !allowance.isSpent() && !Footprint.isAskedBy(method)) {
+        if (calls.size() < CALLS_MAX && callsLeft.get() > 0 && !Footprint.isAskedBy(method)) {
             Operation operation = contract.operation(method);
             calls.add(new Call(operation, copies(operation, given), clock.instant()));
-            allowance.left--;
+            callsLeft.decrementAndGet();
         }
     }
 

@@ -125,7 +125,7 @@ public final class Suite {
     private SuiteResult runTogether(LoadedSubject subject, long seed, List<CheckInfo> checks, Progress progress) {
         OtherOrderRun otherOrder = new OtherOrderRun(subject, checks, killSwitch);
         SuiteRun run = new SuiteRun(checks, settings, progress, subject::endRun, otherOrder.sample());
-        Binding binding = Binding.bind(subject, seed, otherOrder.sample());
+        Binding binding = Binding.bind(subject, seed, null, otherOrder.sample());
         run.during(() -> launch(subject, checks, run));
         binding.requireNoFault();
         List<CheckResult> results = checks.stream()
