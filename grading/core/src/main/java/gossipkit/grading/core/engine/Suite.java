@@ -10,13 +10,10 @@ import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.SampleJson;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.submission.LoadedSubject;
-import gossipkit.grading.remote.testrunner.Engines;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.platform.engine.discovery.DiscoverySelectors;
-import org.junit.platform.engine.discovery.MethodSelector;
 
 /** Runs the checks on one subject after another. It is cheap to run again, and not for several threads. */
 public final class Suite {
@@ -124,35 +121,14 @@ public final class Suite {
 
     private SuiteResult runTogether(LoadedSubject subject, long seed, List<CheckInfo> checks, Progress progress) {
         OtherOrderRun otherOrder = new OtherOrderRun(subject, checks, killSwitch);
-        SuiteRun run = new SuiteRun(checks, settings, progress, subject::endRun, otherOrder.sample());
+        SuiteRun run = new SuiteRun(checks, settings, progress, subject, otherOrder.sample());
         Binding binding = Binding.bind(subject, seed, null, otherOrder.sample());
-        run.during(() -> launch(subject, checks, run));
+        run.runAll(killSwitch);
         binding.requireNoFault();
         List<CheckResult> results = checks.stream()
                 .map(check -> result(subject, seed, check, run.runOf(check), run.wasSuccessful(check)))
                 .toList();
         return new SuiteResult(otherOrder.judge(results), "", run.passed());
-    }
-
-    /** A check that hangs takes its thread, and jqwik on it, out of use: the others go on in a new launch. */
-    private void launch(LoadedSubject subject, List<CheckInfo> checks, SuiteRun run) {
-        for (boolean over = checks.isEmpty(); !over; ) {
-            List<MethodSelector> rest = run.notOver(checks).stream()
-                    .map(check -> DiscoverySelectors.selectMethod(check.type(), check.method()))
-                    .toList();
-            try {
-                over = killSwitch.watch(
-                        () -> {
-                            Engines.SHARED.execute("jqwik", rest, run);
-                            return true;
-                        },
-                        run.begin());
-            } catch (TimedOut e) {
-                subject.abandonRun();
-                run.hung(e);
-                over = killSwitch.hasHadEnough();
-            }
-        }
     }
 
     private CheckResult result(LoadedSubject subject, long seed, CheckInfo check, CheckRun run, boolean successful) {

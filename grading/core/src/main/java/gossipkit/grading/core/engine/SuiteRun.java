@@ -1,6 +1,8 @@
 package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.remote.testrunner.Engines;
 import java.lang.reflect.Method;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +17,8 @@ import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 import net.jqwik.api.lifecycle.TryExecutionResult;
 import net.jqwik.api.lifecycle.TryExecutor;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.discovery.MethodSelector;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -29,7 +33,7 @@ final class SuiteRun implements TestExecutionListener {
 
     private final SuiteSettings settings;
     private final Progress progress;
-    private final Runnable afterEachTry;
+    private final LoadedSubject subject;
     private final CallSample calls;
     private final Map<Method, CheckRun> runs = new LinkedHashMap<>();
     private final Set<Method> successful = ConcurrentHashMap.newKeySet();
@@ -41,33 +45,41 @@ final class SuiteRun implements TestExecutionListener {
             List<CheckInfo> checks,
             SuiteSettings settings,
             Progress progress,
-            Runnable afterEachTry,
+            LoadedSubject subject,
             CallSample calls) {
         this.calls = calls;
-        this.afterEachTry = afterEachTry;
+        this.subject = subject;
         this.settings = settings;
         this.progress = progress;
         checks.forEach(check -> runs.put(check.method(), new CheckRun(check, settings)));
     }
 
-    /** Does the work with the hooks on. */
-    void during(Runnable work) {
-        current = this;
-        try {
-            work.run();
-        } finally {
-            current = null;
+    /** A check that hangs takes its thread, and jqwik on it, out of use: the others go on in a new launch. */
+    void runAll(KillSwitch killSwitch) {
+        for (boolean over = runs.isEmpty(); !over; ) {
+            current = this;
+            stopwatch = new Stopwatch();
+            try {
+                over = killSwitch.watch(this::launch, stopwatch);
+            } catch (TimedOut e) {
+                subject.abandonRun();
+                underWay.hung(e);
+                oneMoreDone();
+                over = killSwitch.hasHadEnough();
+            } finally {
+                current = null;
+            }
         }
     }
 
-    /** A new attempt at the checks that are not over yet; each attempt needs its own stopwatch. */
-    Stopwatch begin() {
-        stopwatch = new Stopwatch();
-        return stopwatch;
-    }
-
-    List<CheckInfo> notOver(List<CheckInfo> checks) {
-        return checks.stream().filter(check -> !runOf(check).isOver()).toList();
+    private boolean launch() {
+        List<MethodSelector> rest = runs.values().stream()
+                .filter(run -> !run.isOver())
+                .map(CheckRun::check)
+                .map(check -> DiscoverySelectors.selectMethod(check.type(), check.method()))
+                .toList();
+        Engines.SHARED.execute("jqwik", rest, this);
+        return true;
     }
 
     /** Runs one check, and keeps its result with the smallest sample that fails. */
@@ -86,14 +98,8 @@ final class SuiteRun implements TestExecutionListener {
         calls.beginTry(check.check(), check.failure().isEmpty());
         TryExecutionResult result = check.tryOnce(stopwatch, executor, sample);
         calls.endTry();
-        afterEachTry.run();
+        subject.endRun();
         return result;
-    }
-
-    /** The check that is under way never comes back. */
-    void hung(TimedOut why) {
-        underWay.hung(why);
-        oneMoreDone();
     }
 
     /** Empty unless a suite of the grader runs that check: in any other use of the checks the hooks do nothing. */
