@@ -14,9 +14,7 @@ import java.util.Optional;
 final class CoverageRuns {
 
     private final LoadedSubject copy;
-    private final LoadedSubject recorded;
-    private final long seed;
-    private final KillSwitch killSwitch;
+    private final SamplePlayer player;
 
     /** The copy has hung or ended its process, so nothing more is to be learnt from it. */
     static final class CopyLostException extends Exception {
@@ -26,39 +24,32 @@ final class CoverageRuns {
 
     CoverageRuns(LoadedSubject copy, long seed, KillSwitch killSwitch) {
         this.copy = copy;
-        this.seed = seed;
-        this.killSwitch = killSwitch;
-        this.recorded = copy.wrapped((instances, part) -> recorded(instances));
+        this.player = new SamplePlayer(copy.wrapped((instances, part) -> recorded(instances)), seed, killSwitch);
     }
 
     /** The probes that the run reaches; empty if it has another outcome this time. */
     Optional<BitSet> of(CheckInfo check, List<Object> arguments, Outcome expected) throws CopyLostException {
         Instances instances = check.item().bonus() ? copy.bonus().instances().orElseThrow() : copy.instances();
-        Binding.bind(recorded, seed);
+        Binding.bind(player.subject(), player.seed());
+        // In this process, a run that hung may have left probes marked as reached.
+        Coverage.take();
+        Optional<Diagnosis> diagnosis = player.play(check, arguments, null);
+        if (diagnosis.filter(Diagnosis::isLoss).isPresent()) {
+            throw abandon();
+        }
+        copy.endRun();
         try {
-            // In this process, a run that hung may have left probes marked as reached.
-            Coverage.take();
-            Optional<Diagnosis> diagnosis = check.isPlain()
-                    ? new PlainRun(check, 0, null).on(recorded, seed, killSwitch)
-                    : killSwitch.call(() -> Replay.invoke(check, arguments));
-            return killSwitch
-                    .call(() -> ended(diagnosis, instances))
-                    .map(ran -> Optional.of(ran.probes()).filter(probes -> ran.outcome() == expected))
-                    .orElseThrow(CopyLostException::new);
+            BitSet probes = player.killSwitch().call(instances::takeCoverage);
+            Outcome outcome = diagnosis.map(Diagnosis::outcome).orElse(Outcome.PASSED);
+            return outcome == expected ? Optional.of(probes) : Optional.empty();
         } catch (TimedOut e) {
-            copy.abandonRun();
-            throw new CopyLostException();
+            throw abandon();
         }
     }
 
-    private record Ran(Outcome outcome, BitSet probes) {}
-
-    private Optional<Ran> ended(Optional<Diagnosis> diagnosis, Instances instances) {
-        copy.endRun();
-        return diagnosis.filter(Diagnosis::isLoss).isPresent()
-                ? Optional.empty()
-                : Optional.of(
-                        new Ran(diagnosis.map(Diagnosis::outcome).orElse(Outcome.PASSED), instances.takeCoverage()));
+    private CopyLostException abandon() {
+        copy.abandonRun();
+        return new CopyLostException();
     }
 
     /** Call by call, since a host would else make calls that the class does not get at home. */

@@ -127,6 +127,10 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
         return of(outcome, Failure.of(safe(gone.getMessage())), LOST);
     }
 
+    static Diagnosis hung(TimedOut why) {
+        return of(Outcome.TIMED_OUT, Failure.of(why.getMessage()), LOST);
+    }
+
     /** The same, found after so many calls. */
     Diagnosis after(int calls) {
         return new Diagnosis(outcome, failure.after(calls), kind, fault);
@@ -139,7 +143,7 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
                 && failure.place().equals(other.failure.place());
     }
 
-    /** Whether the subject's process was lost: nothing is worth losing another one. */
+    /** Whether the subject's process or thread was lost: nothing is worth losing another one. */
     public boolean isLoss() {
         return kind.equals(LOST);
     }

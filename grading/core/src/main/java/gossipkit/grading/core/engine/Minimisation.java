@@ -2,7 +2,6 @@ package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.CheckResult;
-import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.tests.Minimiser;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +17,7 @@ final class Minimisation {
     /** What a run costs beside its calls, counted in calls. */
     private static final int CALLS_OF_A_RUN = 5;
 
-    private final LoadedSubject subject;
-    private final KillSwitch killSwitch;
+    private final SamplePlayer player;
     private final CheckInfo check;
     private final List<Object> arguments;
     private final List<String> awkward = new ArrayList<>();
@@ -32,23 +30,20 @@ final class Minimisation {
      */
     record Shortest(List<Object> arguments, List<String> awkward) {}
 
-    Minimisation(LoadedSubject subject, KillSwitch killSwitch, CheckInfo check, List<Object> arguments) {
-        this.subject = subject;
-        this.killSwitch = killSwitch;
+    Minimisation(SamplePlayer player, CheckInfo check, List<Object> arguments) {
+        this.player = player;
         this.check = check;
         this.arguments = new ArrayList<>(arguments);
     }
 
     /** Empty if the check has no history, or its failure does not come again or is too costly to look for. */
-    static Optional<Shortest> of(LoadedSubject subject, long seed, KillSwitch killSwitch, CheckResult failed) {
+    static Optional<Shortest> of(SamplePlayer player, CheckResult failed) {
         if (!failed.playsHistory()) {
             return Optional.empty();
         }
         // The points are decided by now, so these calls need not fit into what the grade has left.
-        subject.budget().renew();
-        Binding binding = Binding.bind(subject, seed);
-        Optional<Shortest> shortest =
-                new Minimisation(subject, killSwitch, failed.check(), failed.sample()).withSameMistake();
+        Binding binding = player.bind(null);
+        Optional<Shortest> shortest = new Minimisation(player, failed.check(), failed.sample()).withSameMistake();
         binding.requireNoFault();
         return shortest;
     }
@@ -85,18 +80,12 @@ final class Minimisation {
 
     private Optional<Diagnosis> play(List<Object> candidate) {
         long before = GuardedObject.calls();
-        try {
-            Optional<Diagnosis> found = killSwitch.call(() -> Replay.invoke(check, candidate));
-            subject.endRun();
-            callsLeft -= CALLS_OF_A_RUN + GuardedObject.calls() - before;
-            if (found.filter(Diagnosis::isCostly).isPresent()) {
-                callsLeft = 0;
-            }
-            return found;
-        } catch (TimedOut e) {
-            subject.abandonRun();
+        Optional<Diagnosis> found = player.play(check, candidate, null);
+        player.subject().endRun();
+        callsLeft -= CALLS_OF_A_RUN + GuardedObject.calls() - before;
+        if (found.filter(Diagnosis::isCostly).isPresent()) {
             callsLeft = 0;
-            return Optional.empty();
         }
+        return found;
     }
 }

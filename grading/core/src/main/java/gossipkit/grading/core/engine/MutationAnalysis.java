@@ -26,7 +26,8 @@ import java.util.stream.Collectors;
 public final class MutationAnalysis {
 
     private final LoadedSubject original;
-    private final SamplePlayer player;
+    private final long seed;
+    private final KillSwitch killSwitch = new KillSwitch(KillSwitch.limit());
     private final List<CoveredRun> runs = new ArrayList<>();
     private Sample lastKiller;
 
@@ -59,7 +60,7 @@ public final class MutationAnalysis {
      */
     public MutationAnalysis(CheckCatalogue catalogue, LoadedSubject original, LoadedSubject probed, long seed) {
         this.original = original;
-        this.player = new SamplePlayer(seed, new KillSwitch(KillSwitch.limit()));
+        this.seed = seed;
         List<CheckInfo> checks = original.bonus().instances().isPresent() ? catalogue.checks() : catalogue.base();
         SuiteResult result =
                 new Suite(catalogue, SuiteSettings.explaining()).run(original, seed, checks, Progress.NONE);
@@ -72,13 +73,13 @@ public final class MutationAnalysis {
         }
         PrintedOutput dropped = new PrintedOutput();
         try (dropped) {
-            addRuns(probed, result.passed());
+            addRuns(new SamplePlayer(probed, seed, killSwitch), result.passed());
         }
         runs.sort(Comparator.comparingLong(run -> run.sample().calls()));
     }
 
     /** A run that has made no call in the grade judges the history of an earlier check, and so reaches the same. */
-    private void addRuns(LoadedSubject probed, List<Sample> samples) {
+    private void addRuns(SamplePlayer probed, List<Sample> samples) {
         Map<List<Object>, CoveredRun> byHistory = new HashMap<>();
         for (Sample sample : samples) {
             CoveredRun earlier = sample.calls() == 0 ? byHistory.get(sample.arguments()) : null;
@@ -90,13 +91,13 @@ public final class MutationAnalysis {
         }
     }
 
-    private CoveredRun covered(LoadedSubject probed, Sample sample) {
+    private CoveredRun covered(SamplePlayer probed, Sample sample) {
         // Bound anew, or a run that another check has played already would reach nothing.
-        player.bind(probed, null);
+        probed.bind(null);
         long callsBefore = GuardedObject.calls();
         Coverage.take();
         Coverage.beginCall();
-        Optional<Diagnosis> failure = player.play(probed, sample, null);
+        Optional<Diagnosis> failure = probed.play(sample.check(), sample.arguments(), null);
         Coverage.endCall();
         if (failure.isPresent()) {
             throw new GraderFault(
@@ -125,7 +126,7 @@ public final class MutationAnalysis {
 
     /** Whether a mutant has hung. Its thread may go on counting steps, so this JVM must judge no other mutant. */
     public boolean hasHung() {
-        return player.killSwitch().hasAbandonedThread();
+        return killSwitch.hasAbandonedThread();
     }
 
     private List<Sample> reaching(int probe) {
@@ -146,11 +147,12 @@ public final class MutationAnalysis {
     }
 
     private Fate judge(Shadow shadow, List<Sample> samples) {
+        SamplePlayer player = new SamplePlayer(shadow.subject(), seed, killSwitch);
         WitnessSearch search = new WitnessSearch(shadow, player);
-        player.bind(shadow.subject(), null);
+        player.bind(null);
         for (Sample sample : samples) {
             search.watch(sample);
-            Optional<Diagnosis> failure = player.play(shadow.subject(), sample, null);
+            Optional<Diagnosis> failure = player.play(sample.check(), sample.arguments(), null);
             failure.flatMap(Diagnosis::fault)
                     .filter(GraderFault.class::isInstance)
                     .ifPresent(fault -> {

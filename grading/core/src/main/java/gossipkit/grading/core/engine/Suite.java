@@ -64,7 +64,7 @@ public final class Suite {
     private CheckResult minimised(LoadedSubject subject, CheckResult failed) {
         Token token = failed.token().orElseThrow();
         Failure failure = failed.failure().orElseThrow();
-        return Minimisation.of(subject, token.seed(), killSwitch, failed)
+        return Minimisation.of(new SamplePlayer(subject, token.seed(), killSwitch), failed)
                 .map(shortest -> again(subject, token(failed.check(), token.seed(), shortest.arguments()))
                         .withSample(shortest.arguments())
                         .needing(shortest.awkward())

@@ -70,21 +70,22 @@ final class WitnessSearch {
     }
 
     private Sample minimised(Sample sample) {
-        player.bind(shadow.subject(), null);
+        player.bind(null);
         compareUntilDifference(() -> {});
-        List<Object> shortest = player.minimised(shadow.subject(), sample, outcome -> {
+        Minimisation minimisation = new Minimisation(player, sample.check(), sample.arguments());
+        Minimisation.Shortest shortest = minimisation.shortest(outcome -> {
             boolean differs = difference != null;
             compareUntilDifference(() -> {});
             return differs;
         });
-        return new Sample(sample.check(), shortest, sample.calls());
+        return new Sample(sample.check(), shortest.arguments(), sample.calls());
     }
 
     private Optional<Witness.Run> drawn(Sample sample) {
         try (RunRecorder recorder = new RunRecorder()) {
             compareUntilDifference(() -> story = recorder.untilAnswer());
-            player.bind(shadow.subject(), recorder);
-            player.play(shadow.subject(), sample, recorder);
+            player.bind(recorder);
+            player.play(sample.check(), sample.arguments(), recorder);
         }
         Token token = new Token(sample.check().id(), player.seed(), SampleJson.write(sample.arguments()));
         return Optional.ofNullable(difference)
