@@ -27,7 +27,6 @@ import org.opentest4j.TestAbortedException;
 public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<Throwable> fault) {
 
     private static final int CHARS_MAX = 2_000;
-    private static final int CAUSES_MAX = 20;
     private static final String LOST = "lost";
     private static final String ENDLESS = "endless";
     private static final String FORBIDDEN = "forbidden";
@@ -167,14 +166,6 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
 
     /** The innermost, since a harness may wrap what another has told already. */
     private static <T extends Throwable> Optional<T> causeIn(Throwable thrown, Class<T> type) {
-        Optional<T> found = Optional.empty();
-        Throwable cause = thrown;
-        for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++) {
-            if (type.isInstance(cause)) {
-                found = Optional.of(type.cast(cause));
-            }
-            cause = Thrown.causeOf(cause);
-        }
-        return found;
+        return Thrown.chainOf(thrown).filter(type::isInstance).map(type::cast).reduce((outer, inner) -> inner);
     }
 }

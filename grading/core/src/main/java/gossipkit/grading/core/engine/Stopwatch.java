@@ -1,6 +1,6 @@
 package gossipkit.grading.core.engine;
 
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
@@ -48,12 +48,6 @@ public final class Stopwatch {
 
     /** What an abandoned thread would do next belongs to a suite that has gone on without it. */
     private static void sleepForEver() {
-        while (true) {
-            try {
-                new CountDownLatch(1).await();
-            } catch (InterruptedException again) {
-                Thread.interrupted();
-            }
-        }
+        new Semaphore(0).acquireUninterruptibly();
     }
 }

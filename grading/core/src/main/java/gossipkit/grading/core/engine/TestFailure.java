@@ -18,7 +18,6 @@ final class TestFailure {
     static final Diagnosis SKIPPED =
             new Diagnosis(Outcome.NOT_RUN, Failure.of("the check was skipped or gave up"), "aborted", Optional.empty());
 
-    private static final int CAUSES_MAX = 20;
     private static final int CHARS_MAX = 2_000;
 
     /** AssertJ quotes the stack of an exception, which differs between a process of its own and the grader's. */
@@ -53,8 +52,7 @@ final class TestFailure {
     static Diagnosis of(Throwable thrown, String which, Predicate<String> isOfTest, boolean subjectWasCalled) {
         Throwable meant = thrown instanceof AssertionError
                 ? thrown
-                : Stream.iterate(thrown, Objects::nonNull, Thrown::causeOf)
-                        .limit(CAUSES_MAX)
+                : Thrown.chainOf(thrown)
                         .filter(cause -> GuardedObject.callThatThrew(cause).isPresent())
                         .findFirst()
                         .orElse(thrown);

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 record Thrown(String type, Optional<String> message, Optional<Place> place) {
 
     private static final int CHARS_MAX = 300;
+    private static final int CAUSES_MAX = 20;
     private static final List<String> SUBJECT_PACKAGES = List.of("gossipkit.exercise.", "gossipkit.solution.");
 
     static Thrown of(Throwable arrived) {
@@ -56,8 +57,12 @@ record Thrown(String type, Optional<String> message, Optional<Place> place) {
                 : ThrownCopy.originalType(thrown).orElse(thrown.getClass().getName());
     }
 
-    /** Its cause, or null. */
-    static Throwable causeOf(Throwable thrown) {
+    /** The exception itself, followed by its causes. */
+    static Stream<Throwable> chainOf(Throwable thrown) {
+        return Stream.iterate(thrown, Objects::nonNull, Thrown::causeOf).limit(CAUSES_MAX);
+    }
+
+    private static Throwable causeOf(Throwable thrown) {
         return orElse(thrown::getCause, null);
     }
 
