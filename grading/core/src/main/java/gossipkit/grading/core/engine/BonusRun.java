@@ -22,18 +22,16 @@ final class BonusRun {
     /**
      * What came of a subject's bonus.
      *
-     * @param checks one result for each bonus check, in the catalogue's order; none if there is no bonus to speak of
+     * @param suite one result for each bonus check, in the catalogue's order; none if there is no bonus to speak of
      * @param problem why it could not be graded, if there is one that could not
-     * @param printed what it printed meanwhile, as it came
-     * @param passed the runs that held
      */
-    record Result(List<CheckResult> checks, Optional<String> problem, String printed, List<Sample> passed) {
+    record Result(SuiteResult suite, Optional<String> problem) {
 
         /** There is none, or none that anybody has begun to write. */
         static final Result NONE = without(Optional.empty());
 
         static Result without(Optional<String> problem) {
-            return new Result(List.of(), problem, "", List.of());
+            return new Result(SuiteResult.of(List.of()), problem);
         }
     }
 
@@ -61,7 +59,8 @@ final class BonusRun {
             SuiteResult others = suite.run(subject, seed, checks(false), after(before, progress));
             Optional<String> impure =
                     Grader.findForbidden(subject.bonus().instances().get());
-            return impure.isPresent() ? Result.without(impure) : joined(essential, others);
+            SuiteResult both = SuiteResult.of(List.of(essential, others));
+            return impure.isPresent() ? Result.without(impure) : new Result(both, Optional.empty());
         } catch (GraderFault fault) {
             return Result.without(Optional.of("the grader itself failed: " + Grader.told(fault)));
         }
@@ -96,10 +95,5 @@ final class BonusRun {
                         .filter(result -> calls.contains(result.check().item().id()))
                         .allMatch(result ->
                                 result.failure().flatMap(Failure::todo).isPresent());
-    }
-
-    private static Result joined(SuiteResult essential, SuiteResult others) {
-        SuiteResult both = SuiteResult.of(List.of(essential, others));
-        return new Result(both.checks(), Optional.empty(), both.printed(), both.passed());
     }
 }

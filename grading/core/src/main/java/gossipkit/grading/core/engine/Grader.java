@@ -163,7 +163,8 @@ public final class Grader {
             BonusRun.Result bonus =
                     item.isEmpty() ? bonusRun.of(subject, seed, progress) : BonusRun.alone(subject, item.get());
             List<CheckResult> checks = suite.minimised(subject, result.checks());
-            List<CheckResult> ofBonus = suite.minimised(subject, bonus.checks());
+            List<CheckResult> ofBonus = suite.minimised(subject, bonus.suite().checks());
+            SuiteResult all = SuiteResult.of(List.of(result, bonus.suite()));
             GradeReport report = new GradeReport(
                     new GradeHeader(version, lab(), subject.name(), OptionalLong.of(seed), subject.isolation()),
                     Verdict.GRADED,
@@ -172,9 +173,9 @@ public final class Grader {
                     Rubric.guarantees(checks),
                     ofBonus.isEmpty() ? List.of() : Rubric.bonus(lab(), ofBonus),
                     bonus.problem(),
-                    result.printed() + bonus.printed(),
+                    all.printed(),
                     Optional.empty());
-            return suspects.addTo(report, subject, both(checks, ofBonus), both(result.passed(), bonus.passed()));
+            return suspects.addTo(report, subject, both(checks, ofBonus), all.passed());
         } catch (GraderFault fault) {
             String reason = told(fault);
             return withoutGrade(subject.name(), subject.isolation(), seed, item, Verdict.GRADER_ERROR, reason);
