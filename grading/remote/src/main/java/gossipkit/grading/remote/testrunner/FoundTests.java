@@ -36,10 +36,10 @@ final class FoundTests implements LauncherDiscoveryListener {
      * First those that an engine finds, in the order in which it would run them. Then all that the class declares, each
      * with the likely reason in case that no engine finds it, here or through another class.
      */
-    static List<TestMethod> in(Class<?> type, Engines engines) {
+    static List<TestMethod> in(Class<?> type) {
         FoundTests tests = new FoundTests();
         if (!isInner(type)) {
-            TestPlan plan = engines.discover(type, tests);
+            TestPlan plan = Engines.SHARED.discover(type, tests);
             plan.getRoots().forEach(root -> tests.add(root, plan));
             tests.errors.stream()
                     .findFirst()

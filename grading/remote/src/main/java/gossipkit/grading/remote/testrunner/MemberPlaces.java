@@ -18,7 +18,6 @@ final class MemberPlaces {
     private final Pipe pipe;
     private final ReferenceQueue<StandIn> unreachable = new ReferenceQueue<>();
     private final Map<Reference<?>, Place> taken = new HashMap<>();
-    private Place last;
     private int made;
 
     /** @param pipe the way to the process where they live */
@@ -26,15 +25,11 @@ final class MemberPlaces {
         this.pipe = pipe;
     }
 
-    /** One that is free. */
-    Place next() {
+    /** A free place. It is free again when nobody can reach that member. */
+    Place takeFor(StandIn member) {
         Place free = taken.remove(unreachable.poll());
-        last = free == null ? new Place(pipe, made++, Recording.NONE) : free;
-        return last;
-    }
-
-    /** The place that was given last is free again when nobody can reach that member. */
-    void keepFor(StandIn member) {
-        taken.put(new PhantomReference<>(member, unreachable), last);
+        Place place = free == null ? new Place(pipe, made++, Recording.NONE) : free;
+        taken.put(new PhantomReference<>(member, unreachable), place);
+        return place;
     }
 }

@@ -37,9 +37,8 @@ public abstract class StandIn {
                 Objects.requireNonNull(arguments[i]);
             }
         }
-        RemoteObject elsewhere =
-                new RemoteObject(places.next(), contract, "new " + getClass().getSimpleName() + "(...)", arguments);
-        places.keepFor(this);
+        RemoteObject elsewhere = new RemoteObject(
+                places.takeFor(this), contract, "new " + getClass().getSimpleName() + "(...)", arguments);
         member = Proxy.newProxyInstance(StandIn.class.getClassLoader(), new Class<?>[] {contract.type()}, elsewhere);
     }
 }

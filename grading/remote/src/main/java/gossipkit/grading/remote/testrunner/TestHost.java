@@ -27,7 +27,6 @@ public final class TestHost {
     private final Frames frames = Frames.ofStandardStreams();
     private final Encoder answer = new Encoder(Protocol.FRAME_BYTES_MAX);
     private final Map<String, byte[]> classes = new HashMap<>();
-    private final Engines engines = Engines.SHARED;
 
     private LinkedClasses subject = LinkedClasses.NONE;
     private CallMeter meter;
@@ -85,7 +84,7 @@ public final class TestHost {
             pipe.close();
             List<TestMethod> tests;
             try {
-                tests = FoundTests.in(Class.forName(className, false, loader), engines);
+                tests = FoundTests.in(Class.forName(className, false, loader));
             } catch (ClassNotFoundException | Error | RuntimeException broken) {
                 String problem = "the class cannot be loaded: " + TestOutcome.text(broken);
                 tests = List.of(new TestMethod("", className, className, "", "", false, problem));
@@ -102,7 +101,7 @@ public final class TestHost {
         isolated(otherOrder, (loader, pipe) -> {
             TestOutcome outcome = new TestOutcome(earlier, failedRowsMax, loader, pipe::close);
             try {
-                engines.execute(
+                Engines.SHARED.execute(
                         all.get(0).getEngineId().orElseThrow(),
                         all.stream().map(DiscoverySelectors::selectUniqueId).toList(),
                         outcome);
