@@ -18,6 +18,7 @@ import java.util.zip.ZipEntry;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.signature.SignatureReader;
+import org.objectweb.asm.tree.ClassNode;
 
 /** All that a submission's process gets to see of the kit: a jar with the vocabulary and the host. */
 final class HostJar {
@@ -47,6 +48,7 @@ final class HostJar {
         add(jar, ConcurrentTreeMap.class);
         add(jar, ClassReader.class);
         add(jar, ClassRemapper.class);
+        add(jar, ClassNode.class);
         add(jar, SignatureReader.class);
     }
 

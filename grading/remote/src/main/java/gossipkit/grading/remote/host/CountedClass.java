@@ -10,6 +10,7 @@ import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.ClassNode;
 
 /** Puts a call of {@link Steps#count} before each jump back, and at the beginning of each method. */
 public final class CountedClass extends ClassVisitor {
@@ -31,10 +32,11 @@ public final class CountedClass extends ClassVisitor {
      */
     static byte[] of(byte[] classFile, StateFields unshared) {
         try {
-            ClassReader reader = new ClassReader(classFile);
+            ClassNode type = new ClassNode();
+            new ClassReader(classFile).accept(type, 0);
             ClassWriter writer = new ClassWriter(0);
             ClassVisitor counted = StandIns.usedIn(new CountedClass(writer));
-            reader.accept(new UnsharedClass(reader, unshared, counted), 0);
+            type.accept(new UnsharedClass(type, unshared, counted));
             return writer.toByteArray();
         } catch (MethodTooLargeException e) {
             throw new ClassFormatError("the method " + e.getMethodName() + " is too large");

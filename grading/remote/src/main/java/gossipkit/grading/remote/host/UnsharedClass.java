@@ -1,26 +1,33 @@
 package gossipkit.grading.remote.host;
 
 import java.util.Optional;
-import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /** Makes a class keep its {@link StateFields} in the {@link Statics} of the member that is being called. */
 final class UnsharedClass extends ClassVisitor {
     private static final String STATICS = Type.getInternalName(Statics.class);
     private static final String CONSTRUCTOR = "<init>";
-    static final String OF_JVM = "<clinit>";
+    private static final String OF_JVM = "<clinit>";
 
-    private final ClassReader original;
+    private final ClassNode original;
     private final StateFields fields;
 
-    UnsharedClass(ClassReader original, StateFields fields, ClassVisitor to) {
+    /** The static initialiser, which may write to any of the fields. */
+    private final Optional<MethodNode> initialiser;
+
+    UnsharedClass(ClassNode original, StateFields fields, ClassVisitor to) {
         super(Opcodes.ASM9, to);
         this.original = original;
         this.fields = fields;
+        this.initialiser = original.methods.stream()
+                .filter(method -> method.name.equals(OF_JVM) && (original.access & Opcodes.ACC_SYNTHETIC) == 0)
+                .findFirst();
     }
 
     @Override
@@ -31,25 +38,9 @@ final class UnsharedClass extends ClassVisitor {
     /** Adds the copy of the static initialiser. */
     @Override
     public void visitEnd() {
-        if (hasInitialiser()) {
-            original.accept(
-                    new ClassVisitor(Opcodes.ASM9) {
-                        @Override
-                        public MethodVisitor visitMethod(
-                                int access, String name, String type, String signature, String[] thrown) {
-                            return name.equals(OF_JVM)
-                                    ? UnsharedClass.this.visitMethod(
-                                            access | Opcodes.ACC_PRIVATE, Statics.INITIALISER, type, null, null)
-                                    : null;
-                        }
-                    },
-                    0);
-        }
+        initialiser.ifPresent(code -> code.accept(
+                visitMethod(code.access | Opcodes.ACC_PRIVATE, Statics.INITIALISER, code.desc, null, null)));
         super.visitEnd();
-    }
-
-    private boolean hasInitialiser() {
-        return fields.hasInitialiser(original.getClassName());
     }
 
     private final class UnsharedMethod extends MethodVisitor {
@@ -69,13 +60,13 @@ final class UnsharedClass extends ClassVisitor {
             if (name.equals(OF_JVM)) {
                 callWithClass("beginLoading");
                 super.visitLabel(start);
-            } else if (hasInitialiser() && (name.equals(CONSTRUCTOR) || (access & Opcodes.ACC_STATIC) != 0)) {
+            } else if (initialiser.isPresent() && (name.equals(CONSTRUCTOR) || (access & Opcodes.ACC_STATIC) != 0)) {
                 callWithClass("initialise");
             }
         }
 
         private void callWithClass(String method) {
-            super.visitLdcInsn(Type.getObjectType(original.getClassName()));
+            super.visitLdcInsn(Type.getObjectType(original.name));
             call(method, "(Ljava/lang/Class;)V");
         }
 
@@ -94,17 +85,17 @@ final class UnsharedClass extends ClassVisitor {
                 // this = Statics.original(this)
                 super.visitVarInsn(Opcodes.ALOAD, 0);
                 call("original", "(Ljava/lang/Enum;)Ljava/lang/Enum;");
-                super.visitTypeInsn(Opcodes.CHECKCAST, original.getClassName());
+                super.visitTypeInsn(Opcodes.CHECKCAST, original.name);
                 super.visitVarInsn(Opcodes.ASTORE, 0);
             }
         }
 
         /** Whether that call is {@code super(...)} or {@code this(...)} in the constructor of an enum. */
         private boolean hasMadeEnumConstant(String owner, String method) {
-            return (original.getAccess() & Opcodes.ACC_ENUM) != 0
+            return (original.access & Opcodes.ACC_ENUM) != 0
                     && name.equals(CONSTRUCTOR)
                     && method.equals(CONSTRUCTOR)
-                    && (owner.equals(original.getSuperName()) || owner.equals(original.getClassName()));
+                    && (owner.equals(original.superName) || owner.equals(original.name));
         }
 
         @Override
