@@ -1,15 +1,16 @@
 package gossipkit.grading.remote.host;
 
-import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
+import java.util.Map;
+import java.util.function.Consumer;
 import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.GeneratorAdapter;
+import org.objectweb.asm.commons.Method;
 
 /**
  * A record: its components, one after another. None of them is null, since no vocabulary allows it.
@@ -19,12 +20,18 @@ import org.objectweb.asm.commons.GeneratorAdapter;
  */
 abstract class RecordCodec implements Codec {
 
-    private static final String THIS = Type.getInternalName(RecordCodec.class);
-    private static final String CODEC = Type.getInternalName(Codec.class);
-    private static final String ENCODER = Type.getInternalName(Encoder.class);
-    private static final String DECODER = Type.getInternalName(Decoder.class);
-    private static final String OBJECT = Type.getInternalName(Object.class);
-    private static final String CODECS = "codecs";
+    private static final Type THIS = Type.getType(RecordCodec.class);
+    private static final Type CODEC = Type.getType(Codec.class);
+    private static final Type CODECS = Type.getType(Codec[].class);
+    private static final Type ENCODER = Type.getType(Encoder.class);
+    private static final Type DECODER = Type.getType(Decoder.class);
+    private static final Method CONSTRUCTOR = new Method("<init>", "(" + CODECS + ")V");
+    private static final Method WRITE = new Method("write", "(" + ENCODER + "Ljava/lang/Object;)V");
+    private static final Method READ = new Method("read", "(" + DECODER + ")Ljava/lang/Object;");
+
+    /** The methods by which encoder and decoder take a component as it is. Any other type needs a codec. */
+    private static final Map<Class<?>, String> DIRECT = Map.of(
+            String.class, "text", long.class, "i64", int.class, "i32", double.class, "f64", boolean.class, "bool");
 
     /** Of those components that are neither numbers nor texts. */
     final Codec[] codecs;
@@ -55,96 +62,70 @@ abstract class RecordCodec implements Codec {
 
     private static byte[] classFile(Class<?> type, RecordComponent[] components) {
         ClassWriter made = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-        made.visit(Opcodes.V17, Opcodes.ACC_FINAL, THIS + "Of" + type.getSimpleName(), null, THIS, null);
-        String codecs = "([L" + CODEC + ";)V";
-        MethodVisitor constructor = made.visitMethod(0, "<init>", codecs, null, null);
-        constructor.visitVarInsn(Opcodes.ALOAD, 0);
-        constructor.visitVarInsn(Opcodes.ALOAD, 1);
-        constructor.visitMethodInsn(Opcodes.INVOKESPECIAL, THIS, "<init>", codecs, false);
-        constructor.visitInsn(Opcodes.RETURN);
-        constructor.visitMaxs(0, 0);
-        write(made, Type.getInternalName(type), components);
-        read(made, Type.getInternalName(type), components);
-        made.visitEnd();
+        String parent = THIS.getInternalName();
+        made.visit(Opcodes.V17, Opcodes.ACC_FINAL, parent + "Of" + type.getSimpleName(), null, parent, null);
+        addMethod(made, CONSTRUCTOR, code -> {
+            code.loadThis();
+            code.loadArgs();
+            code.invokeConstructor(THIS, CONSTRUCTOR);
+        });
+        addMethod(made, WRITE, code -> write(code, Type.getType(type), components));
+        addMethod(made, READ, code -> read(code, Type.getType(type), components));
         return made.toByteArray();
     }
 
-    private static void write(ClassWriter made, String type, RecordComponent[] components) {
-        MethodVisitor code =
-                made.visitMethod(Opcodes.ACC_PUBLIC, "write", "(L" + ENCODER + ";L" + OBJECT + ";)V", null, null);
-        code.visitVarInsn(Opcodes.ALOAD, 2);
-        code.visitTypeInsn(Opcodes.CHECKCAST, type);
-        code.visitVarInsn(Opcodes.ASTORE, 3);
+    private static void addMethod(ClassWriter made, Method method, Consumer<GeneratorAdapter> body) {
+        GeneratorAdapter code = new GeneratorAdapter(Opcodes.ACC_PUBLIC, method, null, null, made);
+        body.accept(code);
+        code.returnValue();
+        code.endMethod();
+    }
+
+    private static void write(GeneratorAdapter code, Type type, RecordComponent[] components) {
+        code.loadArg(1);
+        code.checkCast(type);
+        code.storeArg(1);
         for (int i = 0; i < components.length; i++) {
-            Class<?> component = components[i].getType();
-            String direct = direct(component);
+            Type component = Type.getType(components[i].getType());
+            String direct = DIRECT.get(components[i].getType());
             if (direct == null) {
                 codec(code, i);
             }
-            code.visitVarInsn(Opcodes.ALOAD, 1);
-            code.visitVarInsn(Opcodes.ALOAD, 3);
-            code.visitMethodInsn(
-                    Opcodes.INVOKEVIRTUAL, type, components[i].getName(), "()" + Type.getDescriptor(component), false);
+            code.loadArgs();
+            code.invokeVirtual(type, new Method(components[i].getName(), "()" + component));
             if (direct == null) {
-                new GeneratorAdapter(code, Opcodes.ACC_STATIC, "write", "()V").valueOf(Type.getType(component));
-                code.visitMethodInsn(
-                        Opcodes.INVOKEINTERFACE, CODEC, "write", "(L" + ENCODER + ";L" + OBJECT + ";)V", true);
+                code.valueOf(component);
+                code.invokeInterface(CODEC, WRITE);
             } else {
-                code.visitMethodInsn(
-                        Opcodes.INVOKEVIRTUAL, ENCODER, direct, "(" + Type.getDescriptor(component) + ")V", false);
+                code.invokeVirtual(ENCODER, new Method(direct, "(" + component + ")V"));
             }
         }
-        code.visitInsn(Opcodes.RETURN);
-        code.visitMaxs(0, 0);
     }
 
-    private static void read(ClassWriter made, String type, RecordComponent[] components) {
-        MethodVisitor code =
-                made.visitMethod(Opcodes.ACC_PUBLIC, "read", "(L" + DECODER + ";)L" + OBJECT + ";", null, new String[] {
-                    Type.getInternalName(IOException.class)
-                });
-        code.visitTypeInsn(Opcodes.NEW, type);
-        code.visitInsn(Opcodes.DUP);
-        StringBuilder parameters = new StringBuilder();
+    private static void read(GeneratorAdapter code, Type type, RecordComponent[] components) {
+        code.newInstance(type);
+        code.dup();
+        Type[] parameters = new Type[components.length];
         for (int i = 0; i < components.length; i++) {
-            Class<?> component = components[i].getType();
-            String direct = direct(component);
-            parameters.append(Type.getDescriptor(component));
+            parameters[i] = Type.getType(components[i].getType());
+            String direct = DIRECT.get(components[i].getType());
             if (direct == null) {
                 codec(code, i);
-                code.visitVarInsn(Opcodes.ALOAD, 1);
-                code.visitMethodInsn(
-                        Opcodes.INVOKEINTERFACE, CODEC, "read", "(L" + DECODER + ";)L" + OBJECT + ";", true);
-                new GeneratorAdapter(code, Opcodes.ACC_STATIC, "read", "()V").unbox(Type.getType(component));
+                code.loadArgs();
+                code.invokeInterface(CODEC, READ);
+                code.unbox(parameters[i]);
             } else {
-                code.visitVarInsn(Opcodes.ALOAD, 1);
-                code.visitMethodInsn(
-                        Opcodes.INVOKEVIRTUAL, DECODER, direct, "()" + Type.getDescriptor(component), false);
+                code.loadArgs();
+                code.invokeVirtual(DECODER, new Method(direct, "()" + parameters[i]));
             }
         }
-        code.visitMethodInsn(Opcodes.INVOKESPECIAL, type, "<init>", "(" + parameters + ")V", false);
-        code.visitInsn(Opcodes.ARETURN);
-        code.visitMaxs(0, 0);
+        code.invokeConstructor(type, new Method("<init>", Type.VOID_TYPE, parameters));
     }
 
-    private static void codec(MethodVisitor code, int component) {
-        code.visitVarInsn(Opcodes.ALOAD, 0);
-        code.visitFieldInsn(Opcodes.GETFIELD, THIS, CODECS, "[L" + CODEC + ";");
-        code.visitIntInsn(Opcodes.BIPUSH, component);
-        code.visitInsn(Opcodes.AALOAD);
-    }
-
-    /** The method by which encoder and decoder take a component as it is; null if it needs a codec. */
-    private static String direct(Class<?> component) {
-        if (component == String.class) {
-            return "text";
-        } else if (component == long.class) {
-            return "i64";
-        } else if (component == int.class) {
-            return "i32";
-        } else if (component == double.class) {
-            return "f64";
-        }
-        return component == boolean.class ? "bool" : null;
+    private static void codec(GeneratorAdapter code, int component) {
+        code.loadThis();
+        code.getField(THIS, "codecs", CODECS);
+        code.push(component);
+        code.arrayLoad(CODEC);
     }
 }
