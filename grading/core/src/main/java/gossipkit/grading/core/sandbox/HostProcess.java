@@ -7,6 +7,7 @@ import gossipkit.grading.core.sandbox.HostGone.Reason;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.remote.client.Pipe;
+import gossipkit.grading.remote.host.Codec;
 import gossipkit.grading.remote.host.Coverage;
 import gossipkit.grading.remote.host.Decoder;
 import gossipkit.grading.remote.host.Encoder;
@@ -23,6 +24,7 @@ import java.util.function.Supplier;
 /** A process with the submission in it. */
 final class HostProcess implements Pipe, AutoCloseable {
 
+    private static final Codec OBSERVATIONS = Codec.of(Observations.class);
     private static final String LOADING = "loading the classes";
 
     private final Budget budget;
@@ -132,7 +134,7 @@ final class HostProcess implements Pipe, AutoCloseable {
             exchanges++;
             Decoder aside = new Decoder(answer.takeTail());
             budget.spendSteps(aside.i64());
-            observations = Observations.read(aside);
+            observations = (Observations) OBSERVATIONS.read(aside);
             observations.requireAllowed();
             T result = results.read(answer);
             print(aside.takeRest());

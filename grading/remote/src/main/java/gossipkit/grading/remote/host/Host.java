@@ -6,6 +6,8 @@ import java.io.IOException;
 /** The process: reads a frame, makes its calls, answers, until the grader closes the pipe. */
 public final class Host {
 
+    private static final Codec OBSERVATIONS = Codec.of(Observations.class);
+
     private final Frames frames;
     private final StuckWatch watch;
     private final Printed printed;
@@ -49,7 +51,7 @@ public final class Host {
         }
         int tail = answer.position();
         answer.i64(calls == null ? 0 : calls.takeSteps());
-        submission.observations().write(answer);
+        OBSERVATIONS.write(answer, submission.observations());
         answer.raw(printed.takeRecent());
         answer.i32(answer.position() - tail);
         frames.send(answer);

@@ -1,6 +1,5 @@
 package gossipkit.grading.remote.host;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,17 +46,5 @@ public record Observations(Optional<String> forbiddenCall, boolean usedOrder, Li
 
     Observations withoutOrderLines() {
         return new Observations(forbiddenCall, usedOrder, List.of());
-    }
-
-    void write(Encoder to) {
-        Lists.nullable(to, forbiddenCall.orElse(null), Encoder::text);
-        to.bool(usedOrder);
-        Lists.write(to, orderLines, Encoder::text);
-    }
-
-    /** Reads what another process has written. */
-    public static Observations read(Decoder from) throws IOException {
-        return new Observations(
-                Optional.ofNullable(Lists.nullable(from, Decoder::text)), from.bool(), Lists.read(from, Decoder::text));
     }
 }
