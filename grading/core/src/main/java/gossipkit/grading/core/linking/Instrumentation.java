@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -135,9 +134,7 @@ public final class Instrumentation {
                         new MethodInsnNode(Opcodes.INVOKESTATIC, METER, "beforeThrow", "(Ljava/lang/Throwable;)V"));
             }
         });
-        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-        type.accept(CountedClass.keepingMembers(writer));
-        return writer.toByteArray();
+        return CountedClass.keepingMembers(type);
     }
 
     private static void forEachInstruction(ClassNode type, BiConsumer<MethodNode, AbstractInsnNode> action) {

@@ -1,28 +1,32 @@
 package gossipkit.grading.remote.host;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodTooLargeException;
-import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
+import org.objectweb.asm.tree.LookupSwitchInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TableSwitchInsnNode;
 
 /** Puts a call of {@link Steps#count} before each jump back, and at the beginning of each method. */
-public final class CountedClass extends ClassVisitor {
+public final class CountedClass {
 
     private static final String STEPS = Type.getInternalName(Steps.class);
 
-    private String owner;
-    private int methods;
-
-    private CountedClass(ClassVisitor to) {
-        super(Opcodes.ASM9, to);
-    }
+    private CountedClass() {}
 
     /**
      * The same class, which counts and uses the {@link StandIns}.
@@ -32,12 +36,11 @@ public final class CountedClass extends ClassVisitor {
      */
     static byte[] of(byte[] classFile, StateFields unshared) {
         try {
-            ClassNode type = new ClassNode();
-            new ClassReader(classFile).accept(type, 0);
-            ClassWriter writer = new ClassWriter(0);
-            ClassVisitor counted = StandIns.usedIn(new CountedClass(writer));
-            type.accept(new UnsharedClass(type, unshared, counted));
-            return writer.toByteArray();
+            ClassNode original = new ClassNode();
+            new ClassReader(classFile).accept(original, 0);
+            ClassNode changed = new ClassNode();
+            original.accept(new UnsharedClass(original, unshared, StandIns.usedIn(changed, true)));
+            return counted(changed, new ClassWriter(0));
         } catch (MethodTooLargeException e) {
             throw new ClassFormatError("the method " + e.getMethodName() + " is too large");
         } catch (RuntimeException e) {
@@ -45,91 +48,57 @@ public final class CountedClass extends ClassVisitor {
         }
     }
 
-    /** A visitor for a class that tests may inspect by reflection: it adds neither a field nor a {@code hashCode()}. */
-    public static ClassVisitor keepingMembers(ClassVisitor next) {
-        return StandIns.usedIn(new CountedClass(next), false);
+    /** Rewrites a class that tests may inspect by reflection: it gets neither a field nor a {@code hashCode()}. */
+    public static byte[] keepingMembers(ClassNode original) {
+        ClassNode changed = new ClassNode();
+        original.accept(StandIns.usedIn(changed, false));
+        return counted(changed, new ClassWriter(ClassWriter.COMPUTE_MAXS));
     }
 
-    @Override
-    public void visit(int version, int access, String name, String signature, String parent, String[] interfaces) {
-        owner = name;
-        super.visit(version, access, name, signature, parent, interfaces);
-    }
-
-    @Override
-    public MethodVisitor visitMethod(int access, String name, String type, String signature, String[] thrown) {
-        return new CountedMethod(
-                super.visitMethod(access, name, type, signature, thrown), StepSite.ofMethod(owner, name, methods++));
-    }
-
-    private static final class CountedMethod extends MethodVisitor {
-
-        /** The labels so far, each with its site: a jump to one of them goes back. */
-        private final Map<Label, Integer> sites = new HashMap<>();
-
-        private final int entry;
-        private int line;
-
-        CountedMethod(MethodVisitor to, int entry) {
-            super(Opcodes.ASM9, to);
-            this.entry = entry;
-        }
-
-        @Override
-        public void visitCode() {
-            super.visitCode();
-            count(entry);
-        }
-
-        @Override
-        public void visitLabel(Label label) {
-            sites.put(label, StepSite.ofLoop(entry, sites.size(), line));
-            super.visitLabel(label);
-        }
-
-        @Override
-        public void visitLineNumber(int number, Label start) {
-            line = number;
-            sites.put(start, StepSite.ofLoop(entry, sites.size() - 1, number));
-            super.visitLineNumber(number, start);
-        }
-
-        @Override
-        public void visitJumpInsn(int opcode, Label to) {
-            countIfBack(to);
-            super.visitJumpInsn(opcode, to);
-        }
-
-        @Override
-        public void visitTableSwitchInsn(int min, int max, Label otherwise, Label... labels) {
-            countIfBack(otherwise, labels);
-            super.visitTableSwitchInsn(min, max, otherwise, labels);
-        }
-
-        @Override
-        public void visitLookupSwitchInsn(Label otherwise, int[] keys, Label[] labels) {
-            countIfBack(otherwise, labels);
-            super.visitLookupSwitchInsn(otherwise, keys, labels);
-        }
-
-        private void countIfBack(Label first, Label... others) {
-            Integer loop = sites.get(first);
-            for (int i = 0; loop == null && i < others.length; i++) {
-                loop = sites.get(others[i]);
-            }
-            if (loop != null) {
-                count(loop);
+    private static byte[] counted(ClassNode type, ClassWriter writer) {
+        for (int number = 0; number < type.methods.size(); number++) {
+            MethodNode method = type.methods.get(number);
+            if (method.instructions.size() > 0) {
+                addCounting(method.instructions, StepSite.ofMethod(type.name, method.name, number));
+                method.maxStack++;
             }
         }
+        type.accept(writer);
+        return writer.toByteArray();
+    }
 
-        private void count(int site) {
-            super.visitLdcInsn(site);
-            super.visitMethodInsn(Opcodes.INVOKESTATIC, STEPS, "count", "(I)V", false);
+    private static void addCounting(InsnList code, int entry) {
+        // The labels so far, each with its site: a jump to one of them goes back.
+        Map<LabelNode, Integer> sites = new HashMap<>();
+        int line = 0;
+        countBefore(code.getFirst(), code, entry);
+        for (AbstractInsnNode instruction : code.toArray()) {
+            if (instruction instanceof LabelNode label) {
+                sites.put(label, StepSite.ofLoop(entry, sites.size(), line));
+            } else if (instruction instanceof LineNumberNode number) {
+                line = number.line;
+                sites.put(number.start, StepSite.ofLoop(entry, sites.size() - 1, line));
+            }
+            for (LabelNode target : targetsOf(instruction)) {
+                if (sites.containsKey(target)) {
+                    countBefore(instruction, code, sites.get(target));
+                    break;
+                }
+            }
         }
+    }
 
-        @Override
-        public void visitMaxs(int stack, int locals) {
-            super.visitMaxs(stack + 1, locals);
+    private static List<LabelNode> targetsOf(AbstractInsnNode instruction) {
+        if (instruction instanceof TableSwitchInsnNode table) {
+            return Stream.concat(Stream.of(table.dflt), table.labels.stream()).toList();
+        } else if (instruction instanceof LookupSwitchInsnNode lookup) {
+            return Stream.concat(Stream.of(lookup.dflt), lookup.labels.stream()).toList();
         }
+        return instruction instanceof JumpInsnNode jump ? List.of(jump.label) : List.of();
+    }
+
+    private static void countBefore(AbstractInsnNode instruction, InsnList code, int site) {
+        code.insertBefore(instruction, new LdcInsnNode(site));
+        code.insertBefore(instruction, new MethodInsnNode(Opcodes.INVOKESTATIC, STEPS, "count", "(I)V"));
     }
 }

@@ -52,10 +52,6 @@ public final class StandIns {
     private StandIns() {}
 
     /** A visitor that passes a class on with the stand-ins in it. */
-    public static ClassVisitor usedIn(ClassVisitor next) {
-        return usedIn(next, true);
-    }
-
     static ClassVisitor usedIn(ClassVisitor next, boolean addsHashCode) {
         return new ClassWithStandIns(new ClassRemapper(next, new SimpleRemapper(Opcodes.ASM9, TYPES)), addsHashCode);
     }
@@ -63,7 +59,7 @@ public final class StandIns {
     /** A class file with the stand-ins in it. */
     public static byte[] usedIn(byte[] classFile) {
         ClassWriter writer = new ClassWriter(0);
-        new ClassReader(classFile).accept(usedIn(writer), 0);
+        new ClassReader(classFile).accept(usedIn(writer, true), 0);
         return writer.toByteArray();
     }
 
