@@ -6,7 +6,6 @@ import gossipkit.grading.remote.host.CallName;
 import gossipkit.grading.remote.host.Footprint;
 import gossipkit.grading.remote.host.Steps;
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -96,24 +95,12 @@ final class Shadow {
             }
             InvocationHandler original = originals.make(shared);
             Steps.begin();
-            return new Pair(CallName.nameOf(arguments), mutants.make(shared), original);
+            return pair(CallName.nameOf(arguments), mutants.make(shared), original);
         };
     }
 
-    private final class Pair implements InvocationHandler {
-
-        private final String name;
-        private final InvocationHandler mutant;
-        private final InvocationHandler original;
-
-        Pair(String name, InvocationHandler mutant, InvocationHandler original) {
-            this.name = name;
-            this.mutant = mutant;
-            this.original = original;
-        }
-
-        @Override
-        public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+    private InvocationHandler pair(String name, InvocationHandler mutant, InvocationHandler original) {
+        return (proxy, method, arguments) -> {
             if (halted) {
                 throw new AssertionError("the run is over");
             }
@@ -131,6 +118,6 @@ final class Shadow {
                 stopComparing();
             }
             return found.deliver();
-        }
+        };
     }
 }
