@@ -2,11 +2,11 @@ package gossipkit.grading.remote.host;
 
 import java.io.EOFException;
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.Map;
 
 /** The process: reads a frame, makes its calls, answers, until the grader closes the pipe. */
 public final class Host {
+
+    private static final Codec OBSERVATIONS = Codec.of(Observations.class);
 
     private final Frames frames;
     private final StuckWatch watch;
@@ -51,7 +51,7 @@ public final class Host {
         }
         int tail = answer.position();
         answer.i64(calls == null ? 0 : calls.takeSteps());
-        submission.observations().write(answer);
+        OBSERVATIONS.write(answer, submission.observations());
         answer.raw(printed.takeRecent());
         answer.i32(answer.position() - tail);
         frames.send(answer);
@@ -69,18 +69,12 @@ public final class Host {
         SetOrder.choose(false);
         Contract contract = Contract.read(request);
         String className = request.text();
-        Map<String, byte[]> classes = new HashMap<>();
-        while (request.hasMore()) {
-            classes.put(request.text(), request.blob());
-        }
-        submission = new SubmissionLoader(classes, contract.type());
-        answer.u8(Protocol.RETURNED);
+        submission = new SubmissionLoader(request.classes(), contract.type());
         try {
             calls = new Calls(Class.forName(className, false, submission), contract, submission, Wrapper.NONE);
+            answer.u8(Protocol.RETURNED);
         } catch (Throwable unusable) {
-            answer.cutTo(answer.position() - 1);
             answer.u8(Protocol.THREW);
-            ThrownText.write(answer, unusable, submission);
         }
     }
 }
