@@ -1,5 +1,6 @@
 package gossipkit.grading.core.engine;
 
+import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
