@@ -1,13 +1,12 @@
 package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.base.PathOrder;
+import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,18 +46,18 @@ public final class Samples {
 
     private static List<SubjectSources> in(Path samples, Subjects subjects) {
         List<SubjectSources> found = new ArrayList<>();
-        if (Files.notExists(samples)) {
-            return found;
-        }
-        try (Stream<Path> folders = Files.list(samples)) {
-            for (Path folder : folders.filter(Files::isDirectory)
-                    .sorted(PathOrder.PORTABLE)
-                    .toList()) {
+        try {
+            for (Path folder : folders(samples)) {
                 found.add(subjects.find(folder));
             }
-        } catch (IOException | Ungradable e) {
+        } catch (Ungradable e) {
             throw new GraderFault("the samples in " + samples + " cannot be read: " + e.getMessage(), e);
         }
         return found;
+    }
+
+    /** The folder of each sample, sorted. Empty if their parent does not exist. */
+    public static List<Path> folders(Path samples) {
+        return CourseFolder.entries(samples).stream().filter(Files::isDirectory).toList();
     }
 }

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.KitVersion;
@@ -20,6 +19,7 @@ import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.instructor.mutation.Samples;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +52,7 @@ public final class Card {
         ObjectNode validation = deploy.withObject("validation").put("pass_mark", lab.passMark());
         addItems(validation.withArray("items"), lab.exercise().items());
         addItems(validation.withArray("bonus_items"), lab.bonusItems());
-        for (Path variant : variants(kit, lab)) {
+        for (Path variant : Samples.folders(kit.variants(lab))) {
             validation
                     .withArray("expected_pass")
                     .addObject()
@@ -104,14 +104,6 @@ public final class Card {
             }
         });
         return own;
-    }
-
-    private static List<Path> variants(KitFolder kit, Lab lab) {
-        try {
-            return PathOrder.list(kit.variants(lab), Files::isDirectory);
-        } catch (IOException e) {
-            throw new GraderFault("cannot write the card: " + e.getMessage(), e);
-        }
     }
 
     private static void addItems(ArrayNode array, List<Item> items) {

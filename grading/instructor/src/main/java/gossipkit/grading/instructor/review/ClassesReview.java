@@ -1,7 +1,6 @@
 package gossipkit.grading.instructor.review;
 
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
@@ -11,7 +10,7 @@ import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
-import java.io.IOException;
+import gossipkit.grading.instructor.mutation.Samples;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,7 +55,7 @@ final class ClassesReview {
         List<Flaw> flaws = new ArrayList<>();
         int count = 0;
         for (Path parent : List.of(kit.variants(lab), kit.trivial(lab))) {
-            List<Path> folders = foldersIn(parent);
+            List<Path> folders = Samples.folders(parent);
             if (folders.isEmpty() && !lab.isImported()) {
                 flaws.add(new Flaw(
                         parent,
@@ -66,17 +65,6 @@ final class ClassesReview {
             count += folders.size();
         }
         return Finding.of("variants and trivial classes fit the interface", count + " classes", flaws);
-    }
-
-    private static List<Path> foldersIn(Path parent) {
-        if (!Files.isDirectory(parent)) {
-            return List.of();
-        }
-        try {
-            return PathOrder.list(parent, Files::isDirectory);
-        } catch (IOException e) {
-            throw new GraderFault(parent + " cannot be read: " + e.getMessage(), e);
-        }
     }
 
     private List<Flaw> flawsOf(Path folder) {
