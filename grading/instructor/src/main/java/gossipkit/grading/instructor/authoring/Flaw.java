@@ -1,9 +1,6 @@
 package gossipkit.grading.instructor.authoring;
 
-import gossipkit.grading.core.base.CodeSources;
-import gossipkit.grading.core.base.GraderFault;
-import java.io.IOException;
-import java.nio.file.Files;
+import gossipkit.grading.core.course.CourseFolder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -41,7 +38,7 @@ public record Flaw(Path file, int line, String text) {
             return new Flaw(place, line);
         }
         int number = placed.group(2) == null ? 0 : Integer.parseInt(placed.group(2));
-        return Stream.concat(Stream.of(place), filesIn(place))
+        return Stream.concat(Stream.of(place), CourseFolder.files(place).stream())
                 .filter(file -> file.toString().replace('\\', '/').endsWith(fileName(placed.group(1))))
                 .findFirst()
                 .map(file -> new Flaw(file, number, placed.group(3)))
@@ -50,14 +47,6 @@ public record Flaw(Path file, int line, String text) {
 
     private static String fileName(String path) {
         return "/" + path.replaceAll(".*[/\\\\ ]", "");
-    }
-
-    private static Stream<Path> filesIn(Path place) {
-        try {
-            return Files.isDirectory(place) ? CodeSources.filesIn(place).values().stream() : Stream.of();
-        } catch (IOException e) {
-            throw new GraderFault(place + " cannot be read: " + e.getMessage(), e);
-        }
     }
 
     /** {@code PATH:LINE: TEXT}, which editors turn into a link. */

@@ -3,10 +3,9 @@ package gossipkit.grading.instructor.authoring;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -76,18 +75,16 @@ public enum LabTemplate {
     private Map<String, String> read() {
         Map<String, String> files = new TreeMap<>();
         try {
-            CodeSources.read(CodeSources.of(LabTemplate.class), root -> {
-                for (String folder : List.of("common", name().toLowerCase(Locale.ROOT))) {
-                    for (Map.Entry<String, Path> file :
-                            CodeSources.filesIn(root.resolve(FOLDER + folder)).entrySet()) {
-                        files.put(
-                                file.getKey(), Files.readString(file.getValue()).replace("\r\n", "\n"));
-                    }
-                }
-            });
+            for (String kind : List.of("common", name().toLowerCase(Locale.ROOT))) {
+                String folder = FOLDER + kind + "/";
+                CodeSources.contents(CodeSources.of(LabTemplate.class), path -> path.startsWith(folder))
+                        .forEach((path, content) ->
+                                files.put(path.substring(folder.length()), TextFile.decode(content)));
+            }
         } catch (IOException e) {
             throw new GraderFault("the templates of a lab cannot be read: " + e.getMessage(), e);
         }
+        files.replaceAll((path, text) -> text.replace("\r\n", "\n"));
         return files;
     }
 }

@@ -1,16 +1,13 @@
 package gossipkit.grading.instructor.authoring;
 
+import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.process.Program;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * The kit in another JVM, as unlike this one as a user's may be: with another language, time zone, encoding, hash codes
@@ -34,18 +31,12 @@ final class SecondJvm {
      *
      * @throws GraderFault if it cannot be run
      */
-    static Map<String, String> files(String... arguments) {
+    static Map<String, byte[]> files(String... arguments) {
         try (TemporaryFolder out = TemporaryFolder.create("verify")) {
             List<String> all = new ArrayList<>(List.of(arguments));
             all.addAll(List.of("--out", out.path().toString()));
             new Program(KitProcess.command(ELSEWHERE, all)).showingErrors().run();
-            Map<String, String> contents = new TreeMap<>();
-            try (DirectoryStream<Path> files = Files.newDirectoryStream(out.path())) {
-                for (Path file : files) {
-                    contents.put(file.getFileName().toString(), Files.readString(file));
-                }
-            }
-            return contents;
+            return CodeSources.contents(out.path(), path -> true);
         } catch (IOException e) {
             throw new GraderFault("the second JVM cannot be heard: " + e.getMessage(), e);
         }

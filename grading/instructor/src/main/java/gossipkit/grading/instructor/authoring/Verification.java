@@ -1,5 +1,7 @@
 package gossipkit.grading.instructor.authoring;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
@@ -20,6 +22,7 @@ import gossipkit.grading.instructor.mutation.Samples;
 import gossipkit.grading.report.platform.ReportFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -237,9 +240,9 @@ public final class Verification {
 
     private List<String> differentElsewhere(Subject subject) {
         doing.accept(subject.argument() + " in a second JVM");
-        Map<String, String> elsewhere = SecondJvm.files("grade", subject.argument(), "--seed", Long.toString(SEED));
+        Map<String, byte[]> elsewhere = SecondJvm.files("grade", subject.argument(), "--seed", Long.toString(SEED));
         return ReportFiles.of(explained(subject), subject.argument(), 1).entrySet().stream()
-                .filter(file -> !file.getValue().equals(elsewhere.get(file.getKey())))
+                .filter(file -> !Arrays.equals(file.getValue().getBytes(UTF_8), elsewhere.get(file.getKey())))
                 .map(file -> subject.argument() + " " + file.getKey())
                 .toList();
     }

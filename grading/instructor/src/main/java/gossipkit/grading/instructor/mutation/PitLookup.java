@@ -1,21 +1,18 @@
 package gossipkit.grading.instructor.mutation;
 
-import gossipkit.grading.core.base.CodeSources;
-import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -135,18 +132,15 @@ public final class PitLookup {
                 // The simulator, which all labs share, uses the flagship's vocabulary.
                 .map(other -> (other.equals(Labs.FLAGSHIP) ? "tests/" : "(tests/)?") + other)
                 .collect(Collectors.joining("|", "gossipkit/(exercise|", ")/.*"));
-        try {
-            SortedMap<String, Path> sources = CodeSources.filesIn(kit.solution(lab));
-            for (String module : List.of("exercise", "tests")) {
-                Path folder = kit.root().resolve(module + "/src/main/java");
-                sources.putAll(Files.isDirectory(folder) ? CodeSources.filesIn(folder) : Map.of());
-            }
-            sources.keySet().removeIf(name -> name.matches(foreign) || !name.endsWith(".java"));
-            return sources.values().stream()
-                    .anyMatch(
-                            file -> file.toFile().lastModified() > xml.written().toMillis());
-        } catch (IOException e) {
-            throw new GraderFault("the code of the lab " + lab + " cannot be read: " + e.getMessage(), e);
+        List<Path> files = new ArrayList<>(CourseFolder.files(kit.solution(lab)));
+        for (String module : List.of("exercise", "tests")) {
+            Path folder = kit.root().resolve(module + "/src/main/java");
+            CourseFolder.files(folder).stream()
+                    .filter(file -> !PathOrder.nameIn(folder, file).matches(foreign))
+                    .forEach(files::add);
         }
+        return files.stream()
+                .filter(file -> file.toString().endsWith(".java"))
+                .anyMatch(file -> file.toFile().lastModified() > xml.written().toMillis());
     }
 }

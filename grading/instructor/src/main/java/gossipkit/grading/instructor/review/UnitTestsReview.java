@@ -1,10 +1,10 @@
 package gossipkit.grading.instructor.review;
 
-import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.ThisJava;
+import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.process.Program;
 import gossipkit.grading.core.submission.KitFolder;
@@ -82,13 +82,10 @@ final class UnitTestsReview {
         return Finding.of(PROMISE, passed + " tests", flaws);
     }
 
-    private void addSources(String parent) throws IOException {
-        Path folder = kit.rootOf(lab).resolve(parent + lab);
-        if (Files.isDirectory(folder)) {
-            CodeSources.filesIn(folder).values().stream()
-                    .filter(file -> file.toString().endsWith(".java"))
-                    .forEach(file -> origins.put(file, file));
-        }
+    private void addSources(String parent) {
+        CourseFolder.files(kit.rootOf(lab).resolve(parent + lab)).stream()
+                .filter(file -> file.toString().endsWith(".java"))
+                .forEach(file -> origins.put(file, file));
     }
 
     private boolean compile(Path classes) throws IOException {
