@@ -53,7 +53,7 @@ public final class Verification {
     private final Grader explaining;
     private final Map<Subject, GradeReport> explained = new HashMap<>();
     private final MutantKills kills;
-    private final RightSolutions rightSolutions;
+    private final Soak soak;
 
     private Consumer<String> doing = what -> {};
 
@@ -73,7 +73,7 @@ public final class Verification {
         this.starter = subjects.starter(lab);
         this.outcomes = new Grader(checks, SuiteSettings.outcomesOnly());
         this.explaining = new Grader(checks, SuiteSettings.explaining());
-        this.rightSolutions = new RightSolutions(subjects, outcomes, SEED, seeds);
+        this.soak = new Soak(subjects, outcomes, SEED, seeds);
         this.kills = new MutantKills(checks, SEED, Math.max(1, Math.min(seeds / SEEDS_FOR_ONE_COSTLY, COSTLY_MAX)));
     }
 
@@ -91,7 +91,7 @@ public final class Verification {
             all.add(this::trivialSubjects);
         }
         if (!Samples.variants(lab, subjects.kit(), subjects).isEmpty()) {
-            all.add(() -> rightSolutions.variants(doing));
+            all.add(() -> soak.variants(doing));
         }
         all.add(() -> killed(mutants, "each mutant"));
         if (!lab.classicMistakes().isEmpty()) {
@@ -127,7 +127,7 @@ public final class Verification {
     }
 
     private Finding reference() {
-        return rightSolutions.reference(doing);
+        return soak.reference(doing);
     }
 
     private Finding starter() {

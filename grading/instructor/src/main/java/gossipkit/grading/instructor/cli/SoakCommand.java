@@ -27,8 +27,8 @@ final class SoakCommand extends Subcommand {
 
     @Override
     protected ExitStatus execute() {
-        Soak soak = new Soak(Labs.of(lab), variant);
-        soak.here(equipment.subjects(), equipment.outcomes(soak.lab()), first, count, terminal::println);
+        Soak soak = new Soak(equipment.subjects(), equipment.outcomes(Labs.of(lab)), first, count);
+        soak.here(variant, terminal::println);
         return ExitStatus.OK;
     }
 }
