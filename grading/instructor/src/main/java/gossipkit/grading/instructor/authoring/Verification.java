@@ -3,15 +3,16 @@ package gossipkit.grading.instructor.authoring;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
-import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subject;
@@ -20,6 +21,7 @@ import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.mutation.Samples;
 import gossipkit.grading.report.platform.ReportFiles;
+import gossipkit.grading.report.text.JsonReport;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -74,7 +76,8 @@ public final class Verification {
         this.outcomes = new Grader(checks, SuiteSettings.outcomesOnly());
         this.explaining = new Grader(checks, SuiteSettings.explaining());
         this.soak = new Soak(subjects, outcomes, SEED, seeds);
-        this.kills = new MutantKills(checks, SEED, Math.max(1, Math.min(seeds / SEEDS_FOR_ONE_COSTLY, COSTLY_MAX)));
+        this.kills = new MutantKills(
+                subjects, outcomes, SEED, Math.max(1, Math.min(seeds / SEEDS_FOR_ONE_COSTLY, COSTLY_MAX)));
     }
 
     /**
@@ -93,9 +96,9 @@ public final class Verification {
         if (!Samples.variants(lab, subjects.kit(), subjects).isEmpty()) {
             all.add(() -> soak.variants(doing));
         }
-        all.add(() -> killed(mutants, "each mutant"));
+        all.add(() -> kills.killed(mutants, "each mutant", doing));
         if (!lab.classicMistakes().isEmpty()) {
-            all.add(this::classicMistakes);
+            all.add(kills::classicMistakes);
         }
         all.addAll(List.of(this::reportsAgree, this::sameBytesElsewhere, this::sameInBothIsolations));
         return run(all, listener, progress);
@@ -108,10 +111,8 @@ public final class Verification {
         List<KnownMutant> ofSheet = mutants.stream()
                 .filter(mutant -> mutant.origin().equals("sheet"))
                 .toList();
-        return run(
-                List.of(this::reference, this::starter, () -> killed(ofSheet, "each mutant with a classic mistake")),
-                listener,
-                progress);
+        Supplier<Finding> killed = () -> kills.killed(ofSheet, "each mutant with a classic mistake", doing);
+        return run(List.of(this::reference, this::starter, killed), listener, progress);
     }
 
     private boolean run(List<Supplier<Finding>> examinations, Consumer<Finding> listener, Consumer<String> progress) {
@@ -171,54 +172,6 @@ public final class Verification {
         return report.verdict() == Verdict.GRADED && nonePasses;
     }
 
-    Finding killed(List<KnownMutant> some, String which) {
-        List<String> wrong = new ArrayList<>();
-        List<Flaw> flaws = new ArrayList<>();
-        for (KnownMutant mutant : some) {
-            doing.accept("mutant " + (some.indexOf(mutant) + 1) + " of " + some.size());
-            flawOf(mutant).ifPresent(flaw -> {
-                wrong.add(mutant.id() + " (" + flaw + ")");
-                flaws.add(new Flaw(subjects.kit().diff(mutant), "add a check for it, or declare another task"));
-            });
-        }
-        String detail = wrong.isEmpty() ? some.size() + " of " + some.size() : "not " + String.join(", ", wrong);
-        return new Finding(which + " is killed by the task that it declares", wrong.isEmpty(), detail, flaws);
-    }
-
-    private Optional<String> flawOf(KnownMutant mutant) {
-        Subject subject = subjects.mutant(mutant);
-        LoadedSubject loaded = load(subject);
-        if (mutant.bonus() && changesTheBase(subject) && failsOutsideTheBonus(loaded)) {
-            return Optional.of("it also fails outside the bonus");
-        }
-        return kills.survivingSeed(mutant, loaded).map(seed -> "it passes " + mutant.declared() + " with seed " + seed);
-    }
-
-    private boolean changesTheBase(Subject mutant) {
-        return Ungradable.orFault(() -> !mutant.sources()
-                .base()
-                .files()
-                .equals(reference.sources().base().files()));
-    }
-
-    private boolean failsOutsideTheBonus(LoadedSubject subject) {
-        LoadedSubject base = new LoadedSubject(subject.name(), lab, subject.instances());
-        return !outcomes.grade(base, SEED, Optional.empty()).failures().isEmpty();
-    }
-
-    /** The mutants have just been graded: what they are told of is what learners are told of. */
-    private Finding classicMistakes() {
-        List<String> unmade = lab.classicMistakes().stream()
-                .filter(mistake -> !kills.hasNoticed(mistake))
-                .map(ClassicMistake::toString)
-                .toList();
-        String detail = unmade.isEmpty()
-                ? lab.classicMistakes().size() + " of " + lab.classicMistakes().size()
-                : "no mutant makes " + String.join(", ", unmade);
-        return new Finding("each classic mistake is noticed, and nobody passes with it", unmade.isEmpty(), detail)
-                .blaming(subjects.kit().card(lab), "each classic mistake needs a mutant that fails its checks");
-    }
-
     private Finding reportsAgree() {
         List<GradeReport> reports =
                 Stream.of(starter, reference, mutant(0)).map(this::explained).toList();
@@ -250,12 +203,12 @@ public final class Verification {
     private Finding sameInBothIsolations() {
         int grades = Math.min(1 + seeds / SEEDS_FOR_ONE_COSTLY, COSTLY_MAX);
         List<String> different = new ArrayList<>();
-        try (EqualIsolations isolations = new EqualIsolations(subjects, explaining)) {
+        try (IsolatedSubjects isolated = IsolatedSubjects.start()) {
             for (int done = 0; done < grades; done++) {
                 doing.accept("pair of grades " + (done + 1) + " of " + grades);
                 // By turns, so that reports with failures are compared too.
                 Subject subject = done % 2 == 0 ? reference : mutant(done / 2);
-                if (!isolations.holdFor(subject, SEED + done)) {
+                if (!hasSameReportIn(isolated, subject.sources(), SEED + done)) {
                     different.add(subject.argument() + " with seed " + (SEED + done));
                 }
             }
@@ -264,6 +217,19 @@ public final class Verification {
         }
         String detail = different.isEmpty() ? grades + " grades compared" : "not for " + String.join(", ", different);
         return new Finding("reports are the same with each isolation", different.isEmpty(), detail);
+    }
+
+    /** Whether the reports here and in the sandbox are the same. Where chance is the mistake, even two from here differ. */
+    boolean hasSameReportIn(IsolatedSubjects isolated, SubjectSources sources, long seed) throws Ungradable {
+        String report = json(subjects.load(sources), seed);
+        return report.equals(json(isolated.load(sources), seed)) || !report.equals(json(subjects.load(sources), seed));
+    }
+
+    private String json(LoadedSubject loaded, long seed) {
+        try (loaded) {
+            GradeReport report = explaining.grade(loaded, seed, Optional.empty());
+            return JsonReport.of(report.withIsolation(Isolation.NONE));
+        }
     }
 
     /** The report with every failure explained; two promises are about the same ones. */

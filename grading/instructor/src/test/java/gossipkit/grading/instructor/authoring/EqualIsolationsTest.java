@@ -2,12 +2,12 @@ package gossipkit.grading.instructor.authoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.core.engine.Grader;
-import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,12 +16,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class EqualIsolationsTest {
 
-    private static final EqualIsolations ISOLATIONS =
-            new EqualIsolations(new Subjects(), new Grader(CheckCatalogue.of(Swim.LAB), SuiteSettings.explaining()));
+    private static final IsolatedSubjects ISOLATED = IsolatedSubjects.start();
+    private static final Verification VERIFICATION =
+            new Verification(new Subjects(), List.of(), CheckCatalogue.of(Swim.LAB), 1);
 
     @AfterAll
     static void close() {
-        ISOLATIONS.close();
+        ISOLATED.close();
     }
 
     @ParameterizedTest
@@ -34,6 +35,7 @@ class EqualIsolationsTest {
     @Tag("exhaustive")
     @Tag("weekly")
     void reportsDoNotDependOnWhereAnHonestSubjectRuns(String subject, long seed) throws Ungradable {
-        assertThat(ISOLATIONS.holdFor(new Subjects().parse(subject), seed)).isTrue();
+        assertThat(VERIFICATION.hasSameReportIn(ISOLATED, new Subjects().find(subject), seed))
+                .isTrue();
     }
 }

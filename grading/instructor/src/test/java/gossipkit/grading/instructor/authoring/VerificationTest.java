@@ -3,6 +3,8 @@ package gossipkit.grading.instructor.authoring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.KitRun;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
@@ -52,10 +54,10 @@ class VerificationTest {
         Lab lab = Labs.flagship();
         KnownMutant lucky =
                 new KnownMutant(lab, "an-ack-clears-the-suspicion", "", "", "sheet", "indirect_probe", "", "");
-        Verification verification =
-                new Verification(new Subjects(), List.of(lucky), Swim.checks(FirstSeedSpecimens.class), 10);
+        Grader grader = new Grader(Swim.checks(FirstSeedSpecimens.class), SuiteSettings.outcomesOnly());
 
-        Finding finding = verification.killed(List.of(lucky), "each mutant");
+        Finding finding =
+                new MutantKills(new Subjects(), grader, 1, 2).killed(List.of(lucky), "each mutant", what -> {});
 
         assertThat(finding.kept()).isFalse();
         assertThat(finding.detail())
