@@ -1,10 +1,9 @@
 package gossipkit.grading.instructor.authoring;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.base.WireText;
 import java.io.IOException;
 import java.io.StringReader;
 import java.math.BigDecimal;
@@ -16,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
+import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
@@ -61,16 +61,20 @@ final class ReportReader {
 
     /** @throws GraderFault if nobody could read that */
     static Told read(String name, String content) {
-        return switch (name) {
-            case "report.json" -> json(tree(content));
-            case "report.txt" -> printed(content, TEXT_SCORE, TEXT_ITEM);
-            case "report.md" -> printed(beforeCode(content), MARKDOWN_SCORE, MARKDOWN_ITEM);
-            case "report.html" -> printed(beforeBonus(content), HTML_SCORE, HTML_ITEM);
-            case "junit.xml" -> junit(content);
-            case "gradescope.json" -> gradescope(tree(content));
-            case "classroom.json" -> classroom(tree(content));
-            default -> throw new GraderFault("no reader is known for " + name);
-        };
+        try {
+            return switch (name) {
+                case "report.json" -> json(WireText.read(content, JsonNode.class));
+                case "report.txt" -> printed(content, TEXT_SCORE, TEXT_ITEM);
+                case "report.md" -> printed(beforeCode(content), MARKDOWN_SCORE, MARKDOWN_ITEM);
+                case "report.html" -> printed(beforeBonus(content), HTML_SCORE, HTML_ITEM);
+                case "junit.xml" -> junit(document(content));
+                case "gradescope.json" -> gradescope(WireText.read(content, JsonNode.class));
+                case "classroom.json" -> classroom(WireText.read(content, JsonNode.class));
+                default -> throw new GraderFault("no reader is known for " + name);
+            };
+        } catch (ParserConfigurationException | SAXException | IOException e) {
+            throw new GraderFault("a report cannot be read back", e);
+        }
     }
 
     private static Told json(JsonNode root) {
@@ -110,8 +114,8 @@ final class ReportReader {
         return new Told(new BigDecimal(total.group(1)), new BigDecimal(total.group(2)), items);
     }
 
-    private static Told junit(String content) {
-        NodeList properties = document(content).getElementsByTagName("property");
+    private static Told junit(Document document) {
+        NodeList properties = document.getElementsByTagName("property");
         Map<String, String> values = new LinkedHashMap<>();
         for (int i = 0; i < properties.getLength(); i++) {
             Element property = (Element) properties.item(i);
@@ -158,22 +162,9 @@ final class ReportReader {
         return scored ? new Told(BigDecimal.valueOf(sum), root.get("max_score").decimalValue(), items) : Told.NO_SCORE;
     }
 
-    private static JsonNode tree(String content) {
-        try {
-            return JsonMapper.builder().build().readTree(content);
-        } catch (JsonProcessingException e) {
-            throw new GraderFault("a report cannot be read back", e);
-        }
-    }
-
-    private static Element document(String content) {
-        try {
-            return DocumentBuilderFactory.newDefaultInstance()
-                    .newDocumentBuilder()
-                    .parse(new InputSource(new StringReader(content)))
-                    .getDocumentElement();
-        } catch (ParserConfigurationException | SAXException | IOException e) {
-            throw new GraderFault("a report cannot be read back", e);
-        }
+    private static Document document(String content) throws ParserConfigurationException, SAXException, IOException {
+        return DocumentBuilderFactory.newDefaultInstance()
+                .newDocumentBuilder()
+                .parse(new InputSource(new StringReader(content)));
     }
 }

@@ -1,10 +1,8 @@
 package gossipkit.grading.instructor.mutation;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.base.WireText;
 import gossipkit.grading.core.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +23,6 @@ record History(int schema, List<Snapshot> reports) {
 
     private static final int SCHEMA = 1;
     private static final int REPORTS_MAX = 20;
-    private static final JsonMapper MAPPER = new JsonMapper();
 
     /**
      * That of a folder; empty if there is none.
@@ -38,7 +35,7 @@ record History(int schema, List<Snapshot> reports) {
             return new History(SCHEMA, List.of());
         }
         try {
-            History history = MAPPER.readValue(TextFile.contentOf(file), History.class);
+            History history = WireText.read(TextFile.contentOf(file), History.class);
             if (history == null
                     || history.reports == null
                     || !history.reports.stream().allMatch(History::isWhole)) {
@@ -81,10 +78,6 @@ record History(int schema, List<Snapshot> reports) {
 
     /** As the file's text. */
     String text() {
-        try {
-            return MAPPER.writeValueAsString(this) + "\n";
-        } catch (JsonProcessingException e) {
-            throw new GraderFault("the history cannot be written", e);
-        }
+        return WireText.of(this) + "\n";
     }
 }

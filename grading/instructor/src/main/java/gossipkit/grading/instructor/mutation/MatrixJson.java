@@ -20,25 +20,21 @@ public final class MatrixJson {
         root.put("seeds", matrix.seeds());
         root.set("reference", JsonReport.tree(matrix.reference()));
         ArrayNode mutants = root.putArray("mutants");
-        matrix.mutants().forEach(result -> mutants.add(tree(result)));
+        matrix.mutants().forEach(result -> fill(mutants.addObject(), result));
         ArrayNode checks = root.putArray("checks");
-        matrix.checks().forEach(check -> checks.add(tree(check)));
+        matrix.checks().forEach(check -> fill(checks.addObject(), check));
         root.put("killed", matrix.killed());
         root.put("total", matrix.mutants().size());
         return JsonText.of(root);
     }
 
-    private static ObjectNode tree(CheckKills kills) {
-        ObjectNode check = JsonNodeFactory.instance.objectNode();
+    private static void fill(ObjectNode check, CheckKills kills) {
         check.put("id", kills.check());
         check.put("kills", kills.kills().size());
-        ArrayNode alone = check.putArray("alone");
-        kills.alone().forEach(alone::add);
-        return check;
+        check.putPOJO("alone", kills.alone());
     }
 
-    private static ObjectNode tree(MutantResult result) {
-        ObjectNode mutant = JsonNodeFactory.instance.objectNode();
+    private static void fill(ObjectNode mutant, MutantResult result) {
         mutant.put("id", result.mutant().id());
         mutant.put("title", result.mutant().title());
         mutant.put("rule", result.mutant().rule());
@@ -49,12 +45,10 @@ public final class MatrixJson {
         result.bonus().ifPresent(bonus -> mutant.put("bonus", bonus.value()));
         ObjectNode lost = mutant.putObject("lost");
         result.lost().forEach((item, points) -> lost.put(item.id(), points.value()));
-        ArrayNode killedBy = mutant.putArray("killedBy");
-        result.killedBy().forEach(killedBy::add);
+        mutant.putPOJO("killedBy", result.killedBy());
         result.first().ifPresent(first -> {
             ObjectNode failure = mutant.putObject("firstFailure").put("item", first.item());
             first.rule().ifPresent(rule -> failure.put("rule", rule));
         });
-        return mutant;
     }
 }

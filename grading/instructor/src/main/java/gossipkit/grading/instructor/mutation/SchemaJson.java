@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.JsonText;
-import java.util.Collection;
 import java.util.List;
 
 /**
@@ -86,7 +85,7 @@ public final class SchemaJson {
         mutant.put("status", status(result));
         mutant.put("statusReason", result.mutant().wrong());
         locate(mutant, lines, difference.firstLine(), difference.lastLine());
-        addKillers(mutant, result.killedBy());
+        mutant.putPOJO("killedBy", result.killedBy());
     }
 
     private static String status(MutantResult result) {
@@ -114,7 +113,7 @@ public final class SchemaJson {
         List<String> lines =
                 target.sources().files().get(mutation.file()).lines().toList();
         locate(mutant, lines, mutation.line(), mutation.line());
-        addKillers(mutant, mutation.killedBy());
+        mutant.putPOJO("killedBy", mutation.killedBy());
     }
 
     private static String status(PitMutation mutation) {
@@ -142,10 +141,5 @@ public final class SchemaJson {
     /** What is added at the end of a file stands below its last line. */
     private static String line(List<String> lines, int number) {
         return number <= lines.size() ? lines.get(number - 1) : "";
-    }
-
-    private static void addKillers(ObjectNode mutant, Collection<String> ids) {
-        ArrayNode killers = mutant.putArray("killedBy");
-        ids.forEach(killers::add);
     }
 }
