@@ -8,18 +8,11 @@ import java.util.List;
  * What one check is good for.
  *
  * @param check its id
- * @param rules the rules that it guards, whether or not a known mutant breaks them
+ * @param rules the ids of the rules that it guards, whether or not a known mutant breaks them
  * @param kills the ids of the mutants that it kills
  * @param alone those that no other check kills
  */
-public record CheckKills(String check, List<Rule> rules, List<String> kills, List<String> alone) {
-
-    /** Copies the lists. */
-    public CheckKills {
-        rules = List.copyOf(rules);
-        kills = List.copyOf(kills);
-        alone = List.copyOf(alone);
-    }
+public record CheckKills(String check, List<String> rules, List<String> kills, List<String> alone) {
 
     static CheckKills of(CheckReport check, List<MutantResult> mutants) {
         List<MutantResult> killed = mutants.stream()
@@ -27,7 +20,7 @@ public record CheckKills(String check, List<Rule> rules, List<String> kills, Lis
                 .toList();
         return new CheckKills(
                 check.id(),
-                check.rules(),
+                check.rules().stream().map(Rule::id).toList(),
                 killed.stream().map(result -> result.mutant().id()).toList(),
                 killed.stream()
                         .filter(result -> result.killedBy().size() == 1)

@@ -2,7 +2,6 @@ package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.report.text.MarkdownText;
@@ -120,7 +119,7 @@ public final class InstructorMarkdown {
     }
 
     private static String row(CheckKills check) {
-        String rules = check.rules().stream().map(Rule::id).collect(Collectors.joining(", "));
+        String rules = String.join(", ", check.rules());
         return "| " + check.check() + " | " + rules + " | " + check.kills().size() + " | "
                 + String.join(", ", check.alone()) + " |\n";
     }

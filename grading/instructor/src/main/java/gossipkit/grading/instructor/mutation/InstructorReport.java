@@ -91,12 +91,12 @@ public record InstructorReport(
 
     /** The ids of the rules that no check checks. */
     public List<String> unguarded() {
-        Set<Rule> guarded = matrix.checks().stream()
+        Set<String> guarded = matrix.checks().stream()
                 .flatMap(check -> check.rules().stream())
                 .collect(Collectors.toSet());
-        return matrix.reference().lab().rules().stream()
-                .filter(rule -> !guarded.contains(rule))
+        return lab().rules().stream()
                 .map(Rule::id)
+                .filter(rule -> !guarded.contains(rule))
                 .toList();
     }
 

@@ -1,7 +1,6 @@
 package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.lab.Item;
-import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.report.text.Paint;
 import java.util.stream.Collectors;
@@ -95,16 +94,13 @@ public final class MatrixText {
     private static String line(CheckKills check, Paint paint) {
         String line = String.format("  %5d  %s", check.kills().size(), check.check());
         if (check.kills().isEmpty()) {
-            return paint.weak(check.rules().isEmpty() ? line : line + ": needed, since it covers " + rules(check))
-                    + "\n";
+            String reason =
+                    check.rules().isEmpty() ? "" : ": needed, since it covers " + String.join(", ", check.rules());
+            return paint.weak(line + reason) + "\n";
         }
         return check.alone().isEmpty()
                 ? line + "\n"
                 : line + ": " + paint.strong(String.join(", ", check.alone())) + "\n";
-    }
-
-    private static String rules(CheckKills check) {
-        return check.rules().stream().map(Rule::id).collect(Collectors.joining(", "));
     }
 
     private static String summary(KillMatrix matrix, Paint paint) {
