@@ -117,7 +117,7 @@ final class ReportCommand extends Subcommand {
                     lab,
                     seeds.explainedRun(equipment, lab),
                     pit.find(checks),
-                    (done, total) -> progress.show("written mutants, " + (done - 1) + " of " + (total - 1)));
+                    (done, total) -> progress.show("written mutants, " + done + " of " + total));
         }
     }
 

@@ -7,7 +7,6 @@ import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,19 +47,10 @@ public final class FailureRecord {
         return new FailureRecord(run, SEED, new ResultStore(file, COMMENT.formatted(SEED, command), checks));
     }
 
-    /** A record in the cache, for what the committed one lacks. */
-    static FailureRecord cached(KitFolder kit, MutantRun run, long seed) {
-        return new FailureRecord(
-                run, seed, ResultStore.inCache(kit, run.catalogue().lab(), "mutants " + seed, withGrader(run)));
-    }
-
-    /** A record in the folder of a batch. */
+    /** A record in the cache or in the folder of a batch, for what the committed one lacks. Its hash covers the grader. */
     public static FailureRecord kept(Path file, MutantRun run, long seed) {
-        return new FailureRecord(run, seed, new ResultStore(file, "", withGrader(run)));
-    }
-
-    private static String withGrader(MutantRun run) {
-        return Fingerprint.of(run.catalogue().lab()) + ids(run.catalogue().checks().stream());
+        String checks = Fingerprint.of(run.catalogue().lab()) + ids(run.catalogue().checks().stream());
+        return new FailureRecord(run, seed, new ResultStore(file, "", checks));
     }
 
     private static String ids(Stream<CheckInfo> checks) {

@@ -9,6 +9,7 @@ import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -26,7 +27,7 @@ public final class LabReports {
         mutants.module();
     }
 
-    /** @param progress told about each subject that is done */
+    /** @param progress told about each mutant that is done */
     public InstructorReport of(Lab lab, MutantRun run, PitFindings pit, Progress progress) {
         SubjectSources reference = PitTarget.reference(lab, kit).sources();
         KillMatrix matrix = matrix(reference, KnownMutants.of(lab, mutants.list()), run, progress);
@@ -34,30 +35,26 @@ public final class LabReports {
     }
 
     KillMatrix matrix(SubjectSources reference, List<KnownMutant> known, MutantRun run, Progress progress) {
+        Lab lab = reference.lab();
         List<Function<KnownMutant, MutantFailures>> bySeed = new ArrayList<>();
-        FailureRecord committed = FailureRecord.committed(kit.failures(reference.lab()), run);
+        FailureRecord committed = FailureRecord.committed(kit.failures(lab), run);
         boolean hasAllChecks = run.catalogue().checks().stream().allMatch(FailureRecord::covers);
         for (long seed : run.seeds()) {
-            FailureRecord cached = FailureRecord.cached(kit, run, seed);
+            FailureRecord cached = FailureRecord.kept(ResultStore.inCache(kit, lab, "mutants " + seed), run, seed);
             bySeed.add(
                     seed == FailureRecord.SEED && hasAllChecks
                             ? mutant -> committed.find(mutant).orElseGet(() -> cached.get(mutant))
                             : cached::get);
         }
-        return run.matrix(
-                grade(reference, run),
-                known,
-                mutant -> bySeed.stream().map(record -> record.apply(mutant)).toList(),
-                progress);
+        Function<KnownMutant, List<MutantFailures>> failures =
+                mutant -> bySeed.stream().map(record -> record.apply(mutant)).toList();
+        return run.matrix(grade(reference, run), run.results(known, failures, progress));
     }
 
     /** A report holds points, texts of the card and line numbers, so this one depends on more than a mutant's line. */
     private GradeReport grade(SubjectSources reference, MutantRun run) {
-        ResultStore store = ResultStore.inCache(
-                kit,
-                reference.lab(),
-                "grade of the reference",
-                Fingerprint.ofSuite() + Fingerprint.of(reference.lab()));
+        Path file = ResultStore.inCache(kit, reference.lab(), "grade of the reference");
+        ResultStore store = new ResultStore(file, "", Fingerprint.ofSuite() + Fingerprint.of(reference.lab()));
         return store.get("seeds " + run.seeds(), reference.files().toString(), GradeReport.class, run::reference);
     }
 }

@@ -62,25 +62,15 @@ public final class MutantRun {
      * The reference first.
      *
      * @param mutants which ones
-     * @param progress told about each subject that is done
+     * @param progress told about each mutant that is done
      * @throws GraderFault if a check crashed, or a mutant's diff does not fit
      */
     public KillMatrix run(List<KnownMutant> mutants, Progress progress) {
-        return matrix(reference(), mutants, mutant -> grade(mutant, seeds()), progress);
+        return matrix(reference(), results(mutants, progress));
     }
 
-    /** @param failures gives those of a mutant, for each seed */
-    KillMatrix matrix(
-            GradeReport reference,
-            List<KnownMutant> mutants,
-            Function<KnownMutant, List<MutantFailures>> failures,
-            Progress progress) {
-        progress.ended(1, mutants.size() + 1);
-        return new KillMatrix(
-                seed,
-                seeds,
-                reference,
-                results(mutants, failures, (done, total) -> progress.ended(done + 1, total + 1)));
+    KillMatrix matrix(GradeReport reference, List<MutantResult> results) {
+        return new KillMatrix(seed, seeds, reference, results);
     }
 
     /**
@@ -94,7 +84,8 @@ public final class MutantRun {
         return results(mutants, mutant -> grade(mutant, seeds()), progress);
     }
 
-    private List<MutantResult> results(
+    /** @param failures gives those of a mutant, for each seed */
+    List<MutantResult> results(
             List<KnownMutant> mutants, Function<KnownMutant, List<MutantFailures>> failures, Progress progress) {
         List<MutantResult> results = new ArrayList<>();
         for (KnownMutant mutant : mutants) {

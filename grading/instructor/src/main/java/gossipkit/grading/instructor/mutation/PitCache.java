@@ -36,7 +36,7 @@ final class PitCache {
 
     /** It exists once that class was mutated, even if the results are stale. */
     Path file(PitTarget target) {
-        return store(target).file();
+        return ResultStore.inCache(kit, target.lab(), target.name());
     }
 
     private Optional<PitResults> moved(PitResults results, PitTarget target) {
@@ -49,6 +49,6 @@ final class PitCache {
 
     private ResultStore store(PitTarget target) {
         String checks = Fingerprint.ofChecks(target.lab(), true) + KitVersion.text() + PitMutants.MUTATORS;
-        return ResultStore.inCache(kit, target.lab(), target.name(), checks);
+        return new ResultStore(file(target), "", checks);
     }
 }

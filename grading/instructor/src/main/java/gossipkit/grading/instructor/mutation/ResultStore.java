@@ -55,9 +55,9 @@ final class ResultStore {
         }
     }
 
-    /** A store in the {@link #cache} of that kit. */
-    static ResultStore inCache(KitFolder kit, Lab lab, String name, String checks) {
-        return new ResultStore(cache(kit).resolve(lab.id()).resolve(name.replace(' ', '-') + ".txt"), "", checks);
+    /** The file of a store in the {@link #cache} of that kit. */
+    static Path inCache(KitFolder kit, Lab lab, String name) {
+        return cache(kit).resolve(lab.id()).resolve(name.replace(' ', '-') + ".txt");
     }
 
     /**
@@ -81,10 +81,6 @@ final class ResultStore {
         } catch (IOException missingOrUnreadable) {
             return List.of();
         }
-    }
-
-    Path file() {
-        return file;
     }
 
     /**
