@@ -41,7 +41,7 @@ import java.util.zip.ZipInputStream;
  * The learners' part of the grader, built, with all that it runs with: a folder of jars that is a Maven repository too.
  * So nobody who grades has to build it, and the tests of the tasks find it.
  */
-public final class BuiltGrader {
+final class BuiltGrader {
 
     /** What {@code java -jar} is given: it only names the others. */
     private static final String LAUNCHER = "kit.jar";
@@ -68,56 +68,44 @@ public final class BuiltGrader {
 
     private final String version;
 
-    private BuiltGrader(Path kit, Collection<Lab> labs, boolean withHiddenChecks) throws IOException {
+    /** Where it goes. Only a private package has the hidden checks. A handout has all that learners' own tests run with. */
+    enum Use {
+        HANDOUT,
+        PUBLIC_PACKAGE,
+        PRIVATE_PACKAGE
+    }
+
+    /** @param labs the only ones that it knows, so that the class of another earns nothing */
+    BuiltGrader(KitFolder kit, Collection<Lab> labs, Use use) throws IOException {
+        boolean withHiddenChecks = use == Use.PRIVATE_PACKAGE;
         Predicate<String> belongs = path ->
                 isOfGrader(path) && !isCardOfAnother(path, labs) && (withHiddenChecks || !Contents.isHidden(path));
         for (Map.Entry<String, Class<?>> module : MODULES.entrySet()) {
             modules.put(module.getKey(), CodeSources.contents(CodeSources.of(module.getValue()), belongs));
         }
-        CourseClasses course = new CourseClasses(new KitFolder(kit), labs);
+        CourseClasses course = new CourseClasses(kit, labs);
         modules.get("gossipkit-exercise").putAll(course.vocabularies());
         modules.get("gossipkit-tests").putAll(course.checks(withHiddenChecks));
         modules.get("gossipkit-core")
                 .put(
                         Fingerprint.RESOURCE,
                         Fingerprint.resourceFor(labs, withHiddenChecks).getBytes(StandardCharsets.UTF_8));
-        libraries = CodeSources.contents(new KitFolder(kit).learnersLibraries(), path -> path.endsWith(".jar"));
-        if (labs.stream().anyMatch(lab -> needsTestLibraries(lab, withHiddenChecks))) {
-            addTestLibraries(kit);
+        libraries = CodeSources.contents(kit.learnersLibraries(), path -> path.endsWith(".jar"));
+        if (use == Use.HANDOUT || labs.stream().anyMatch(lab -> needsTestLibraries(lab, withHiddenChecks))) {
+            testLibraries.putAll(CodeSources.contents(kit.learnersTestLibraries(), path -> path.endsWith(".jar")));
         }
         for (Lab lab : labs) {
             if (lab.isImported()) {
                 addLibrariesOf(lab);
             }
         }
-        if (labs.stream()
-                .allMatch(lab -> lab.isImported() && !TestLibrary.of(lab).contains(TestLibrary.ASSERTJ))) {
+        boolean usesAssertj = labs.stream()
+                .anyMatch(lab -> !lab.isImported() || TestLibrary.of(lab).contains(TestLibrary.ASSERTJ));
+        if (use != Use.HANDOUT && !usesAssertj) {
             testLibraries.keySet().removeIf(path -> path.matches("(org/assertj|net/bytebuddy)/.*"));
         }
         // Maven keeps what it has once fetched: other classes need another version.
         version = KitVersion.text() + "-" + hash().substring(0, 8);
-    }
-
-    /**
-     * For learners.
-     *
-     * @param kit its root
-     * @param labs those whose classes are graded with it
-     */
-    public static BuiltGrader forLearners(Path kit, Collection<Lab> labs) throws IOException {
-        return new BuiltGrader(kit, labs, false);
-    }
-
-    /** The same with all that learners' own tests run with. */
-    static BuiltGrader forHandout(Path kit, Collection<Lab> labs) throws IOException {
-        BuiltGrader grader = forLearners(kit, labs);
-        grader.addTestLibraries(kit);
-        return grader;
-    }
-
-    private void addTestLibraries(Path kit) throws IOException {
-        testLibraries.putAll(
-                CodeSources.contents(new KitFolder(kit).learnersTestLibraries(), path -> path.endsWith(".jar")));
     }
 
     /** JUnit 4, Hamcrest and Truth travel only with the labs that use them, since platforms limit the size of a package. */
@@ -141,15 +129,6 @@ public final class BuiltGrader {
                         .map(type -> new String(
                                 ClassFiles.read(type.getClassLoader(), type.getName()), StandardCharsets.ISO_8859_1))
                         .anyMatch(bytes -> bytes.contains("org/junit/jupiter/") || bytes.contains("org/assertj/"));
-    }
-
-    /**
-     * With the hidden checks: not for learners. It knows one lab, so that the class of another earns nothing.
-     *
-     * @param kit its root
-     */
-    public static BuiltGrader withHiddenChecks(Path kit, Lab lab) throws IOException {
-        return new BuiltGrader(kit, List.of(lab), true);
     }
 
     /** The version that the build asks for. */
@@ -184,7 +163,7 @@ public final class BuiltGrader {
     }
 
     /** The jars alone. A zip of them is a third smaller than one of compressed jars, and platforms limit its size. */
-    public SortedMap<String, byte[]> uncompressedJars() throws IOException {
+    SortedMap<String, byte[]> uncompressedJars() throws IOException {
         SortedMap<String, byte[]> jars = files();
         jars.keySet().removeIf(path -> !path.endsWith(".jar"));
         for (Map.Entry<String, byte[]> jar : jars.entrySet()) {

@@ -61,7 +61,7 @@ final class Contents {
      * @param labs what is handed out
      */
     Contents(Path kit, Collection<Lab> labs) throws IOException {
-        grader = BuiltGrader.forHandout(kit, labs);
+        grader = new BuiltGrader(new KitFolder(kit), labs, BuiltGrader.Use.HANDOUT);
         attached = new SourceJars(kit, labs, grader.version());
         for (String file : FILES) {
             add(kit, kit.resolve(file));

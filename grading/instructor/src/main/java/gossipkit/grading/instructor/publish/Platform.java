@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -84,8 +85,7 @@ public enum Platform {
      */
     public List<String> write(KitFolder kit, Path out, Lab lab, Optional<String> hiddenSeed) {
         // The zip comes first: if it is refused, nothing is written.
-        zip.ifPresent(one ->
-                new OutputFolder(out).write(one.name(), file -> writeZip(file, kit.root(), lab, hiddenSeed)));
+        zip.ifPresent(one -> new OutputFolder(out).write(one.name(), file -> writeZip(file, kit, lab, hiddenSeed)));
         writeFiles(out, lab);
         return Stream.concat(files.stream().map(Placed::path), zip.map(RuntimeZip::name).stream())
                 .toList();
@@ -103,12 +103,13 @@ public enum Platform {
         }
     }
 
-    private void writeZip(Path file, Path kit, Lab lab, Optional<String> hiddenSeed) throws IOException {
+    private void writeZip(Path file, KitFolder kit, Lab lab, Optional<String> hiddenSeed) throws IOException {
+        BuiltGrader.Use use = this == CLASSROOM50 ? BuiltGrader.Use.PUBLIC_PACKAGE : BuiltGrader.Use.PRIVATE_PACKAGE;
+        SortedMap<String, byte[]> jars = new BuiltGrader(kit, List.of(lab), use).uncompressedJars();
         if (this == CLASSROOM50) {
-            new Classroom50Bundle(zip.orElseThrow(), Classroom50Bundle.BYTES_MAX)
-                    .write(file, BuiltGrader.forLearners(kit, List.of(lab)).uncompressedJars(), lab);
+            new Classroom50Bundle(zip.orElseThrow(), Classroom50Bundle.BYTES_MAX).write(file, jars, lab);
         } else {
-            zip.orElseThrow().write(file, BuiltGrader.withHiddenChecks(kit, lab).uncompressedJars(), lab, hiddenSeed);
+            zip.orElseThrow().write(file, jars, lab, hiddenSeed);
         }
     }
 }
