@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.publish;
 
+import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.report.text.MarkdownText;
 import java.nio.charset.StandardCharsets;
@@ -24,25 +25,17 @@ final class Overview {
      */
     static String fill(String page, Collection<Lab> labs, SortedMap<String, byte[]> files) {
         Lab first = labs.iterator().next();
-        String text = page;
-        for (Map.Entry<String, String> part : Map.of(
-                        "{lab}",
-                        first.id(),
-                        "{start}",
-                        guide(first, files).orElse("[the instructions](exercise/" + first + "/README.md)"),
-                        "{item}",
-                        first.exercise().items().get(0).id(),
-                        "{test}",
-                        TaskTests.nameOf(first.exercise().items().get(0)),
-                        "{labs}",
-                        labs.stream().map(lab -> row(lab, files)).collect(Collectors.joining("\n")),
-                        "{documents}",
-                        Stream.concat(labs.stream().map(Lab::id), Stream.of("docs"))
-                                .flatMap(folder -> documents("exercise/" + folder + "/", files))
-                                .collect(Collectors.joining("\n")))
-                .entrySet()) {
-            text = text.replace(part.getKey(), part.getValue());
-        }
+        Item task = first.exercise().items().get(0);
+        String start = guide(first, files).orElse("[the instructions](exercise/" + first + "/README.md)");
+        String documents = Stream.concat(labs.stream().map(Lab::id), Stream.of("docs"))
+                .flatMap(folder -> documents("exercise/" + folder + "/", files))
+                .collect(Collectors.joining("\n"));
+        String text = page.replace("{lab}", first.id())
+                .replace("{start}", start)
+                .replace("{item}", task.id())
+                .replace("{test}", TaskTests.nameOf(task))
+                .replace("{labs}", labs.stream().map(lab -> row(lab, files)).collect(Collectors.joining("\n")))
+                .replace("{documents}", documents);
         String title = first.terms().course().map(MarkdownText::escape).orElse(heading(text));
         return text.replaceFirst("(?m)^# .*", Matcher.quoteReplacement("# " + title));
     }
