@@ -36,8 +36,7 @@ final class PackageCommand extends Subcommand {
 
     @Override
     protected ExitStatus execute() {
-        Platform chosen = Platform.of(platform)
-                .orElseThrow(() -> new UsageError("no such platform: " + platform + "; choose from " + Platform.ids()));
+        Platform chosen = Platform.of(platform);
         if (hiddenSeed.isGiven() && !chosen.keepsSecrets()) {
             throw new UsageError("learners could read a hidden seed on " + platform + ": grade with kit"
                     + " batch --hidden-seed instead");

@@ -1,16 +1,15 @@
 package gossipkit.grading.instructor.publish;
 
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Where a course can let the kit grade. */
@@ -60,14 +59,13 @@ public enum Platform {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The platform with that id. */
-    public static Optional<Platform> of(String id) {
-        return Arrays.stream(values()).filter(one -> one.id().equals(id)).findFirst();
-    }
-
-    /** The ids of all, for people. */
-    public static String ids() {
-        return Arrays.stream(values()).map(Platform::id).collect(Collectors.joining(", "));
+    /** @throws UsageError if no platform has that id */
+    public static Platform of(String id) {
+        List<String> ids = Stream.of(values()).map(Platform::id).toList();
+        if (!ids.contains(id)) {
+            throw new UsageError("no such platform: " + id + "; choose from " + String.join(", ", ids));
+        }
+        return values()[ids.indexOf(id)];
     }
 
     /** Whether the kit lies where neither learners nor their submissions can read it. VPL runs both as one user. */
@@ -81,7 +79,7 @@ public enum Platform {
      * @param lab what is graded there
      * @param hiddenSeed the secret to grade with, for a platform that keeps secrets
      * @return the files, as paths from there
-     * @throws gossipkit.grading.core.base.UsageError if that folder cannot be written to, or the files are too large
+     * @throws UsageError if that folder cannot be written to, or the files are too large
      */
     public List<String> write(KitFolder kit, Path out, Lab lab, Optional<String> hiddenSeed) {
         // The zip comes first: if it is refused, nothing is written.
