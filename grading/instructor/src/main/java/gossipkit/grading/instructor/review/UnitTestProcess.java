@@ -1,31 +1,30 @@
 package gossipkit.grading.instructor.review;
 
+import gossipkit.grading.core.base.WireText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.ClassNameFilter;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.TagFilter;
-import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /** Runs the tests that {@link UnitTestsReview} has compiled. A JVM of their own keeps them away from the grader. */
-public final class UnitTestProcess implements TestExecutionListener {
+public final class UnitTestProcess {
 
-    /** The line for a test that passed. That for a failure has class, line and message, with tabs between them. */
-    static final String PASSED = "passed";
+    record Results(long passed, List<Failure> failures) {}
 
-    private final List<String> results = new ArrayList<>();
+    record Failure(String className, int line, String message) {}
 
     private UnitTestProcess() {}
 
@@ -37,27 +36,25 @@ public final class UnitTestProcess implements TestExecutionListener {
                         ClassNameFilter.includeClassNamePatterns(".*\\." + arguments[1] + "\\..*Test"),
                         TagFilter.excludeTags("exhaustive"))
                 .build();
-        UnitTestProcess listener = new UnitTestProcess();
+        SummaryGeneratingListener listener = new SummaryGeneratingListener();
         LauncherFactory.create().execute(request, listener);
-        Files.write(Path.of(arguments[2]), listener.results);
+        TestExecutionSummary summary = listener.getSummary();
+        List<Failure> failures =
+                summary.getFailures().stream().map(UnitTestProcess::failure).toList();
+        Files.writeString(Path.of(arguments[2]), WireText.of(new Results(summary.getTestsSucceededCount(), failures)));
         System.exit(0);
     }
 
-    @Override
-    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-        if (result.getStatus() == TestExecutionResult.Status.FAILED) {
-            Throwable failure = result.getThrowable().orElseGet(AssertionError::new);
-            String type = classOf(test);
-            int line = Stream.of(failure.getStackTrace())
-                    .filter(frame -> frame.getClassName().equals(type))
-                    .mapToInt(StackTraceElement::getLineNumber)
-                    .findFirst()
-                    .orElse(0);
-            String message = failure instanceof AssertionError ? "" + failure.getMessage() : failure.toString();
-            results.add(type + "\t" + line + "\t" + message.replaceAll("\\s+", " "));
-        } else if (test.isTest() && result.getStatus() == TestExecutionResult.Status.SUCCESSFUL) {
-            results.add(PASSED);
-        }
+    private static Failure failure(TestExecutionSummary.Failure failed) {
+        Throwable failure = failed.getException();
+        String type = classOf(failed.getTestIdentifier());
+        int line = Stream.of(failure.getStackTrace())
+                .filter(frame -> frame.getClassName().equals(type))
+                .mapToInt(StackTraceElement::getLineNumber)
+                .findFirst()
+                .orElse(0);
+        String message = failure instanceof AssertionError ? "" + failure.getMessage() : failure.toString();
+        return new Failure(type, line, message);
     }
 
     private static String classOf(TestIdentifier test) {

@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.ThisJava;
+import gossipkit.grading.core.base.WireText;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.process.Program;
@@ -45,7 +46,6 @@ final class UnitTestsReview {
     private final Map<Path, Path> origins = new TreeMap<>();
 
     private final List<Flaw> flaws = new ArrayList<>();
-    private int passed;
 
     private UnitTestsReview(KitFolder kit, Lab lab, Path work) {
         this.kit = kit;
@@ -76,9 +76,7 @@ final class UnitTestsReview {
         }
         addSources("solution/src/main/java/gossipkit/solution/");
         Path classes = Files.createDirectory(work.resolve("classes"));
-        if (compile(classes)) {
-            run(classes);
-        }
+        long passed = compile(classes) ? run(classes) : 0;
         return Finding.of(PROMISE, passed + " tests", flaws);
     }
 
@@ -114,9 +112,9 @@ final class UnitTestsReview {
         return flaws.isEmpty();
     }
 
-    /** Runs the tests in the folder that Maven would run them in. */
-    private void run(Path classes) throws IOException {
-        Path results = work.resolve("results.txt");
+    /** Runs the tests in the folder that Maven would run them in, and returns how many passed. */
+    private long run(Path classes) throws IOException {
+        Path results = work.resolve("results.json");
         List<String> command = ThisJava.command();
         command.addAll(List.of("-ea", "-Djqwik.database=", "-D" + Subject.PROPERTY + "=gossipkit.solution.*"));
         command.addAll(List.of("-cp", classes + File.pathSeparator + classPath(), UnitTestProcess.class.getName()));
@@ -128,14 +126,9 @@ final class UnitTestsReview {
         if (!run.succeeded() || Files.notExists(results)) {
             throw new IOException(run.output().lines().findFirst().orElse("their process ended early"));
         }
-        for (String line : Files.readAllLines(results)) {
-            if (line.equals(UnitTestProcess.PASSED)) {
-                passed++;
-            } else {
-                String[] failure = line.split("\t", 3);
-                blame(sourceOf(failure[0]), Integer.parseInt(failure[1]), failure[2]);
-            }
-        }
+        UnitTestProcess.Results found = WireText.read(Files.readString(results), UnitTestProcess.Results.class);
+        found.failures().forEach(failure -> blame(sourceOf(failure.className()), failure.line(), failure.message()));
+        return found.passed();
     }
 
     private static String classPath() {
