@@ -69,11 +69,7 @@ public final class CourseReview {
             if (item.equals(Checks.GUARANTEES)) {
                 throw refusal(source.flaw("a guarantee cannot be hidden: name a task", "@Checks("));
             }
-            if (!items.contains(item)) {
-                throw refusal(source.flaw(
-                        "there is no task \"" + item + "\"" + NearestNames.orAll(item, items, "the tasks are"),
-                        "@Checks("));
-            }
+            requireAmong(items, "task", item, source, "@Checks(");
             if (Modifier.isAbstract(type.getModifiers())) {
                 throw refusal(source.flaw("the checks of an abstract class cannot run", declaration));
             }
@@ -112,18 +108,8 @@ public final class CourseReview {
 
     private void requireFit(KnownMutant mutant, LabFile diff) {
         Lab lab = Labs.whole(mutant.lab().id());
-        requireAmong(
-                diff,
-                "declared",
-                mutant.declared(),
-                "task",
-                lab.items().stream().map(Item::id).toList());
-        requireAmong(
-                diff,
-                "rule",
-                mutant.rule(),
-                "rule",
-                lab.rules().stream().map(Rule::id).toList());
+        requireAmong(lab.items().stream().map(Item::id).toList(), "task", mutant.declared(), diff, "\ndeclared:");
+        requireAmong(lab.rules().stream().map(Rule::id).toList(), "rule", mutant.rule(), diff, "\nrule:");
         try {
             subjects.mutants().module().sources(mutant, kit.solution(lab));
         } catch (UsageError | IOException e) {
@@ -133,12 +119,10 @@ public final class CourseReview {
         }
     }
 
-    private static void requireAmong(LabFile diff, String key, String value, String kind, List<String> known) {
+    private static void requireAmong(List<String> known, String kind, String value, LabFile file, String landmark) {
         if (!known.isEmpty() && !known.contains(value)) {
-            throw refusal(diff.flaw(
-                    "there is no " + kind + " \"" + value + "\""
-                            + NearestNames.orAll(value, known, "the " + kind + "s are"),
-                    "\n" + key + ":"));
+            String advice = NearestNames.orAll(value, known, "the " + kind + "s are");
+            throw refusal(file.flaw("there is no " + kind + " \"" + value + "\"" + advice, landmark));
         }
     }
 
