@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.base.PathOrder;
+import gossipkit.grading.core.base.PitFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.CheckCatalogue;
@@ -27,8 +28,8 @@ public final class PitLookup {
 
     private final KitFolder kit;
     private final PitCache cache;
-    private final List<PitXml> named = new ArrayList<>();
-    private final Optional<PitXml> ofMaven;
+    private final List<PitFile> named = new ArrayList<>();
+    private final Optional<PitFile> ofMaven;
 
     /**
      * @param files results of PIT for the references of any labs
@@ -39,21 +40,21 @@ public final class PitLookup {
         this.kit = kit;
         this.cache = new PitCache(kit);
         for (Path file : files) {
-            PitXml xml = PitXml.read(file);
-            if (Labs.all().stream().noneMatch(xml::covers)) {
+            PitFile xml = PitFile.read(file);
+            if (Labs.all().stream().noneMatch(lab -> PitXml.covers(xml, lab))) {
                 throw new UsageError(file + " has no mutation in a package gossipkit.solution.LAB of this kit:"
                         + " make it with mvn -Pmutation verify");
             }
             named.add(xml);
         }
-        named.sort(Comparator.comparing(PitXml::written).reversed());
+        named.sort(Comparator.comparing(PitFile::written).reversed());
         ofMaven = readIfComplete(kit.root().resolve(OF_MAVEN), warnings);
     }
 
     /** An interrupted build leaves half a file, which must not stand in the way of a new run. */
-    private static Optional<PitXml> readIfComplete(Path file, Consumer<String> warnings) {
+    private static Optional<PitFile> readIfComplete(Path file, Consumer<String> warnings) {
         try {
-            return Optional.of(file).filter(Files::exists).map(PitXml::read);
+            return Optional.of(file).filter(Files::exists).map(PitFile::read);
         } catch (UsageError e) {
             warnings.accept("ignored: " + e.getMessage());
             return Optional.empty();
@@ -112,21 +113,20 @@ public final class PitLookup {
                 .flatMap(xml -> ifCurrent(xml, target, checks));
     }
 
-    private static Optional<PitXml> about(PitTarget target, List<PitXml> files) {
+    private static Optional<PitFile> about(PitTarget target, List<PitFile> files) {
         return files.stream()
-                .filter(xml -> target.isReference() && xml.covers(target.lab()))
+                .filter(xml -> target.isReference() && PitXml.covers(xml, target.lab()))
                 .findFirst();
     }
 
-    private Optional<PitResults> ifCurrent(PitXml xml, PitTarget target, CheckCatalogue checks) {
+    private Optional<PitResults> ifCurrent(PitFile xml, PitTarget target, CheckCatalogue checks) {
         return isOlderThanASource(xml, target.lab())
                 ? Optional.empty()
-                : xml.results(
-                        PitXml.referencePackage(target.lab()), target.sources().files(), checks.checks());
+                : PitXml.results(xml, target.sources().files(), checks);
     }
 
     /** The sources are those of the reference and of the checks, without the starters and the other labs. */
-    private boolean isOlderThanASource(PitXml xml, Lab lab) {
+    private boolean isOlderThanASource(PitFile xml, Lab lab) {
         String foreign = Labs.names().stream()
                 .filter(other -> !other.equals(lab.id()) && !lab.over().containsKey(other))
                 // The simulator, which all labs share, uses the flagship's vocabulary.

@@ -50,23 +50,8 @@ public record PitMutation(
                 .filter(name -> path.endsWith("/" + name))
                 .max(Comparator.comparingInt(String::length))
                 .orElse(details.getFilename());
-        return of(
-                sources,
-                file,
-                details.getLineNumber(),
-                details.getMethod(),
-                details.getMutator(),
-                details.getDescription());
-    }
-
-    /** The same from the fields of PIT's XML. */
-    static PitMutation of(
-            SortedMap<String, String> sources,
-            String file,
-            int line,
-            String method,
-            String mutator,
-            String description) {
+        int line = details.getLineNumber();
+        String mutator = details.getMutator();
         String source = line < 1
                 ? ""
                 : sources.getOrDefault(file, "")
@@ -78,10 +63,10 @@ public record PitMutation(
                 file,
                 line,
                 source.strip(),
-                file.replace(".java", ".") + method,
+                file.replace(".java", ".") + details.getMethod(),
                 mutator.substring(mutator.lastIndexOf('.') + 1),
                 0,
-                description,
+                details.getDescription(),
                 "NOT_STARTED",
                 List.of(),
                 Optional.empty(),

@@ -1,14 +1,11 @@
 package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.base.PitFile;
-import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
-import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -18,47 +15,38 @@ import java.util.SortedMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.pitest.classinfo.ClassName;
+import org.pitest.mutationtest.engine.Location;
+import org.pitest.mutationtest.engine.MutationDetails;
+import org.pitest.mutationtest.engine.MutationIdentifier;
 
-/** PIT's {@code mutations.xml}, about any number of labs. The package of a mutated class tells its lab. */
+/** Interprets PIT's {@code mutations.xml}, about any number of labs. The package of a mutated class tells its lab. */
 final class PitXml {
 
     private static final Pattern TEST =
             Pattern.compile("\\[class:[^\\]]*?(\\w+)\\]((?:/\\[nested-class:\\w+\\])*)/\\[[\\w-]+:(\\w+)");
     private static final Pattern NO_CODE = Pattern.compile("(//|/\\*|\\*/|\\* @|import |package ).*|\\*?");
 
-    private final PitFile file;
+    private PitXml() {}
 
-    private PitXml(PitFile file) {
-        this.file = file;
+    /** Whether the file has mutations of that lab's reference. */
+    static boolean covers(PitFile file, Lab lab) {
+        return !ofReference(file, lab).isEmpty();
     }
 
-    /** @throws UsageError if there is no such file, or PIT has not written it to the end */
-    static PitXml read(Path file) {
-        return new PitXml(PitFile.read(file));
-    }
-
-    FileTime written() {
-        return file.written();
-    }
-
-    /** Whether it has mutations of that lab's reference. */
-    boolean covers(Lab lab) {
-        return !file.in(referencePackage(lab)).isEmpty();
-    }
-
-    static String referencePackage(Lab lab) {
-        return "gossipkit.solution." + lab;
+    private static List<PitFile.Entry> ofReference(PitFile file, Lab lab) {
+        return file.in("gossipkit.solution." + lab);
     }
 
     /**
-     * The mutations in one package, in the order of the sources: PIT's own order depends on its threads.
+     * The mutations of a lab's reference, in the order of the sources: PIT's own order depends on its threads.
      *
      * @param sources the text of the mutated files, by name
      * @param checks the checks that may be named as killers
      * @return empty if a mutation is in a line that has no code: then PIT has seen other sources
      */
-    Optional<PitResults> results(String packageName, SortedMap<String, String> sources, Collection<CheckInfo> checks) {
-        Map<String, String> checkIds = checks.stream()
+    static Optional<PitResults> results(PitFile file, SortedMap<String, String> sources, CheckCatalogue checks) {
+        Map<String, String> checkIds = checks.checks().stream()
                 .collect(Collectors.toMap(
                         check -> testName(
                                 check.type().getSimpleName(),
@@ -69,16 +57,10 @@ final class PitXml {
                         CheckInfo::id,
                         (one, other) -> one));
         List<PitMutation> mutations = new ArrayList<>();
-        List<PitFile.Entry> entries = new ArrayList<>(file.in(packageName));
+        List<PitFile.Entry> entries = new ArrayList<>(ofReference(file, checks.lab()));
         entries.sort(Comparator.comparingInt(PitFile.Entry::index));
         for (PitFile.Entry entry : entries) {
-            PitMutation mutation = PitMutation.of(
-                    sources,
-                    entry.text("sourceFile"),
-                    entry.line(),
-                    entry.text("mutatedMethod"),
-                    entry.text("mutator"),
-                    entry.text("description"));
+            PitMutation mutation = PitMutation.of(details(entry), sources);
             if (NO_CODE.matcher(mutation.source()).matches()) {
                 return Optional.empty();
             }
@@ -89,6 +71,13 @@ final class PitXml {
                 .thenComparingInt(PitMutation::line)
                 .thenComparing(PitMutation::key));
         return Optional.of(new PitResults(List.copyOf(mutations)));
+    }
+
+    private static MutationDetails details(PitFile.Entry entry) {
+        ClassName type = ClassName.fromString(entry.text("mutatedClass"));
+        Location method = Location.location(type, entry.text("mutatedMethod"), entry.text("methodDescription"));
+        MutationIdentifier id = new MutationIdentifier(method, entry.index(), entry.text("mutator"));
+        return new MutationDetails(id, entry.text("sourceFile"), entry.text("description"), entry.line(), 0);
     }
 
     /** The ids of the checks in a list of tests that PIT separates by bars, sorted. */

@@ -14,6 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.pitest.classinfo.ClassName;
+import org.pitest.mutationtest.engine.Location;
+import org.pitest.mutationtest.engine.MutationDetails;
+import org.pitest.mutationtest.engine.MutationIdentifier;
 
 class InstructorReportTest {
 
@@ -120,8 +124,10 @@ class InstructorReportTest {
 
     @Test
     void anExclusionHoldsWhateverNumberTheCompilerGivesALambda() {
-        PitMutation mutation = PitMutation.of(
-                SmallReport.sources(SmallReport.SOURCE), "Pinger.java", 3, "lambda$one$7", "a.MathMutator", "");
+        Location lambda = Location.location(ClassName.fromString("a.Pinger"), "lambda$one$7", "()I");
+        MutationDetails details =
+                new MutationDetails(new MutationIdentifier(lambda, 1, "a.MathMutator"), "Pinger.java", "", 3, 0);
+        PitMutation mutation = PitMutation.of(details, SmallReport.sources(SmallReport.SOURCE));
 
         assertThat(SmallReport.exclusions("Pinger.lambda$one$0 | MathMutator | return 1; ", "\tWhy.")
                         .find(mutation.with("SURVIVED", List.of(), Optional.empty()))

@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.mutation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gossipkit.grading.core.base.PitFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
@@ -109,11 +110,7 @@ class PitResultsTest {
     }
 
     private static Optional<PitResults> results(Path file) {
-        return PitXml.read(file)
-                .results(
-                        "gossipkit.solution.swim",
-                        SmallReport.sources(SmallReport.SOURCE),
-                        CheckCatalogue.of(Swim.LAB).checks());
+        return PitXml.results(PitFile.read(file), SmallReport.sources(SmallReport.SOURCE), CheckCatalogue.of(Swim.LAB));
     }
 
     private Path file(String detected, String status, int line, String tests) throws IOException {
