@@ -64,6 +64,15 @@ public final class CodeSources {
         return files;
     }
 
+    /** Writes files below a folder, by their paths from there. */
+    public static void write(Map<String, byte[]> contents, Path folder) throws IOException {
+        for (Map.Entry<String, byte[]> entry : contents.entrySet()) {
+            Path file = folder.resolve(entry.getKey());
+            Files.createDirectories(file.getParent());
+            Files.write(file, entry.getValue());
+        }
+    }
+
     /** The contents of the wanted files in a folder or jar, by their paths in it. */
     public static SortedMap<String, byte[]> contents(Path place, Predicate<String> wanted) throws IOException {
         SortedMap<String, byte[]> contents = new TreeMap<>();

@@ -156,11 +156,7 @@ public final class ImportedClasses {
 
     /** Writes the resources as files, since tests turn their URLs into paths. */
     public void writeResources(Path folder) throws IOException {
-        for (Map.Entry<String, byte[]> resource : resources.entrySet()) {
-            Path file = folder.resolve(resource.getKey());
-            Files.createDirectories(file.getParent());
-            Files.write(file, resource.getValue());
-        }
+        CodeSources.write(resources, folder);
     }
 
     /** A folder with the resources that lasts as long as this process; empty if there are none. */

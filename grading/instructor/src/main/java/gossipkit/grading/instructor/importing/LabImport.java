@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.importing;
 
+import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.UsageError;
@@ -16,12 +17,14 @@ import java.io.File;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import javax.lang.model.SourceVersion;
@@ -152,19 +155,13 @@ public final class LabImport {
                 .diffs()
                 .forEach((id, diff) ->
                         texts.put("mutants/src/main/resources/gossipkit/mutants/" + lab + "/" + id + ".diff", diff));
-        for (Map.Entry<String, String> file : texts.entrySet()) {
-            Files.writeString(withParents(folder.resolve(file.getKey())), file.getValue());
-        }
+        Map<String, byte[]> contents = new TreeMap<>();
+        texts.forEach((path, text) -> contents.put(path, text.getBytes(StandardCharsets.UTF_8)));
         for (Map.Entry<String, Path> file :
                 exercise.folder().resources(exercise.with(Role.TEST)).entrySet()) {
-            Files.copy(
-                    file.getValue(),
-                    withParents(folder.resolve(files.resourcePath(ImportedClasses.RESOURCES + file.getKey()))));
+            String path = files.resourcePath(ImportedClasses.RESOURCES + file.getKey());
+            contents.put(path, Files.readAllBytes(file.getValue()));
         }
-    }
-
-    private static Path withParents(Path file) throws IOException {
-        Files.createDirectories(file.getParent());
-        return file;
+        CodeSources.write(contents, folder);
     }
 }

@@ -1,12 +1,12 @@
 package gossipkit.grading.instructor.mutation;
 
+import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.linking.ImportedClasses;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.remote.host.Coverage;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -93,11 +93,9 @@ final class PitMutants {
     /** Some filters read all classes, and want them as files. */
     private MutationInterceptor filters(Path folder, ClassByteArraySource classes, TestPrioritiser tests)
             throws IOException {
-        for (Map.Entry<String, byte[]> type : original.classes().entrySet()) {
-            Path file = folder.resolve(type.getKey().replace('.', '/') + ".class");
-            Files.createDirectories(file.getParent());
-            Files.write(file, type.getValue());
-        }
+        Map<String, byte[]> files = new HashMap<>();
+        original.classes().forEach((name, bytes) -> files.put(name.replace('.', '/') + ".class", bytes));
+        CodeSources.write(files, folder);
         ReportOptions options = new ReportOptions();
         options.setClassPathElements(List.of(folder.toString()));
         options.setCodePaths(List.of(folder.toString()));

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.publish;
 
+import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.Lab;
 import java.io.IOException;
@@ -50,11 +51,7 @@ record RuntimeZip(String name, String folder, List<Placed> files) {
             Files.createDirectories(kit.resolve("exercise"));
             Path lib = Files.createDirectories(kit.resolve("grading/lib"));
             add(kit.resolve(SCRIPT.path()), SCRIPT.text(lab));
-            for (Map.Entry<String, byte[]> jar : jars.entrySet()) {
-                Path to = lib.resolve(jar.getKey());
-                Files.createDirectories(to.getParent());
-                Files.write(to, jar.getValue());
-            }
+            CodeSources.write(jars, lib);
             if (hiddenSeed.isPresent()) {
                 Path secret = Files.writeString(kit.resolve("hidden-seed"), hiddenSeed.get());
                 Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
