@@ -53,19 +53,11 @@ public final class Card {
         addItems(validation.withArray("items"), lab.exercise().items());
         addItems(validation.withArray("bonus_items"), lab.bonusItems());
         for (Path variant : Samples.folders(kit.variants(lab))) {
-            validation
-                    .withArray("expected_pass")
-                    .addObject()
-                    .put("subject", path(kit, variant))
-                    .put("score", 100.0);
+            expect(card, "pass", path(kit, variant)).put("score", 100.0);
         }
         for (KnownMutant mutant : KnownMutants.of(lab, mutants)) {
             deploy.withObject("files").put(path(kit, kit.diff(mutant)), mutant.title());
-            validation
-                    .withArray("expected_fail")
-                    .addObject()
-                    .put("subject", mutant.argument())
-                    .put("item", mutant.declared());
+            expect(card, "fail", mutant.argument()).put("item", mutant.declared());
         }
         return card;
     }
@@ -104,6 +96,12 @@ public final class Card {
             }
         });
         return own;
+    }
+
+    /** Adds a subject to those that must "pass" or "fail", and returns its entry. */
+    static ObjectNode expect(ObjectNode card, String outcome, String subject) {
+        ArrayNode expected = card.withArray("/deploy/validation/expected_" + outcome);
+        return expected.addObject().put("subject", subject);
     }
 
     private static void addItems(ArrayNode array, List<Item> items) {

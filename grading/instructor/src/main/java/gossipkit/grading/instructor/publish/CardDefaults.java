@@ -6,7 +6,6 @@ import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.Subject;
-import gossipkit.grading.core.submission.Subjects;
 import java.time.Duration;
 
 /** What the {@link Card} of a lab says where its author has written nothing else. */
@@ -35,11 +34,10 @@ final class CardDefaults {
         if (!lab.exercise().hasInterface()) {
             deploy.withObject("files").remove("exercise/src/main/java/gossipkit/" + lab);
         }
-        Subjects subjects = new Subjects(kit);
-        ObjectNode validation = deploy.withObject("validation");
-        ObjectNode reference = expect(validation, "expected_pass", subjects.reference(lab), 100.0);
+        ObjectNode reference = Card.expect(card, "pass", Subject.Reference.argumentFor(lab));
+        reference.put("score", 100.0);
         lab.bonus().ifPresent(bonus -> reference.put("bonus", 100.0));
-        expect(validation, "expected_fail", subjects.starter(lab), 0.0);
+        Card.expect(card, "fail", Subject.Starter.argumentFor(lab)).put("score", 0.0);
         return card;
     }
 
@@ -52,13 +50,5 @@ final class CardDefaults {
                 .put("language", "java")
                 .put("duration_minutes", Duration.ofHours(hours.pass()).toMinutes())
                 .put("duration_info", hours.pass() + " hours to pass, and " + hours.all() + " hours for 100 points.");
-    }
-
-    private static ObjectNode expect(ObjectNode validation, String list, Subject subject, double score) {
-        return validation
-                .withArray(list)
-                .addObject()
-                .put("subject", subject.argument())
-                .put("score", score);
     }
 }
