@@ -42,6 +42,13 @@ public final class Ungradable extends Exception {
         return new GraderFault(subject + " cannot be graded: " + getMessage(), this);
     }
 
+    /** @throws GraderFault if the grader or the machine is to blame */
+    public void requireSubjectAtFault() {
+        if (verdict == Verdict.GRADER_ERROR) {
+            throw asFault();
+        }
+    }
+
     /** Reads, compiles or loads a subject. */
     @FunctionalInterface
     public interface Attempt<T> {

@@ -110,9 +110,7 @@ public record HuntMarker(
     }
 
     private static Optional<String> reason(Ungradable why) throws Ungradable {
-        if (why.verdict() == Verdict.GRADER_ERROR) {
-            throw why.asFault();
-        }
+        why.requireSubjectAtFault();
         if (!why.verdict().hasScore()) {
             throw why;
         }

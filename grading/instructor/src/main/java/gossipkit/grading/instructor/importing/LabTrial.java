@@ -4,7 +4,6 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
@@ -96,10 +95,9 @@ public final class LabTrial {
             return new LabTrial(catalogue.lab(), new TrialBench(new Subjects(), process))
                     .run(catalogue.checks(), folder, progress);
         } catch (Ungradable why) {
-            throw why.verdict() == Verdict.GRADER_ERROR
-                    ? why.asFault()
-                    : new UsageError(why.subject() + " cannot be graded: " + why.reason()
-                            + "\nCorrect that. It can use the JDK and the given classes, but no library and no test.");
+            why.requireSubjectAtFault();
+            throw new UsageError(why.subject() + " cannot be graded: " + why.reason()
+                    + "\nCorrect that. It can use the JDK and the given classes, but no library and no test.");
         }
     }
 

@@ -1,7 +1,6 @@
 package gossipkit.grading.instructor.importing;
 
 import gossipkit.grading.core.base.ClassFiles;
-import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.linking.ImportedClasses;
 import gossipkit.grading.core.submission.LinkedSubject;
@@ -93,9 +92,7 @@ public final class MutantSearch {
                     .ifPresent(killer -> keep(mutation, killer, files));
             return true;
         } catch (Ungradable why) {
-            if (why.verdict() == Verdict.GRADER_ERROR) {
-                throw why.asFault();
-            }
+            why.requireSubjectAtFault();
             return false;
         }
     }

@@ -1,7 +1,5 @@
 package gossipkit.grading.instructor.review;
 
-import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.submission.KitFolder;
@@ -75,17 +73,10 @@ final class ClassesReview {
         try (LoadedSubject loaded = subjects.load(subjects.find(folder))) {
             return loaded.bonus().problem().map(why -> Flaw.parse(folder, why)).orElse(List.of());
         } catch (Ungradable why) {
-            return Flaw.parse(folder, reasonOf(why)).stream()
+            why.requireSubjectAtFault();
+            return Flaw.parse(folder, why.reason()).stream()
                     .map(flaw -> flaw.file().equals(folder) ? new Flaw(file, flaw.text()) : flaw)
                     .toList();
         }
-    }
-
-    /** @throws GraderFault if the machine is at fault, and not the lab */
-    static String reasonOf(Ungradable why) {
-        if (why.verdict() == Verdict.GRADER_ERROR) {
-            throw why.asFault();
-        }
-        return why.reason();
     }
 }

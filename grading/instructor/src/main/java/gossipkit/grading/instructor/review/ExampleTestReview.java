@@ -55,7 +55,8 @@ final class ExampleTestReview {
                     .toList();
             return Finding.of(PROMISE, "line " + line + " of README.md", flaws);
         } catch (Ungradable why) {
-            List<Flaw> flaws = Flaw.parse(page.path().resolveSibling(FILE), ClassesReview.reasonOf(why)).stream()
+            why.requireSubjectAtFault();
+            List<Flaw> flaws = Flaw.parse(page.path().resolveSibling(FILE), why.reason()).stream()
                     .map(flaw -> new Flaw(page.path(), Math.max(line, flaw.line()), flaw.text()))
                     .toList();
             return Finding.of(PROMISE, "", flaws);

@@ -69,7 +69,8 @@ final class HuntReview {
                         : Optional.empty();
             }
         } catch (Ungradable why) {
-            return ClassesReview.reasonOf(why).lines().findFirst().map(first -> "with this bug: " + first);
+            why.requireSubjectAtFault();
+            return why.reason().lines().findFirst().map(first -> "with this bug: " + first);
         }
     }
 

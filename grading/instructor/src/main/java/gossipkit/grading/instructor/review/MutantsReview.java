@@ -83,7 +83,8 @@ final class MutantsReview {
             String why = misfit.getMessage().replaceAll("^\\S+\\.diff: |: nothing there reads .*", "");
             return Optional.of(why + "; run " + command + " --refresh");
         } catch (Ungradable why) {
-            String first = ClassesReview.reasonOf(why).lines().findFirst().orElse("");
+            why.requireSubjectAtFault();
+            String first = why.reason().lines().findFirst().orElse("");
             return Optional.of(first + "; open it with " + command + " --new " + mutant.id());
         } catch (IOException e) {
             throw new GraderFault("the reference of " + lab + " cannot be read: " + e.getMessage(), e);
