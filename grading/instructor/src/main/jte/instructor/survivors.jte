@@ -26,7 +26,7 @@
 @endif
 To see which mutations survive, add <code>--with-pit</code>, or run <code>mvn -Pmutation verify</code> and write this report again.</p>
 @endif
-@for(MutantResult result : page.report().survivors())
+@for(MutantResult result : page.report().matrix().survivors())
 <p><a class="mono" href="${page.link(result)}">${result.mutant().id()}</a> ${result.mutant().title()} @template.piece.badge(text = result.status().name(), tone = Tone.BAD)</p>
 @endfor
 @template.instructor.mutations(pit = pit, open = true)

@@ -57,7 +57,7 @@ public final class InstructorMarkdown {
     }
 
     private static String survivors(InstructorReport report) {
-        List<String> open = report.survivors().stream()
+        List<String> open = report.matrix().survivors().stream()
                 .map(result -> "`mutant:" + result.mutant().id() + "`: "
                         + result.mutant().title() + " (" + result.status() + ")")
                 .collect(Collectors.toList());

@@ -31,21 +31,12 @@ public record InstructorReport(
         SortedMap<String, String> sources,
         Optional<List<String>> changes) {
 
-    /**
-     * The report, not yet compared with an earlier one.
-     *
-     * @param mutants makes the mutants' sources
-     * @throws Ungradable if a mutant cannot be made
-     */
-    public static InstructorReport of(
-            KillMatrix matrix, PitFindings pit, SubjectSources reference, KnownMutants mutants) throws Ungradable {
+    /** The report, not yet compared with an earlier one. */
+    static InstructorReport of(KillMatrix matrix, PitFindings pit, SubjectSources reference, KnownMutants mutants) {
         Map<String, Difference> differences = new TreeMap<>();
         for (MutantResult result : matrix.mutants()) {
-            String id = result.mutant().id();
-            differences.put(
-                    id,
-                    Difference.of(
-                            reference.files(), mutants.sources(result.mutant()).files()));
+            SubjectSources mutant = Ungradable.orFault(() -> mutants.sources(result.mutant()));
+            differences.put(result.mutant().id(), Difference.of(reference.files(), mutant.files()));
         }
         return new InstructorReport(matrix, differences, pit, reference.files(), Optional.empty());
     }
@@ -79,14 +70,7 @@ public record InstructorReport(
 
     /** The share of the known mutants that is killed. */
     public Score score() {
-        return new Score((int) matrix.killed(), matrix.mutants().size());
-    }
-
-    /** The known mutants that no check caught. */
-    public List<MutantResult> survivors() {
-        return matrix.mutants().stream()
-                .filter(result -> result.status() != MutantResult.Status.KILLED)
-                .toList();
+        return new Score(matrix.killed(), matrix.mutants().size());
     }
 
     /** The ids of the rules that no check checks. */
@@ -107,7 +91,7 @@ public record InstructorReport(
 
     /** How many known mutants and mutations survive without an exclusion. */
     public long openSurvivors() {
-        return survivors().size() + pit.openSurvivors();
+        return matrix.survivors().size() + pit.openSurvivors();
     }
 
     /** The same in words, which say so if PIT may find more. */

@@ -15,10 +15,15 @@ import java.util.stream.Stream;
 public record KillMatrix(long seed, int seeds, GradeReport reference, List<MutantResult> mutants) {
 
     /** How many were killed. */
-    public long killed() {
+    public int killed() {
+        return mutants.size() - survivors().size();
+    }
+
+    /** The mutants that no check caught. */
+    public List<MutantResult> survivors() {
         return mutants.stream()
-                .filter(result -> result.status() == MutantResult.Status.KILLED)
-                .count();
+                .filter(result -> result.status() != MutantResult.Status.KILLED)
+                .toList();
     }
 
     /** The share of the mutants whose first failure names the rule in their header. */

@@ -8,7 +8,6 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.SubjectSources;
-import gossipkit.grading.core.submission.Ungradable;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +30,7 @@ public final class LabReports {
     public InstructorReport of(Lab lab, MutantRun run, PitFindings pit, Progress progress) {
         SubjectSources reference = PitTarget.reference(lab, kit).sources();
         KillMatrix matrix = matrix(reference, KnownMutants.of(lab, mutants.list()), run, progress);
-        return Ungradable.orFault(() -> InstructorReport.of(matrix, pit, reference, mutants));
+        return InstructorReport.of(matrix, pit, reference, mutants);
     }
 
     KillMatrix matrix(SubjectSources reference, List<KnownMutant> known, MutantRun run, Progress progress) {
