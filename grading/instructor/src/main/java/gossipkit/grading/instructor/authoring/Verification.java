@@ -85,15 +85,14 @@ public final class Verification {
      *
      * @param listener told about each finding as it is made
      * @param progress told what is being done, in a few words
-     * @return whether all promises are kept
      * @throws GraderFault if a promise could not be examined
      */
-    public boolean run(Consumer<Finding> listener, Consumer<String> progress) {
+    public void run(Consumer<Finding> listener, Consumer<String> progress) {
         List<Supplier<Finding>> all = new ArrayList<>(List.of(this::reference, this::starter));
-        if (!Samples.trivial(lab, subjects.kit(), subjects).isEmpty()) {
+        if (!Samples.folders(subjects.kit().trivial(lab)).isEmpty()) {
             all.add(this::trivialSubjects);
         }
-        if (!Samples.variants(lab, subjects.kit(), subjects).isEmpty()) {
+        if (!Samples.folders(subjects.kit().variants(lab)).isEmpty()) {
             all.add(() -> soak.variants(doing));
         }
         all.add(() -> kills.killed(mutants, "each mutant", doing));
@@ -101,30 +100,26 @@ public final class Verification {
             all.add(kills::classicMistakes);
         }
         all.addAll(List.of(this::reportsAgree, this::sameBytesElsewhere, this::sameInBothIsolations));
-        return run(all, listener, progress);
+        run(all, listener, progress);
     }
 
     /**
      * As {@link #run}, but only what shows that the kit works on this machine: reference, starter, classic mistakes.
      */
-    public boolean runQuickly(Consumer<Finding> listener, Consumer<String> progress) {
+    public void runQuickly(Consumer<Finding> listener, Consumer<String> progress) {
         List<KnownMutant> ofSheet = mutants.stream()
                 .filter(mutant -> mutant.origin().equals("sheet"))
                 .toList();
         Supplier<Finding> killed = () -> kills.killed(ofSheet, "each mutant with a classic mistake", doing);
-        return run(List.of(this::reference, this::starter, killed), listener, progress);
+        run(List.of(this::reference, this::starter, killed), listener, progress);
     }
 
-    private boolean run(List<Supplier<Finding>> examinations, Consumer<Finding> listener, Consumer<String> progress) {
-        boolean kept = true;
+    private void run(List<Supplier<Finding>> examinations, Consumer<Finding> listener, Consumer<String> progress) {
         for (Supplier<Finding> examination : examinations) {
             String step = "step " + (examinations.indexOf(examination) + 1) + " of " + examinations.size();
             doing = what -> progress.accept(step + ", " + what);
-            Finding finding = examination.get();
-            listener.accept(finding);
-            kept &= finding.kept();
+            listener.accept(examination.get());
         }
-        return kept;
     }
 
     private Finding reference() {

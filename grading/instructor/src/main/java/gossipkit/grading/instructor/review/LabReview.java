@@ -62,7 +62,7 @@ public final class LabReview {
         if (checks.isEmpty() || !samplesCompile || !mutantsApply || !crosses) {
             return stop();
         }
-        kept &= verification(checks.get(), seeds).run(listener, progress);
+        verification(checks.get(), seeds).run(this::tell, progress);
         if (lab.isImported()) {
             OptionalParts.missing(kit, checks.get()).forEach(this::tell);
             return kept;
@@ -87,7 +87,8 @@ public final class LabReview {
         if (!crossing.kept() && !tell(crossing) || !tell(classes.starterAndReference()) || checks.isEmpty()) {
             return stop();
         }
-        return verification(checks.get(), seeds).runQuickly(listener, progress);
+        verification(checks.get(), seeds).runQuickly(this::tell, progress);
+        return kept;
     }
 
     private Optional<CheckCatalogue> checks() {

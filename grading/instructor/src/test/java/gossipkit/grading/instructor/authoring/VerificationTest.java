@@ -34,9 +34,8 @@ class VerificationTest {
         List<KnownMutant> mutants = KnownMutants.of(lab, new KnownMutants(kit).list());
         Verification verification = new Verification(new Subjects(kit), mutants, CheckCatalogue.of(lab), 1);
         List<Finding> findings = new ArrayList<>();
-        boolean kept = verification.run(findings::add, what -> {});
+        verification.run(findings::add, what -> {});
         assertThat(findings).hasSizeGreaterThan(5).allMatch(Finding::kept);
-        assertThat(kept).isTrue();
     }
 
     @Test
