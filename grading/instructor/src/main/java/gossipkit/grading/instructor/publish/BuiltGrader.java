@@ -209,7 +209,7 @@ final class BuiltGrader {
         if (module.equals("gossipkit-learners")) {
             MODULES.keySet().stream()
                     .filter(other -> !other.equals(module))
-                    .map(other -> dependency(GROUP, other, version))
+                    .map(other -> dependency(pathOf(other, version)))
                     .forEach(needed::add);
             libraries.keySet().forEach(jar -> needed.add(dependency(jar)));
         }
@@ -230,10 +230,8 @@ final class BuiltGrader {
         String[] parts = jar.split("/");
         int last = parts.length - 1;
         String group = Stream.of(parts).limit(last - 2).collect(Collectors.joining("."));
-        return dependency(group, parts[last - 2], parts[last - 1]);
-    }
-
-    private static String dependency(String group, String artifact, String version) {
+        String artifact = parts[last - 2];
+        String version = parts[last - 1];
         return "    <dependency><groupId>" + group + "</groupId><artifactId>" + artifact + "</artifactId><version>"
                 + version + "</version></dependency>\n";
     }
