@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Writes the learners' repository. */
 public final class Handout {
@@ -97,17 +96,11 @@ public final class Handout {
     }
 
     private static void requireEmpty(Path folder) {
-        if (!Files.exists(folder)) {
-            return;
+        String[] entries = folder.toFile().list();
+        boolean isEmptyFolder = entries != null && entries.length == 0;
+        if (Files.exists(folder) && !isEmptyFolder) {
+            throw new UsageError(folder + " is not empty: name a new folder, or add --update if it is a handout");
         }
-        try (Stream<Path> entries = Files.list(folder)) {
-            if (entries.findAny().isEmpty()) {
-                return;
-            }
-        } catch (IOException notAFolder) {
-            // Said below.
-        }
-        throw new UsageError(folder + " is not empty: name a new folder, or add --update if it is a handout");
     }
 
     /** On the same disk, so that it can be moved; not a temporary folder of the system's: those are for one user. */
