@@ -68,31 +68,29 @@ public record CourseSummary(Lab lab, Lab card) {
         }
         List<Item> needed = Prerequisites.of(card).ofGuarantees();
         String tasks = needed.stream().map(Item::task).collect(Collectors.joining(", ", "tasks ", ""));
-        int worth = needed.stream()
-                .flatMap(item -> lab.item(item.id()).stream())
-                .mapToInt(Item::points)
-                .sum();
+        int worth = pointsOf(needed);
         boolean lacksTask = needed.stream().anyMatch(dropped()::contains);
         if (lab.terms().drops(Item.GUARANTEES.id())) {
             lines.add("the guarantees are not checked" + (lacksTask ? ": they need " + tasks : "")
                     + ". \"guarantees: true\" checks them");
         } else if (!lab.guarantees().isEmpty() && lacksTask) {
             lines.add("the guarantees need " + tasks + ", so a learner who skips a dropped one may not pass");
-        } else if (!lab.guarantees().isEmpty() && reachesPassMarkEarlier(worth)) {
+        } else if (!lab.guarantees().isEmpty() && reachesPassMarkEarlier(needed)) {
             lines.add("the guarantees need " + tasks + ", which are worth " + worth + " points, so " + lab.passMark()
                     + " points alone may not pass. \"guarantees: false\" changes that");
         }
         return lines;
     }
 
-    private boolean reachesPassMarkEarlier(int worth) {
-        List<Item> needed = Prerequisites.of(card).ofGuarantees();
-        return !needed.isEmpty()
-                && worth
-                                - lab.item(needed.get(needed.size() - 1).id())
-                                        .orElseThrow()
-                                        .points()
-                        >= lab.passMark();
+    private boolean reachesPassMarkEarlier(List<Item> needed) {
+        return !needed.isEmpty() && pointsOf(needed.subList(0, needed.size() - 1)) >= lab.passMark();
+    }
+
+    private int pointsOf(List<Item> tasks) {
+        return tasks.stream()
+                .flatMap(item -> lab.item(item.id()).stream())
+                .mapToInt(Item::points)
+                .sum();
     }
 
     private List<Item> dropped() {

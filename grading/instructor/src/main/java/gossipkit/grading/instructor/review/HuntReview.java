@@ -3,7 +3,7 @@ package gossipkit.grading.instructor.review;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Grader;
-import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
@@ -46,25 +46,23 @@ final class HuntReview {
             return Finding.of(PROMISE, "", Flaw.parse(file.path(), misfit.getMessage()));
         }
         Grader grader = equipment.outcomes(lab);
-        CheckCatalogue checks = equipment.checks().apply(lab);
         List<Flaw> flaws = new ArrayList<>();
         for (Bug bug : bugs.subList(0, Math.min(gradedMax, bugs.size()))) {
             String id = bug.mutant().id();
             doing.accept("the bug " + id);
-            problemOf(bug, grader, checks).ifPresent(what -> flaws.add(file.flaw(what, " " + id + ":")));
+            problemOf(bug, grader).ifPresent(what -> flaws.add(file.flaw(what, " " + id + ":")));
         }
         return Finding.of(PROMISE, bugs.size() + " bugs", flaws);
     }
 
-    private Optional<String> problemOf(Bug bug, Grader grader, CheckCatalogue checks) {
+    private Optional<String> problemOf(Bug bug, Grader grader) {
         String item = bug.mutant().declared();
         try {
             // First as it was written: only a source without errors can be rearranged.
             equipment.subjects().compile(sources(bug, bug.source()));
             try (LoadedSubject subject = equipment.subjects().load(sources(bug, bug.rearranged(SEED)))) {
-                return grader.firstKiller(
-                                        subject, SEED, checks.of(lab.item(item).orElseThrow()))
-                                .isEmpty()
+                List<CheckInfo> checks = grader.catalogue().of(lab.item(item).orElseThrow());
+                return grader.firstKiller(subject, SEED, checks).isEmpty()
                         ? Optional.of("with this bug, the variant passes the task " + item)
                         : Optional.empty();
             }

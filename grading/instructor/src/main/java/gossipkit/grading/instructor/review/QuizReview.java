@@ -18,9 +18,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** The questions, the key and the blank sheet of a lab's quiz fit each other. */
 final class QuizReview {
@@ -76,15 +75,14 @@ final class QuizReview {
                     if (answers.size() < questions.size()) {
                         flaws.add(new Flaw(quiz.learnersKey(), "question " + (answers.size() + 1) + " has no answer"));
                     }
-                    answers.stream()
-                            .collect(
-                                    Collectors.groupingBy(AnswerKey.Answer::right, TreeMap::new, Collectors.counting()))
-                            .forEach((letter, count) -> {
-                                if (count * PERCENT
-                                        >= (long) questions.size() * quiz.lab().passMark()) {
-                                    flaws.add(new Flaw(quiz.page(), "a learner passes who always answers " + letter));
-                                }
-                            });
+                    List<String> letters =
+                            answers.stream().map(AnswerKey.Answer::right).toList();
+                    int needed = questions.size() * quiz.lab().passMark();
+                    for (String letter : new TreeSet<>(letters)) {
+                        if (Collections.frequency(letters, letter) * PERCENT >= needed) {
+                            flaws.add(new Flaw(quiz.page(), "a learner passes who always answers " + letter));
+                        }
+                    }
                 });
     }
 
