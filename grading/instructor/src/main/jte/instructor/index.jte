@@ -25,7 +25,7 @@
 <th scope="col">rules without a check</th>
 <th scope="col">since the last report</th>
 <th scope="col">first failure names the rule</th>
-<th scope="col">changed line among the suspects</th>
+<th scope="col">changed line among the suspicious lines</th>
 </tr></thead>
 <tbody>
 @for(InstructorReport report : page.reports())
@@ -52,14 +52,14 @@
 <section class="card stack" id="legend">
 <h2>What the columns mean</h2>
 <dl class="facts">
-<dt>written mutants</dt><dd>Mistakes that come with the kit. One is killed when a check fails on it.</dd>
+<dt>written mutants</dt><dd>Mutants that come with the kit. One is killed when a check fails on it.</dd>
 <dt>PIT on the reference</dt><dd>Small automatic changes of the reference: killed / all. If the checks were tuned on these mutants, the score overstates what they catch.</dd>
 <dt>PIT on the variants</dt><dd>The same for other correct implementations. A variant that the checks were not tuned on gives the better estimate.</dd>
 <dt>excluded</dt><dd>Survivors with a written reason why no check should kill them. <code>--min-score</code> judges the score without them.</dd>
 @template.instructor.kinds()
 <dt>open survivors</dt><dd>Mutants that no check kills, and that have no valid exclusion.</dd>
 <dt>first failure names the rule</dt><dd>Written mutants whose report begins with the rule that they break. For the others, a learner would start looking in the wrong place.</dd>
-<dt>changed line among the suspects</dt><dd>Written mutants for which one of the five suspect lines in a learner's report is a line that the mutant changes.</dd>
+<dt>changed line among the suspicious lines</dt><dd>Written mutants for which one of the five suspicious lines in a learner's report is a line that the mutant changes.</dd>
 </dl>
 </section>
 </main>

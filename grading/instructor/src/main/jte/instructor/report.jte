@@ -33,7 +33,7 @@
 @for(var result : report.matrix().misleading())
 <p><a class="mono" href="${page.link(result)}">${result.mutant().id()}</a> ${result.firstFailureText()}</p>
 @endfor
-<p>A changed line is among the five suspect lines: ${report.matrix().suspects().toString()}.</p>
+<p>A changed line is among the five suspicious lines: ${report.matrix().suspects().toString()}.</p>
 </section>
 <section class="card stack" id="changes">
 <h2>Since the last report</h2>

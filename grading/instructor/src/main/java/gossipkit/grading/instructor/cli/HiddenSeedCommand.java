@@ -44,7 +44,7 @@ final class HiddenSeedCommand extends Subcommand {
             Files.writeString(Files.createFile(out, OwnerOnly.file()), secret + "\n");
         } catch (FileAlreadyExistsException e) {
             throw new UsageError(
-                    out + " exists already. Grades may depend on its secret: keep it, or name another file", e);
+                    out + " exists already. Grades may depend on its hidden seed: keep it, or name another file", e);
         } catch (IOException e) {
             throw new UsageError("cannot write " + out + ": " + FileErrors.reason(e), e);
         }

@@ -25,16 +25,16 @@ final class MutantDesk {
 
     private static final String WRITTEN = """
             %2$s is written, and %3$s is gone.
-              %4$s --only %1$s   tests it: does the declared item kill it?
+              %4$s --only %1$s   tests it: does the declared task kill it?
             %6$s  %5$s   opens it again
             """;
     private static final String OPENED = """
             %1$s holds a copy of the reference.
               1. Put one mistake into the .java files there.
               2. Fill in %1$s/header.txt: title, the mistake in a few words; rule, the number of
-                 the rule that it breaks; declared, the item that must catch it; belief, what its author
+                 the rule that it breaks; declared, the task that must catch it; belief, what its author
                  believed; wrong, why that is wrong.
-                 Items: %2$s.
+                 Tasks: %2$s.
               3. %3$s   writes its diff
             """;
 

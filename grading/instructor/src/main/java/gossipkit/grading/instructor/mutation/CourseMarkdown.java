@@ -14,7 +14,7 @@ final class CourseMarkdown {
         StringBuilder text = new StringBuilder("# How good the checks are\n\n" + InstructorMarkdown.headline(reports));
         text.append("""
                 | lab | written mutants killed | PIT, reference | PIT, variants | open survivors | rules without a check \
-                | since the last report | first failure names the rule | changed line among the suspects |
+                | since the last report | first failure names the rule | changed line among the suspicious lines |
                 |---|---|---|---|---|---|---|---|---|
                 """);
         reports.forEach(report -> text.append(row(report)));

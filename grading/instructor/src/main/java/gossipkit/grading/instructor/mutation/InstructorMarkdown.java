@@ -81,7 +81,7 @@ public final class InstructorMarkdown {
                 .toList();
         return "## First failures\n\nThe first failure names the mutant's rule: " + matrix.firstFailures() + ".\n\n"
                 + (misleading.isEmpty() ? "" : list(misleading) + "\n")
-                + "A changed line is among the five suspect lines: " + matrix.suspects() + ".\n\n";
+                + "A changed line is among the five suspicious lines: " + matrix.suspects() + ".\n\n";
     }
 
     private static String changes(InstructorReport report) {

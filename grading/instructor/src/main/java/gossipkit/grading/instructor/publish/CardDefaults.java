@@ -26,10 +26,10 @@ final class CardDefaults {
                 .put(
                         Card.path(kit, kit.exercise(lab).resolve(lab.exercise().file())),
                         "the starter: the one file to hand in")
-                .put("exercise/src/main/java/" + lab.vocabulary().replace('.', '/'), "the vocabulary")
-                .put("tests/src/main/java/gossipkit/tests/" + lab, "the checks, a class for each item")
+                .put("exercise/src/main/java/" + lab.vocabulary().replace('.', '/'), "the API types")
+                .put("tests/src/main/java/gossipkit/tests/" + lab, "the checks, a class for each task")
                 .put(Card.path(kit, kit.solution(lab)), "the reference")
-                .put(Card.path(kit, kit.variants(lab)), "right implementations unlike the reference")
+                .put(Card.path(kit, kit.variants(lab)), "correct implementations unlike the reference")
                 .put(KitCommand.SCRIPT, "the command line");
         if (!lab.exercise().hasInterface()) {
             deploy.withObject("files").remove("exercise/src/main/java/gossipkit/" + lab);

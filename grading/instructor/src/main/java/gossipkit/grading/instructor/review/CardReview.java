@@ -97,7 +97,7 @@ final class CardReview {
                     .ifPresent(worst -> flaws.add(CheckClasses.flawIn(
                             kit,
                             worst,
-                            "a correct class fails by chance with probability " + falseAlarm + ", mostly in this"
+                            "a correct submission fails by chance with probability " + falseAlarm + ", mostly in this"
                                     + " check. The limit is " + FALSE_ALARM_MAX)));
         }
     }

@@ -29,7 +29,8 @@ final class OptionalParts {
             advice.add(Finding.advice("no rules", "a cohort report would count the learners who break each rule"));
         }
         if (!Files.isDirectory(kit.variants(lab))) {
-            advice.add(Finding.advice("no variants", "another correct class would show a test that demands too much"));
+            advice.add(
+                    Finding.advice("no variants", "another correct solution would show a test that demands too much"));
         }
         if (lab.guarantees().isEmpty()) {
             advice.add(Finding.advice("no guarantees", "the points alone decide who passes"));

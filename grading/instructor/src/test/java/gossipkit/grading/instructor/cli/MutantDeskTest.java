@@ -90,7 +90,7 @@ class MutantDeskTest {
 
         assertThat(out.toString())
                 .startsWith("mutants/drafts/" + ID + " holds a copy of the reference.\n")
-                .contains("Items: bootstrap, ", "grading/kit mutants --new " + ID + "   writes its diff\n")
+                .contains("Tasks: bootstrap, ", "grading/kit mutants --new " + ID + "   writes its diff\n")
                 .contains(ID + ".diff is written")
                 .endsWith("grading/kit mutants --new " + ID + "   opens it again\n");
         assertThat(kit.diffs(Swim.LAB).resolve(ID + ".diff"))
