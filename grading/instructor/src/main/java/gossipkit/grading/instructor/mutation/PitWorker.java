@@ -16,28 +16,23 @@ import java.util.SortedMap;
 /** A process of {@link PitWorkers}. */
 final class PitWorker {
 
-    private final WorkerPipe pipe;
-    private final Subjects subjects = new Subjects();
-
     /** A correct class to mutate, from the mutant with that number on. */
     record Job(String lab, SortedMap<String, String> files, int first) {}
 
     /** The last answer to a job has results or a problem. The others say only that one more mutant is done. */
     record Answer(Optional<PitRun.Stretch> results, Optional<String> problem) {}
 
-    private PitWorker(WorkerPipe pipe) {
-        this.pipe = pipe;
-    }
+    private PitWorker() {}
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         WorkerPipe pipe = new WorkerPipe(Path.of(arguments[0]));
-        pipe.serve(Job.class, new PitWorker(pipe)::answer);
+        pipe.serve(Job.class, job -> answer(job, pipe));
     }
 
-    private Answer answer(Job job) {
+    private static Answer answer(Job job, WorkerPipe pipe) {
         Lab lab = Labs.of(job.lab());
         try {
-            PitRun.Stretch results = new PitRun(subjects, new SubjectSources("it", lab, job.files()))
+            PitRun.Stretch results = new PitRun(new Subjects(), new SubjectSources("it", lab, job.files()))
                     .run(
                             CheckCatalogue.of(lab),
                             job.first(),
