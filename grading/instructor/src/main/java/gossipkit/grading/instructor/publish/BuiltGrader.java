@@ -83,9 +83,7 @@ final class BuiltGrader {
         for (Map.Entry<String, Class<?>> module : MODULES.entrySet()) {
             modules.put(module.getKey(), CodeSources.contents(CodeSources.of(module.getValue()), belongs));
         }
-        CourseClasses course = new CourseClasses(kit, labs);
-        modules.get("gossipkit-exercise").putAll(course.vocabularies());
-        modules.get("gossipkit-tests").putAll(course.checks(withHiddenChecks));
+        new CourseClasses(kit, labs).addTo(modules, withHiddenChecks);
         modules.get("gossipkit-core")
                 .put(
                         Fingerprint.RESOURCE,

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,19 +24,15 @@ import java.util.stream.Stream;
  */
 record CourseClasses(KitFolder kit, Collection<Lab> labs) {
 
-    /** The entries for the jar of the vocabularies. */
-    SortedMap<String, byte[]> vocabularies() throws IOException {
-        return entries(ActiveCourse.vocabularies(), "exercise");
-    }
-
-    /** The entries for the jar of the checks, with the settings. */
-    SortedMap<String, byte[]> checks(boolean withHidden) throws IOException {
-        SortedMap<String, byte[]> entries = entries(ActiveCourse.checks(), "tests");
-        entries.keySet().removeIf(path -> !withHidden && Contents.isHidden(path));
+    /** Adds the course's API types, checks and settings to the entries of the grader's jars. */
+    void addTo(Map<String, SortedMap<String, byte[]>> modules, boolean withHidden) throws IOException {
+        modules.get("gossipkit-exercise").putAll(entries(ActiveCourse.vocabularies(), "exercise"));
+        SortedMap<String, byte[]> checks = modules.get("gossipkit-tests");
+        checks.putAll(entries(ActiveCourse.checks(), "tests"));
+        checks.keySet().removeIf(path -> !withHidden && Contents.isHidden(path));
         if (ActiveCourse.settings().isPresent()) {
-            entries.put(ActiveCourse.SETTINGS, CourseSettings.textFor(labs).getBytes(StandardCharsets.UTF_8));
+            checks.put(ActiveCourse.SETTINGS, CourseSettings.textFor(labs).getBytes(StandardCharsets.UTF_8));
         }
-        return entries;
     }
 
     private SortedMap<String, byte[]> entries(Optional<Path> jar, String module) throws IOException {
