@@ -13,7 +13,6 @@ import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.MutantModule.Opened;
 import gossipkit.grading.core.submission.MutantModule.Refreshed;
-import gossipkit.grading.instructor.mutation.KillsRefresh;
 import gossipkit.grading.instructor.mutation.KillsTable;
 import gossipkit.grading.instructor.mutation.MutantRun;
 import java.io.PrintWriter;
@@ -26,16 +25,16 @@ final class MutantDesk {
 
     private static final String WRITTEN = """
             %2$s is written, and %3$s is gone.
-              %4$s --only %1$s   tests it: does the declared item kill it?
+              %4$s --only %1$s   tests it: does the declared task kill it?
             %6$s  %5$s   opens it again
             """;
     private static final String OPENED = """
             %1$s holds a copy of the reference.
               1. Put one mistake into the .java files there.
               2. Fill in %1$s/header.txt: title, the mistake in a few words; rule, the number of
-                 the rule that it breaks; declared, the item that must catch it; belief, what its author
+                 the rule that it breaks; declared, the task that must catch it; belief, what its author
                  believed; wrong, why that is wrong.
-                 Items: %2$s.
+                 Tasks: %2$s.
               3. %3$s   writes its diff
             """;
 
@@ -118,14 +117,15 @@ final class MutantDesk {
 
     /** The catalogue that is running is that of before: a new mutant cannot be run now. */
     private boolean tellLater(List<KnownMutant> mutants) {
-        KillsRefresh.without(KillsTable.read(kit.kills()), mutants)
+        KillsTable.read(kit.kills())
+                .missing(mutants)
                 .forEach(mutant -> out.println("mutants/kills.txt has no line for " + mutant.id()
                         + " yet: once all diffs fit, run this again"));
         return true;
     }
 
     private boolean refreshKills(List<KnownMutant> mutants, MutantRun run, ProgressLine progress) {
-        KillsRefresh.Result kills = KillsRefresh.run(kit.kills(), mutants, run, progress);
+        KillsTable.Refresh kills = KillsTable.refresh(kit.kills(), mutants, run, progress);
         kills.changes().forEach(line -> out.println("mutants/kills.txt: " + line));
         kills.refused().forEach(mutant -> out.println("mutants/kills.txt: no line for " + mutant));
         return kills.refused().isEmpty();

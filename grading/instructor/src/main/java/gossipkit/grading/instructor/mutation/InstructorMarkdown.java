@@ -2,7 +2,6 @@ package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.report.text.MarkdownText;
@@ -58,7 +57,7 @@ public final class InstructorMarkdown {
     }
 
     private static String survivors(InstructorReport report) {
-        List<String> open = report.survivors().stream()
+        List<String> open = report.matrix().survivors().stream()
                 .map(result -> "`mutant:" + result.mutant().id() + "`: "
                         + result.mutant().title() + " (" + result.status() + ")")
                 .collect(Collectors.toList());
@@ -82,7 +81,7 @@ public final class InstructorMarkdown {
                 .toList();
         return "## First failures\n\nThe first failure names the mutant's rule: " + matrix.firstFailures() + ".\n\n"
                 + (misleading.isEmpty() ? "" : list(misleading) + "\n")
-                + "A changed line is among the five suspect lines: " + matrix.suspects() + ".\n\n";
+                + "A changed line is among the five suspicious lines: " + matrix.suspects() + ".\n\n";
     }
 
     private static String changes(InstructorReport report) {
@@ -120,7 +119,7 @@ public final class InstructorMarkdown {
     }
 
     private static String row(CheckKills check) {
-        String rules = check.rules().stream().map(Rule::id).collect(Collectors.joining(", "));
+        String rules = String.join(", ", check.rules());
         return "| " + check.check() + " | " + rules + " | " + check.kills().size() + " | "
                 + String.join(", ", check.alone()) + " |\n";
     }

@@ -55,9 +55,9 @@ final class ResultStore {
         }
     }
 
-    /** A store in the {@link #cache} of that kit. */
-    static ResultStore inCache(KitFolder kit, Lab lab, String name, String checks) {
-        return new ResultStore(cache(kit).resolve(lab.id()).resolve(name.replace(' ', '-') + ".txt"), "", checks);
+    /** The file of a store in the {@link #requireCache cache} of that kit. */
+    static Path inCache(KitFolder kit, Lab lab, String name) {
+        return requireCache(kit).resolve(lab.id()).resolve(name.replace(' ', '-') + ".txt");
     }
 
     /**
@@ -65,7 +65,7 @@ final class ResultStore {
      *
      * @throws UsageError if the user of the package has no cache folder
      */
-    static Path cache(KitFolder kit) {
+    static Path requireCache(KitFolder kit) {
         if (kit.isInstalled() && !kit.canWriteCache()) {
             throw new UsageError(
                     "cannot write to the cache " + kit.cache() + ": set XDG_CACHE_HOME to a folder of your own");
@@ -81,10 +81,6 @@ final class ResultStore {
         } catch (IOException missingOrUnreadable) {
             return List.of();
         }
-    }
-
-    Path file() {
-        return file;
     }
 
     /**

@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.publish;
 
 import gossipkit.grading.core.base.BusyFile;
+import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.UsageError;
@@ -10,11 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Writes the learners' repository. */
 public final class Handout {
@@ -97,17 +96,11 @@ public final class Handout {
     }
 
     private static void requireEmpty(Path folder) {
-        if (!Files.exists(folder)) {
-            return;
+        String[] entries = folder.toFile().list();
+        boolean isEmptyFolder = entries != null && entries.length == 0;
+        if (Files.exists(folder) && !isEmptyFolder) {
+            throw new UsageError(folder + " is not empty: name a new folder, or add --update if it is a handout");
         }
-        try (Stream<Path> entries = Files.list(folder)) {
-            if (entries.findAny().isEmpty()) {
-                return;
-            }
-        } catch (IOException notAFolder) {
-            // Said below.
-        }
-        throw new UsageError(folder + " is not empty: name a new folder, or add --update if it is a handout");
     }
 
     /** On the same disk, so that it can be moved; not a temporary folder of the system's: those are for one user. */
@@ -125,11 +118,7 @@ public final class Handout {
     }
 
     static void write(SortedMap<String, byte[]> files, Path folder) throws IOException {
-        for (Map.Entry<String, byte[]> file : files.entrySet()) {
-            Path path = folder.resolve(file.getKey());
-            Files.createDirectories(path.getParent());
-            Files.write(path, file.getValue());
-        }
+        CodeSources.write(files, folder);
         for (String program : EXECUTABLES) {
             folder.resolve(program).toFile().setExecutable(true, false);
         }

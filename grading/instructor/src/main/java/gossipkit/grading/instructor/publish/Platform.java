@@ -1,15 +1,15 @@
 package gossipkit.grading.instructor.publish;
 
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /** Where a course can let the kit grade. */
@@ -59,14 +59,13 @@ public enum Platform {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The platform with that id. */
-    public static Optional<Platform> of(String id) {
-        return Arrays.stream(values()).filter(one -> one.id().equals(id)).findFirst();
-    }
-
-    /** The ids of all, for people. */
-    public static String ids() {
-        return Arrays.stream(values()).map(Platform::id).collect(Collectors.joining(", "));
+    /** @throws UsageError if no platform has that id */
+    public static Platform of(String id) {
+        List<String> ids = Stream.of(values()).map(Platform::id).toList();
+        if (!ids.contains(id)) {
+            throw new UsageError("no such platform: " + id + "; choose from " + String.join(", ", ids));
+        }
+        return values()[ids.indexOf(id)];
     }
 
     /** Whether the kit lies where neither learners nor their submissions can read it. VPL runs both as one user. */
@@ -80,12 +79,11 @@ public enum Platform {
      * @param lab what is graded there
      * @param hiddenSeed the secret to grade with, for a platform that keeps secrets
      * @return the files, as paths from there
-     * @throws gossipkit.grading.core.base.UsageError if that folder cannot be written to, or the files are too large
+     * @throws UsageError if that folder cannot be written to, or the files are too large
      */
     public List<String> write(KitFolder kit, Path out, Lab lab, Optional<String> hiddenSeed) {
         // The zip comes first: if it is refused, nothing is written.
-        zip.ifPresent(one ->
-                new OutputFolder(out).write(one.name(), file -> writeZip(file, kit.root(), lab, hiddenSeed)));
+        zip.ifPresent(one -> new OutputFolder(out).write(one.name(), file -> writeZip(file, kit, lab, hiddenSeed)));
         writeFiles(out, lab);
         return Stream.concat(files.stream().map(Placed::path), zip.map(RuntimeZip::name).stream())
                 .toList();
@@ -103,12 +101,13 @@ public enum Platform {
         }
     }
 
-    private void writeZip(Path file, Path kit, Lab lab, Optional<String> hiddenSeed) throws IOException {
+    private void writeZip(Path file, KitFolder kit, Lab lab, Optional<String> hiddenSeed) throws IOException {
+        BuiltGrader.Use use = this == CLASSROOM50 ? BuiltGrader.Use.PUBLIC_PACKAGE : BuiltGrader.Use.PRIVATE_PACKAGE;
+        SortedMap<String, byte[]> jars = new BuiltGrader(kit, List.of(lab), use).uncompressedJars();
         if (this == CLASSROOM50) {
-            new Classroom50Bundle(zip.orElseThrow(), Classroom50Bundle.BYTES_MAX)
-                    .write(file, BuiltGrader.forLearners(kit, List.of(lab)).uncompressedJars(), lab);
+            new Classroom50Bundle(zip.orElseThrow(), Classroom50Bundle.BYTES_MAX).write(file, jars, lab);
         } else {
-            zip.orElseThrow().write(file, BuiltGrader.withHiddenChecks(kit, lab).uncompressedJars(), lab, hiddenSeed);
+            zip.orElseThrow().write(file, jars, lab, hiddenSeed);
         }
     }
 }

@@ -1,8 +1,5 @@
 package gossipkit.grading.instructor.review;
 
-import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.base.PathOrder;
-import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.submission.KitFolder;
@@ -11,7 +8,7 @@ import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
-import java.io.IOException;
+import gossipkit.grading.instructor.mutation.Samples;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,7 +53,7 @@ final class ClassesReview {
         List<Flaw> flaws = new ArrayList<>();
         int count = 0;
         for (Path parent : List.of(kit.variants(lab), kit.trivial(lab))) {
-            List<Path> folders = foldersIn(parent);
+            List<Path> folders = Samples.folders(parent);
             if (folders.isEmpty() && !lab.isImported()) {
                 flaws.add(new Flaw(
                         parent,
@@ -68,17 +65,6 @@ final class ClassesReview {
         return Finding.of("variants and trivial classes fit the interface", count + " classes", flaws);
     }
 
-    private static List<Path> foldersIn(Path parent) {
-        if (!Files.isDirectory(parent)) {
-            return List.of();
-        }
-        try {
-            return PathOrder.list(parent, Files::isDirectory);
-        } catch (IOException e) {
-            throw new GraderFault(parent + " cannot be read: " + e.getMessage(), e);
-        }
-    }
-
     private List<Flaw> flawsOf(Path folder) {
         Path file = folder.resolve(lab.exercise().file());
         if (!Files.isRegularFile(file)) {
@@ -87,17 +73,10 @@ final class ClassesReview {
         try (LoadedSubject loaded = subjects.load(subjects.find(folder))) {
             return loaded.bonus().problem().map(why -> Flaw.parse(folder, why)).orElse(List.of());
         } catch (Ungradable why) {
-            return Flaw.parse(folder, reasonOf(why)).stream()
+            why.requireSubjectAtFault();
+            return Flaw.parse(folder, why.reason()).stream()
                     .map(flaw -> flaw.file().equals(folder) ? new Flaw(file, flaw.text()) : flaw)
                     .toList();
         }
-    }
-
-    /** @throws GraderFault if the machine is at fault, and not the lab */
-    static String reasonOf(Ungradable why) {
-        if (why.verdict() == Verdict.GRADER_ERROR) {
-            throw why.asFault();
-        }
-        return why.reason();
     }
 }
