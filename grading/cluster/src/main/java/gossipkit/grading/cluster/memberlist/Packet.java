@@ -2,6 +2,7 @@ package gossipkit.grading.cluster.memberlist;
 
 import gossipkit.net.Address;
 import gossipkit.net.Bytes;
+import gossipkit.swim.MemberState;
 import java.util.List;
 import java.util.Optional;
 
@@ -89,14 +90,6 @@ public sealed interface Packet {
         }
     }
 
-    /** One member in an {@link Exchange}. */
-    record Entry(Alive member, State state) {}
-
-    /** In the order of their numbers. */
-    enum State {
-        ALIVE,
-        SUSPECT,
-        DEAD,
-        LEFT
-    }
+    /** One member in an {@link Exchange}. memberlist numbers the states in the order of {@link MemberState}. */
+    record Entry(Alive member, MemberState state) {}
 }

@@ -4,8 +4,8 @@ import gossipkit.grading.cluster.memberlist.Packet.Alive;
 import gossipkit.grading.cluster.memberlist.Packet.Entry;
 import gossipkit.grading.cluster.memberlist.Packet.Exchange;
 import gossipkit.grading.cluster.memberlist.Packet.Sender;
-import gossipkit.grading.cluster.memberlist.Packet.State;
 import gossipkit.net.Bytes;
+import gossipkit.swim.MemberState;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -183,8 +183,8 @@ public final class PacketReader {
         for (long i = 0; i < count; i++) {
             Fields fields = Fields.read(from, STREAM_BYTES_MAX);
             long state = fields.number("State");
-            require(state >= 0 && state < State.values().length, "an unknown state: " + state);
-            members.add(new Entry(alive(fields.text("Name"), fields), State.values()[(int) state]));
+            require(state >= 0 && state < MemberState.values().length, "an unknown state: " + state);
+            members.add(new Entry(alive(fields.text("Name"), fields), MemberState.values()[(int) state]));
         }
         long length = header.number("UserStateLen");
         require(length >= 0 && length <= STREAM_BYTES_MAX, "too long: " + length);

@@ -5,7 +5,6 @@ import gossipkit.grading.cluster.memberlist.Packet.Claim;
 import gossipkit.grading.cluster.memberlist.Packet.Dead;
 import gossipkit.grading.cluster.memberlist.Packet.Entry;
 import gossipkit.grading.cluster.memberlist.Packet.Exchange;
-import gossipkit.grading.cluster.memberlist.Packet.State;
 import gossipkit.grading.cluster.memberlist.Packet.Suspect;
 import gossipkit.grading.cluster.memberlist.Tags;
 import gossipkit.net.Address;
@@ -54,13 +53,10 @@ final class Hearsay {
         Heard accused(Claim claim) {
             boolean newer = accusation
                     .filter(known -> known.incarnation() > claim.incarnation()
-                            || known.incarnation() == claim.incarnation() && gravity(known) >= gravity(claim))
+                            || known.incarnation() == claim.incarnation()
+                                    && state(known).compareTo(state(claim)) >= 0)
                     .isEmpty();
             return newer ? new Heard(content, aliveAt, Optional.of(claim)) : this;
-        }
-
-        private static int gravity(Claim claim) {
-            return claim instanceof Dead dead ? dead.hasLeft() ? 2 : 1 : 0;
         }
     }
 
@@ -104,6 +100,10 @@ final class Hearsay {
 
     /** What a claim means to the protocol; empty for one that it could not use, such as about a stranger. */
     Optional<MemberUpdate> heard(Claim claim) {
+        return heard(claim, state(claim));
+    }
+
+    private Optional<MemberUpdate> heard(Claim claim, MemberState state) {
         if (claim.incarnation() < 1
                 || claim.incarnation() > INCARNATION_MAX
                 || claim.node().isBlank()) {
@@ -113,8 +113,6 @@ final class Hearsay {
             remember(alive, true);
             return Optional.of(update(alive, MemberState.ALIVE));
         }
-        MemberState state =
-                claim instanceof Dead dead ? dead.hasLeft() ? MemberState.LEFT : MemberState.DEAD : MemberState.SUSPECT;
         if (claim.node().equals(self)) {
             return Optional.of(new MemberUpdate(new MemberId(self), state, claim.incarnation() - 1, address, Map.of()));
         }
@@ -125,24 +123,16 @@ final class Hearsay {
     /** The same for a member in an exchange, which does not tell who accused it: whoever passes it on has to say so. */
     Optional<MemberUpdate> heard(Entry entry) {
         Alive member = entry.member();
-        if (entry.state() == State.ALIVE) {
+        if (entry.state() == MemberState.ALIVE) {
             return heard(member);
         }
         if (!member.node().equals(self) && !member.node().isBlank()) {
             remember(member, false);
         }
-        return heard(
-                        entry.state() == State.LEFT
-                                ? new Dead(member.node(), member.incarnation(), member.node())
-                                : new Suspect(member.node(), member.incarnation(), self))
-                .map(update -> entry.state() == State.DEAD
-                        ? new MemberUpdate(
-                                update.id(),
-                                MemberState.DEAD,
-                                update.incarnation(),
-                                update.address(),
-                                update.metadata())
-                        : update);
+        Claim accusation = entry.state() == MemberState.LEFT
+                ? new Dead(member.node(), member.incarnation(), member.node())
+                : new Suspect(member.node(), member.incarnation(), self);
+        return heard(accusation, entry.state());
     }
 
     private void remember(Alive member, boolean alive) {
@@ -183,15 +173,12 @@ final class Hearsay {
             return Optional.empty();
         }
         Optional<Claim> accusation = heard.accusation().filter(claim -> heard.isAccusedAt(incarnation));
-        boolean left = accusation.filter(claim -> Heard.gravity(claim) == 2).isPresent();
+        Optional<Claim> confirmed = accusation.filter(claim -> state(claim) == update.state());
         return switch (update.state()) {
             case ALIVE ->
                 heard.aliveAt() == incarnation ? Optional.of(at(heard.content(), incarnation)) : Optional.empty();
-            case LEFT -> accusation.filter(claim -> left);
-            case DEAD ->
-                accusation
-                        .filter(claim -> claim instanceof Dead && !left)
-                        .or(() -> Optional.of(suspicion(name, incarnation, accusation)));
+            case LEFT -> confirmed;
+            case DEAD -> confirmed.or(() -> Optional.of(suspicion(name, incarnation, accusation)));
             case SUSPECT -> Optional.of(suspicion(name, incarnation, accusation));
         };
     }
@@ -207,31 +194,31 @@ final class Hearsay {
 
     private Optional<Claim> own(MemberUpdate update, long incarnation) {
         return switch (update.state()) {
-            case ALIVE ->
-                Optional.of(new Alive(self, incarnation, address, Tags.bytes(update.metadata()), versions.get()));
+            case ALIVE -> Optional.of(ownContent(update));
             case LEFT -> Optional.of(new Dead(self, incarnation, self));
             // Nobody accuses itself.
             case SUSPECT, DEAD -> Optional.empty();
         };
     }
 
+    private Alive ownContent(MemberUpdate update) {
+        return new Alive(self, update.incarnation() + 1, address, Tags.bytes(update.metadata()), versions.get());
+    }
+
     /** The same for an exchange, which says of each member where it is. */
     Optional<Entry> entry(MemberUpdate update) {
         return told(update).map(claim -> {
-            Alive content = claim instanceof Alive alive
-                    ? alive
-                    : update.id().value().equals(self)
-                            ? new Alive(
-                                    self, claim.incarnation(), address, Tags.bytes(update.metadata()), versions.get())
-                            : at(others.get(claim.node()).content(), claim.incarnation());
+            Alive content = claim.node().equals(self)
+                    ? ownContent(update)
+                    : at(others.get(claim.node()).content(), claim.incarnation());
             return new Entry(content, state(claim));
         });
     }
 
-    private static State state(Claim claim) {
+    private static MemberState state(Claim claim) {
         if (claim instanceof Dead dead) {
-            return dead.hasLeft() ? State.LEFT : State.DEAD;
+            return dead.hasLeft() ? MemberState.LEFT : MemberState.DEAD;
         }
-        return claim instanceof Alive ? State.ALIVE : State.SUSPECT;
+        return claim instanceof Alive ? MemberState.ALIVE : MemberState.SUSPECT;
     }
 }

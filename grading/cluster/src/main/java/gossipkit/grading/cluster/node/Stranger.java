@@ -5,6 +5,7 @@ import gossipkit.grading.cluster.memberlist.Packet;
 import gossipkit.grading.cluster.tls.MutualTls;
 import gossipkit.net.Address;
 import gossipkit.net.Bytes;
+import gossipkit.swim.MemberState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -36,7 +37,7 @@ public final class Stranger {
             new ExchangeClient(envelope, way, new Traffic(), Duration.ofMillis(Transport.PATIENCE_MILLIS))
                     .exchange(
                             member,
-                            new Packet.Exchange(List.of(new Packet.Entry(self, Packet.State.ALIVE)), true, Bytes.of()));
+                            new Packet.Exchange(List.of(new Packet.Entry(self, MemberState.ALIVE)), true, Bytes.of()));
             return true;
         } catch (IOException refused) {
             return false;

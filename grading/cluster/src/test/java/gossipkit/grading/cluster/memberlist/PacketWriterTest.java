@@ -6,9 +6,9 @@ import gossipkit.grading.cluster.memberlist.Packet.Alive;
 import gossipkit.grading.cluster.memberlist.Packet.Entry;
 import gossipkit.grading.cluster.memberlist.Packet.Exchange;
 import gossipkit.grading.cluster.memberlist.Packet.Sender;
-import gossipkit.grading.cluster.memberlist.Packet.State;
 import gossipkit.net.Address;
 import gossipkit.net.Bytes;
+import gossipkit.swim.MemberState;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -53,8 +53,8 @@ class PacketWriterTest {
         assertThat(writer.datagrams(ALL))
                 .singleElement()
                 .satisfies(datagram -> assertThat(reader.datagram(datagram)).isEqualTo(ALL));
-        Exchange exchange =
-                new Exchange(List.of(new Entry(ALIVE, State.LEFT)), true, Bytes.utf8("something of the application"));
+        Exchange exchange = new Exchange(
+                List.of(new Entry(ALIVE, MemberState.LEFT)), true, Bytes.utf8("something of the application"));
         assertThat(reader.request(new ByteArrayInputStream(writer.request(exchange))))
                 .contains(exchange);
         assertThat(reader.reply(new ByteArrayInputStream(writer.reply(exchange))))

@@ -6,7 +6,6 @@ import gossipkit.grading.cluster.memberlist.Packet.Alive;
 import gossipkit.grading.cluster.memberlist.Packet.Claim;
 import gossipkit.grading.cluster.memberlist.Packet.Dead;
 import gossipkit.grading.cluster.memberlist.Packet.Entry;
-import gossipkit.grading.cluster.memberlist.Packet.State;
 import gossipkit.grading.cluster.memberlist.Packet.Suspect;
 import gossipkit.grading.cluster.memberlist.Tags;
 import gossipkit.net.Address;
@@ -94,7 +93,7 @@ class HearsayTest {
     /** As memberlist does it: there, whoever hears of a death in an exchange only becomes suspicious. */
     @Test
     void aDeathFromAnExchangeIsBelievedButPassedOnAsASuspicion() {
-        assertThat(hearsay.heard(new Entry(alive(3), State.DEAD))).contains(update(MemberState.DEAD, 2));
+        assertThat(hearsay.heard(new Entry(alive(3), MemberState.DEAD))).contains(update(MemberState.DEAD, 2));
         assertThat(hearsay.told(update(MemberState.DEAD, 2))).contains(new Suspect("b", 3, "me"));
         assertThat(hearsay.told(update(MemberState.ALIVE, 2))).isEmpty();
     }
