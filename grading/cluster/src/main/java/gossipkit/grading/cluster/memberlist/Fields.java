@@ -107,7 +107,7 @@ final class Fields {
         return this;
     }
 
-    void write(MessagePacker to) throws IOException {
+    private void write(MessagePacker to) throws IOException {
         to.packMapHeader(values.size());
         for (Map.Entry<String, Object> field : values.entrySet()) {
             string(to, field.getKey().getBytes(StandardCharsets.UTF_8));
@@ -133,21 +133,19 @@ final class Fields {
         to.writePayload(bytes);
     }
 
-    /** What is packed by something that never runs out of room. */
-    @FunctionalInterface
-    interface Packing {
-        void to(MessagePacker packer) throws IOException;
-    }
-
-    /** A type, and what is packed after it. */
-    static byte[] bytes(int type, Packing content) {
+    /** A message: its type, and then these fields. */
+    byte[] toMessage(int type) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         bytes.write(type);
+        appendTo(bytes);
+        return bytes.toByteArray();
+    }
+
+    void appendTo(ByteArrayOutputStream bytes) {
         try (MessagePacker packer = OLD_STRINGS.newPacker(bytes)) {
-            content.to(packer);
+            write(packer);
         } catch (IOException e) {
             throw new IllegalStateException("memory that cannot be written", e);
         }
-        return bytes.toByteArray();
     }
 }

@@ -4,12 +4,11 @@ import gossipkit.grading.cluster.memberlist.Packet.Alive;
 import gossipkit.grading.cluster.memberlist.Packet.Entry;
 import gossipkit.grading.cluster.memberlist.Packet.Exchange;
 import gossipkit.grading.cluster.memberlist.Packet.Sender;
-import java.io.IOException;
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.msgpack.core.MessagePacker;
 
 /** Writes datagrams and streams, as old members can read them, too. */
 public final class PacketWriter {
@@ -71,8 +70,8 @@ public final class PacketWriter {
 
     private static byte[] bytes(Packet packet) {
         if (packet instanceof Packet.Ping ping) {
-            return fields(
-                    Type.PING, sender(new Fields().with("SeqNo", ping.seq()).with("Node", ping.node()), ping.sender()));
+            return sender(new Fields().with("SeqNo", ping.seq()).with("Node", ping.node()), ping.sender())
+                    .toMessage(Type.PING);
         } else if (packet instanceof Packet.PingReq request) {
             Fields fields = new Fields()
                     .with("SeqNo", request.seq())
@@ -80,19 +79,19 @@ public final class PacketWriter {
                     .with("Port", request.target().port())
                     .with("Node", request.node())
                     .with("Nack", request.nack());
-            return fields(Type.PING_REQ, sender(fields, request.sender()));
+            return sender(fields, request.sender()).toMessage(Type.PING_REQ);
         } else if (packet instanceof Packet.Ack ack) {
-            return fields(Type.ACK, new Fields().with("SeqNo", ack.seq()).with("Payload", ""));
+            return new Fields().with("SeqNo", ack.seq()).with("Payload", "").toMessage(Type.ACK);
         } else if (packet instanceof Packet.Nack nack) {
-            return fields(Type.NACK, new Fields().with("SeqNo", nack.seq()));
+            return new Fields().with("SeqNo", nack.seq()).toMessage(Type.NACK);
         } else if (packet instanceof Alive alive) {
-            return fields(Type.ALIVE, aliveFields("Node", alive));
+            return aliveFields("Node", alive).toMessage(Type.ALIVE);
         } else if (packet instanceof Packet.Suspect suspect) {
-            return fields(Type.SUSPECT, accusation(suspect, suspect.from()));
+            return accusation(suspect, suspect.from()).toMessage(Type.SUSPECT);
         } else if (packet instanceof Packet.Dead dead) {
-            return fields(Type.DEAD, accusation(dead, dead.from()));
+            return accusation(dead, dead.from()).toMessage(Type.DEAD);
         } else if (packet instanceof Packet.Refusal refusal) {
-            return fields(Type.REFUSAL, new Fields().with("Error", refusal.reason()));
+            return new Fields().with("Error", refusal.reason()).toMessage(Type.REFUSAL);
         } else if (packet instanceof Packet.User user) {
             byte[] content = user.content().toArray();
             return ByteBuffer.allocate(1 + content.length)
@@ -100,7 +99,7 @@ public final class PacketWriter {
                     .put(content)
                     .array();
         }
-        return Fields.bytes(Type.EXCHANGE, packer -> exchange((Exchange) packet, packer));
+        return exchange((Exchange) packet);
     }
 
     private static Fields sender(Fields fields, Optional<Sender> sender) {
@@ -127,22 +126,21 @@ public final class PacketWriter {
                 .with("Vsn", alive.versions());
     }
 
-    private static void exchange(Exchange exchange, MessagePacker to) throws IOException {
+    private static byte[] exchange(Exchange exchange) {
+        ByteArrayOutputStream to = new ByteArrayOutputStream();
+        to.write(Type.EXCHANGE);
         byte[] application = exchange.application().toArray();
         new Fields()
                 .with("Nodes", exchange.members().size())
                 .with("UserStateLen", application.length)
                 .with("Join", exchange.join())
-                .write(to);
+                .appendTo(to);
         for (Entry entry : exchange.members()) {
             aliveFields("Name", entry.member())
                     .with("State", entry.state().ordinal())
-                    .write(to);
+                    .appendTo(to);
         }
-        to.writePayload(application);
-    }
-
-    private static byte[] fields(byte type, Fields fields) {
-        return Fields.bytes(type, fields::write);
+        to.writeBytes(application);
+        return to.toByteArray();
     }
 }

@@ -26,7 +26,7 @@ public final class SerfMessage {
                 .with("EventLTime", 0)
                 .with("Events", List.of())
                 .with("QueryLTime", 0);
-        return Bytes.of(Fields.bytes(STATE, fields::write));
+        return Bytes.of(fields.toMessage(STATE));
     }
 
     /** The time in what another member adds; empty if that is not Serf's. */
@@ -45,6 +45,6 @@ public final class SerfMessage {
     /** A member is about to leave. */
     public static Bytes leaving(String node, long clock) {
         Fields fields = new Fields().with(CLOCK, clock).with("Node", node).with("Prune", false);
-        return Bytes.of(Fields.bytes(LEAVE, fields::write));
+        return Bytes.of(fields.toMessage(LEAVE));
     }
 }

@@ -21,7 +21,7 @@ public final class Tags {
     public static Bytes bytes(Map<String, String> tags) {
         Fields fields = new Fields();
         new TreeMap<>(tags).forEach(fields::with);
-        return Bytes.of(Fields.bytes(MAP, fields::write));
+        return Bytes.of(fields.toMessage(MAP));
     }
 
     /** The tags; what is in no known form is the role of its member. */
