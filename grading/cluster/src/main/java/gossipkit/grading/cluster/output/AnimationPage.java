@@ -54,29 +54,18 @@ public record AnimationPage(
     private static final String WITHOUT_CONTENTS = "What the messages carried is too much for a page, and left out.";
 
     /**
-     * The text of the page.
+     * The page of a run of {@code simulate}, with its settings and figures.
      *
-     * @param title what it is a run of
-     * @param recording what to play
-     * @param periodMillis one round
-     * @param endMillis how long the run lasted
-     * @param notes what else there is to know of the run, a line each: its settings, its numbers
      * @throws gossipkit.grading.core.base.UsageError if it is too much for a page
      */
-    public static String of(
-            String title, Recording<?> recording, long periodMillis, long endMillis, List<String> notes) {
-        return html(title, Animation.of(recording, periodMillis, endMillis), notes, Optional.empty());
-    }
-
-    /** The page of a run of {@code simulate}, with its settings and figures. */
     public static String of(ClusterRun run, Recording<?> recording) {
-        Animation animation = Animation.of(recording, run.scenario().round().toMillis(), run.endMillis())
-                .in(SiteLayout.of(run.scenario()));
+        Animation animation = Animation.of(
+                recording, run.scenario().round().toMillis(), run.endMillis(), SiteLayout.of(run.scenario()));
         return html(SimulationText.title(run), animation, SimulationText.notes(run), Optional.empty());
     }
 
-    private static String html(String title, Animation animation, List<String> notes, Optional<ReplayPage> replay) {
-        Stream<String> left = animation.withContents() ? Stream.of() : Stream.of(WITHOUT_CONTENTS);
+    static String html(String title, Animation animation, List<String> notes, Optional<ReplayPage> replay) {
+        Stream<String> left = animation.messages().withContents() ? Stream.of() : Stream.of(WITHOUT_CONTENTS);
         List<String> shown = Stream.concat(notes.stream(), left)
                 .map(note -> Harmless.part(note, Harmless.CHARS_MAX))
                 .toList();
@@ -88,21 +77,17 @@ public record AnimationPage(
                         animation.picture(),
                         animation.json(),
                         replay,
-                        animation.hasSites()));
+                        !animation.sites().isEmpty()));
     }
 
-    /** The same of what a trace still knows. Who takes part is whoever is named in it. */
+    /** The page of what a trace still knows. */
     public static String of(String title, SimulatedLab<?> lab, Trace trace, List<String> notes) {
-        long periodMillis = Math.max(1, lab.roundOf(trace.header()).toMillis());
-        return of(title, Recording.of(lab, trace), periodMillis, trace.endMillis(), notes);
+        return html(title, Animation.of(lab, trace), notes, Optional.empty());
     }
 
     /** The page of a check's run: it shows the failure and the steps too, and opens at the end of a run that failed. */
     public static String of(ReplayPage replay, SimulatedLab<?> lab, Trace trace, List<String> notes) {
-        Recording<?> recording = Recording.of(lab.forReplay(), trace);
-        long periodMillis = Math.max(1, lab.roundOf(trace.header()).toMillis());
-        long endMillis = Math.max(trace.endMillis(), recording.lastMillis());
-        return html(replay.title(), Animation.of(recording, periodMillis, endMillis), notes, Optional.of(replay));
+        return html(replay.title(), Animation.of(lab.forReplay(), trace), notes, Optional.of(replay));
     }
 
     /** @throws gossipkit.grading.core.base.UsageError if so many members are too much for a page */

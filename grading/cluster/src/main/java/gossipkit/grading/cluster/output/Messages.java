@@ -2,7 +2,6 @@ package gossipkit.grading.cluster.output;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
 import gossipkit.grading.cluster.simulation.Column;
@@ -15,16 +14,16 @@ import gossipkit.sim.TraceEvent.Sent;
 import gossipkit.tests.TracedRun;
 import gossipkit.tests.story.Message;
 import gossipkit.tests.story.Message.Claim;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /** The messages in the order in which they were sent, what each said, and what became of it. */
 @JsonAutoDetect(fieldVisibility = Visibility.ANY)
-final class Messages implements Consumer<TraceEvent> {
+final class Messages {
 
     /** More claims than that are left out, all of them: the page would be too big for what they tell. */
     static final int CLAIMS_MAX = 2_000_000;
@@ -50,16 +49,6 @@ final class Messages implements Consumer<TraceEvent> {
         }
     }
 
-    // Looked up by number only, so the order does not matter.
-    @JsonIgnore
-    private final Map<Long, Fate> known = new HashMap<>();
-
-    @JsonIgnore
-    private final Map<String, Integer> numbers;
-
-    @JsonIgnore
-    private final TracedRun.Words words;
-
     private final boolean withContents;
 
     @JsonUnwrapped
@@ -76,27 +65,28 @@ final class Messages implements Consumer<TraceEvent> {
 
     /** @param numbers of the members, by their names */
     Messages(Map<String, Integer> numbers, TracedRun.Words words, List<TraceEvent> events) {
-        this.numbers = numbers;
-        this.words = words;
-        withContents = events.stream()
-                        .filter(Sent.class::isInstance)
-                        .mapToLong(sent -> claims((Sent) sent).size())
-                        .sum()
-                <= CLAIMS_MAX;
-        events.forEach(this::learnFate);
+        List<Sent> all = new ArrayList<>();
+        // Looked up by number only, so the order does not matter.
+        Map<Long, Fate> known = new HashMap<>();
+        long claimCount = 0;
+        for (TraceEvent event : events) {
+            if (event instanceof Sent sent) {
+                all.add(sent);
+                claimCount +=
+                        words.message(sent.message(), sent.from()).claims().size();
+            } else if (event instanceof Arrived arrived) {
+                known.put(arrived.number(), new Fate(arrived.atMillis(), ARRIVED));
+            } else if (event instanceof Lost lost) {
+                known.put(lost.number(), new Fate(lost.atMillis(), lost.why()));
+            }
+        }
+        withContents = claimCount <= CLAIMS_MAX;
         fates.numberOf(ARRIVED);
         fates.numberOf(UNDER_WAY);
-    }
-
-    private List<Claim> claims(Sent sent) {
-        return words.message(sent.message(), sent.from()).claims();
-    }
-
-    private void learnFate(TraceEvent event) {
-        if (event instanceof Arrived arrived) {
-            known.put(arrived.number(), new Fate(arrived.atMillis(), ARRIVED));
-        } else if (event instanceof Lost lost) {
-            known.put(lost.number(), new Fate(lost.atMillis(), lost.why()));
+        for (Sent sent : all) {
+            if (numbers.containsKey(sent.from())) {
+                add(sent, known.getOrDefault(sent.number(), new Fate(sent.atMillis(), UNDER_WAY)), numbers, words);
+            }
         }
     }
 
@@ -105,26 +95,20 @@ final class Messages implements Consumer<TraceEvent> {
         return withContents;
     }
 
-    @Override
-    public void accept(TraceEvent event) {
-        if (event instanceof Sent sent && numbers.containsKey(sent.from())) {
-            Fate became = known.getOrDefault(sent.number(), new Fate(sent.atMillis(), UNDER_WAY));
-            Message message = words.message(sent.message(), sent.from());
-            rows.add(
-                    sent.atMillis(),
-                    became.atMillis() - sent.atMillis(),
-                    numbers.get(sent.from()),
-                    sent.to()
-                            .map(to -> numbers.getOrDefault(to, Animation.NOBODY))
-                            .orElse(Animation.NOBODY),
-                    kinds.numberOf(words.kind(sent.message())),
-                    labels.numberOf(text(message.label())),
-                    fates.numberOf(became.what()));
-            if (withContents) {
-                carried.add(message.claims().size());
-                message.claims()
-                        .forEach(claim ->
-                                claims.add(claimTexts.numberOf(text((claim.about() + " " + claim.words()).strip()))));
+    private void add(Sent sent, Fate became, Map<String, Integer> numbers, TracedRun.Words words) {
+        Message message = words.message(sent.message(), sent.from());
+        rows.add(
+                sent.atMillis(),
+                became.atMillis() - sent.atMillis(),
+                numbers.get(sent.from()),
+                sent.to().map(numbers::get).orElse(Animation.NOBODY),
+                kinds.numberOf(words.kind(sent.message())),
+                labels.numberOf(text(message.label())),
+                fates.numberOf(became.what()));
+        if (withContents) {
+            carried.add(message.claims().size());
+            for (Claim claim : message.claims()) {
+                claims.add(claimTexts.numberOf(text((claim.about() + " " + claim.words()).strip())));
             }
         }
     }

@@ -143,13 +143,13 @@ class AnimationTest {
     @Test
     void tooMuchForAPageIsRefusedWithAWayOut() {
         Recording<?> crowd = new Recording<>(new SwimSimulation(), ClusterRunner.names(1_001));
-        assertThatThrownBy(() -> Animation.of(crowd, 1_000, 1))
+        assertThatThrownBy(() -> Animation.of(crowd, 1_000, 1, List.of()))
                 .isInstanceOf(UsageError.class)
                 .hasMessageContaining("1001 members, at most 1000; take fewer members");
 
         Recording<?> flood = new Recording<>(new SwimSimulation(), ClusterRunner.names(2));
         Collections.nCopies(Animation.EVENTS_MAX + 1, sent(1, 1, A, B)).forEach(flood);
-        assertThatThrownBy(() -> Animation.of(flood, 1_000, 1))
+        assertThatThrownBy(() -> Animation.of(flood, 1_000, 1, List.of()))
                 .isInstanceOf(UsageError.class)
                 .hasMessageContaining("2000001 messages");
     }
@@ -165,7 +165,7 @@ class AnimationTest {
         try {
             return JsonMapper.builder()
                     .build()
-                    .readTree(Animation.of(recording, 1_000, 6_000).json());
+                    .readTree(Animation.of(recording, 1_000, 6_000, List.of()).json());
         } catch (JsonProcessingException e) {
             throw new AssertionError(e);
         }

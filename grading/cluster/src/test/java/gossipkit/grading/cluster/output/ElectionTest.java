@@ -74,7 +74,7 @@ public class ElectionTest {
         Recording<Void> recording = new Recording<>(LAB, MEMBERS);
         EVENTS.forEach(recording);
 
-        assertThat(Animation.of(recording, 1_000, 2_000).json())
+        assertThat(Animation.of(recording, 1_000, 2_000, List.of()).json())
                 .contains("\"tallies\":[{\"word\":\"ballots\",\"colour\":\"GOOD\",\"circle\":0}]")
                 .contains("\"counts\":{\"at\":[10,20],\"member\":[1,1],\"tally\":[0,0],\"count\":[1,2]}");
     }

@@ -1,6 +1,7 @@
 package gossipkit.grading.cluster.simulation;
 
 import gossipkit.grading.cluster.output.AnimationPage;
+import gossipkit.grading.cluster.output.RecordedPage;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subjects;
@@ -45,7 +46,7 @@ public final class Recordings {
         try (LoadedSubject solution = new Subjects().load("solution")) {
             ClusterRun run =
                     new ClusterRunner<>(List.of(solution), scenario, LAB, Optional.of(recording)).run(now -> {});
-            return AnimationPage.of(name, recording, scenario.round().toMillis(), run.endMillis(), List.of());
+            return RecordedPage.of(name, recording, scenario.round().toMillis(), run.endMillis(), List.of());
         }
     }
 
@@ -86,7 +87,7 @@ public final class Recordings {
             faults.accept(cluster);
             cluster.runFor(length);
             recording.end(length.toMillis());
-            return AnimationPage.of(title, recording, 1_000, length.toMillis(), List.of("a note of the run"));
+            return RecordedPage.of(title, recording, 1_000, length.toMillis(), List.of("a note of the run"));
         }
     }
 }

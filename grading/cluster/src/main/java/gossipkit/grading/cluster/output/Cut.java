@@ -1,0 +1,40 @@
+package gossipkit.grading.cluster.output;
+
+import gossipkit.sim.TraceEvent;
+import gossipkit.sim.TraceEvent.Noted;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The partitions that hold from some time on.
+ *
+ * @param at when, in milliseconds
+ * @param sides for each partition that holds, the members on its one side
+ */
+record Cut(long at, List<List<Integer>> sides) {
+
+    /** @param numbers of the members, by their names */
+    static List<Cut> all(List<TraceEvent> events, Map<String, Integer> numbers) {
+        List<Cut> cuts = new ArrayList<>();
+        List<List<Integer>> sides = new ArrayList<>();
+        for (TraceEvent event : events) {
+            if (event instanceof Noted noted && noted.isPartition()) {
+                sides.add(numbered(noted.side(), numbers));
+                cuts.add(new Cut(noted.atMillis(), List.copyOf(sides)));
+            } else if (event instanceof Noted noted && noted.isHeal()) {
+                sides.clear();
+                cuts.add(new Cut(noted.atMillis(), List.of()));
+            }
+        }
+        return cuts;
+    }
+
+    private static List<Integer> numbered(List<String> members, Map<String, Integer> numbers) {
+        return members.stream()
+                .filter(numbers::containsKey)
+                .map(numbers::get)
+                .sorted()
+                .toList();
+    }
+}
