@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
-import gossipkit.grading.cluster.simulation.Column;
 import gossipkit.grading.cluster.simulation.Rows;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.sim.TraceEvent;
@@ -39,7 +38,7 @@ final class Messages {
 
         private final Map<String, Integer> numbers = new LinkedHashMap<>();
 
-        int numberOf(String text) {
+        Integer numberOf(String text) {
             return numbers.computeIfAbsent(text, unseen -> numbers.size());
         }
 
@@ -55,9 +54,9 @@ final class Messages {
     private final Rows rows = new Rows("at", "takes", "from", "to", "kind", "label", "fate");
 
     /** For each message, how many of the {@link #claims} it carried. */
-    private final Column carried = new Column();
+    private final List<Integer> carried = new ArrayList<>();
 
-    private final Column claims = new Column();
+    private final List<Integer> claims = new ArrayList<>();
     private final Table kinds = new Table();
     private final Table labels = new Table();
     private final Table fates = new Table();
