@@ -18,6 +18,7 @@ import gossipkit.grading.cluster.output.SimulationText;
 import gossipkit.grading.cluster.simulation.ClusterRun;
 import gossipkit.grading.cluster.simulation.ClusterRunner;
 import gossipkit.grading.cluster.simulation.EndedEarly;
+import gossipkit.grading.cluster.simulation.MemberGuard;
 import gossipkit.grading.cluster.simulation.Recording;
 import gossipkit.grading.cluster.simulation.Said;
 import gossipkit.grading.cluster.simulation.Scenario;
@@ -31,7 +32,6 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subject;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.tests.simulation.SimulatedLab;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -66,8 +66,7 @@ final class Simulations {
      * @param html where a page goes that plays the run
      */
     ExitStatus runOnce(Scenario scenario, Optional<Lab> other, Optional<Path> html, boolean csv) throws Ungradable {
-        ClusterRun run = subject.with(
-                subject.starter(Labs.flagship()), other, members -> run(members, scenario, scenario.lab(), html));
+        ClusterRun run = subject.with(subject.starter(Labs.flagship()), other, members -> run(members, scenario, html));
         terminal.print(
                 json
                         ? SimulationJson.of(run, Strategy.jsonSettings(scenario))
@@ -77,15 +76,14 @@ final class Simulations {
         return run.failure().isEmpty() ? ExitStatus.OK : ExitStatus.BELOW;
     }
 
-    private <P> ClusterRun run(
-            List<LoadedSubject> members, Scenario scenario, SimulatedLab<P> lab, Optional<Path> html) {
-        Optional<Recording<P>> recording = html.map(file ->
-                new Recording<>(lab, ClusterRunner.names(scenario.settings().members())));
+    private ClusterRun run(List<LoadedSubject> members, Scenario scenario, Optional<Path> html) {
+        MemberGuard guard = ClusterRunner.guard(scenario.settings().members());
+        ClusterRunner<?> runner = ClusterRunner.of(members, scenario, guard);
+        Optional<Recording<?>> recording = html.map(file -> runner.startRecording());
         ClusterRun run;
         try (ProgressLine progress = terminal.progress("virtual seconds")) {
             int length = (int) scenario.length().toSeconds();
-            run = new ClusterRunner<>(members, scenario, lab, recording)
-                    .run(now -> progress.ended((int) (now / MILLIS_PER_SECOND), length));
+            run = runner.run(now -> progress.ended((int) (now / MILLIS_PER_SECOND), length));
         }
         recording.ifPresent(film -> OutputFolder.writeFile(html.orElseThrow(), AnimationPage.of(run, film)));
         return run;

@@ -31,37 +31,19 @@ public final class ClusterRunner<P> {
     private final List<LoadedSubject> subjects;
     private final Scenario scenario;
     private final SimulatedLab<P> lab;
-    private final Optional<Recording<P>> recording;
     private final List<String> members;
     private final Watcher<P> census;
     private final RunCount count;
     private final MemberGuard guard;
+    private Optional<Recording<P>> recording = Optional.empty();
     private Cluster<P> cluster;
     private long nowMillis;
 
-    /**
-     * For a single run.
-     *
-     * @param subjects make the members, each those of its lab; the first is the one that is looked at
-     * @param lab that of the scenario
-     * @param recording takes the run down, on another thread
-     */
-    public ClusterRunner(
-            List<LoadedSubject> subjects, Scenario scenario, SimulatedLab<P> lab, Optional<Recording<P>> recording) {
-        this(subjects, scenario, lab, recording, guard(scenario.settings().members()));
-    }
-
-    private ClusterRunner(
-            List<LoadedSubject> subjects,
-            Scenario scenario,
-            SimulatedLab<P> lab,
-            Optional<Recording<P>> recording,
-            MemberGuard guard) {
+    private ClusterRunner(List<LoadedSubject> subjects, Scenario scenario, SimulatedLab<P> lab, MemberGuard guard) {
         int size = scenario.settings().members();
         this.subjects = List.copyOf(subjects);
         this.scenario = scenario;
         this.lab = lab;
-        this.recording = recording;
         this.guard = guard;
         members = names(size);
         census = lab.census(members);
@@ -69,12 +51,11 @@ public final class ClusterRunner<P> {
     }
 
     /**
-     * For one of many runs.
-     *
+     * @param subjects make the members, each those of its lab; the first is the one that is looked at
      * @param guard the same for all runs: the process of an isolated subject ends with the thread that has started it
      */
     public static ClusterRunner<?> of(List<LoadedSubject> subjects, Scenario scenario, MemberGuard guard) {
-        return new ClusterRunner<>(subjects, scenario, scenario.lab(), Optional.empty(), guard);
+        return new ClusterRunner<>(subjects, scenario, scenario.lab(), guard);
     }
 
     /** A guard for runs of up to so many members. */
@@ -87,6 +68,12 @@ public final class ClusterRunner<P> {
         return IntStream.rangeClosed(1, members)
                 .mapToObj(number -> "node" + number)
                 .toList();
+    }
+
+    /** Call this before the run: the recording then takes it down, on another thread. */
+    public Recording<P> startRecording() {
+        recording = Optional.of(new Recording<>(lab, members));
+        return recording.get();
     }
 
     /**

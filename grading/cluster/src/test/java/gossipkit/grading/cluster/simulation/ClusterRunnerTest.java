@@ -15,7 +15,6 @@ import gossipkit.tests.swim.simulation.SwimSimulation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -102,7 +101,12 @@ class ClusterRunnerTest {
     }
 
     private static ClusterRun run(List<Said> said) {
-        return new ClusterRunner<>(List.of(reference), Scenario.of(LAB, said), LAB, Optional.empty()).run(now -> {});
+        Scenario scenario = Scenario.of(LAB, said);
+        return ClusterRunner.of(
+                        List.of(reference),
+                        scenario,
+                        ClusterRunner.guard(scenario.settings().members()))
+                .run(now -> {});
     }
 
     private static List<Said> said(Map<Key, String> said) {

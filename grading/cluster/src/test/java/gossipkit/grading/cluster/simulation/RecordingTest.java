@@ -10,7 +10,6 @@ import gossipkit.sim.TraceEvent;
 import gossipkit.swim.GossipMessage;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
-import gossipkit.swim.MembershipProtocol;
 import gossipkit.tests.swim.simulation.SwimSimulation;
 import java.util.List;
 import java.util.Optional;
@@ -38,13 +37,10 @@ class RecordingTest {
     @Test
     void whatIsRecordedIsWhatIsCounted() throws Ungradable {
         SwimSimulation lab = new SwimSimulation();
-        Recording<MembershipProtocol> recording = new Recording<>(lab, ClusterRunner.names(50));
-        ClusterRun run = new ClusterRunner<>(
-                        List.of(new Subjects().load("solution")),
-                        Scenario.of(lab, List.of()),
-                        lab,
-                        Optional.of(recording))
-                .run(now -> {});
+        ClusterRunner<?> runner = ClusterRunner.of(
+                List.of(new Subjects().load("solution")), Scenario.of(lab, List.of()), ClusterRunner.guard(50));
+        Recording<?> recording = runner.startRecording();
+        ClusterRun run = runner.run(now -> {});
         assertThat(recording.events().stream().filter(TraceEvent.Sent.class::isInstance))
                 .hasSize((int) run.counts().traffic().all().messages());
     }

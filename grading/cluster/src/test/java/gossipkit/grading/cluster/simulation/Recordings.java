@@ -15,7 +15,6 @@ import gossipkit.tests.swim.simulation.SwimSimulation;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -41,11 +40,13 @@ public final class Recordings {
     public static String scenario(String name) throws Ungradable {
         Path file = Checkout.path("exercise/swim/scenarios/" + name + ".yaml");
         Scenario scenario = Scenario.of(LAB, ScenarioFile.read(file));
-        Recording<MembershipProtocol> recording =
-                new Recording<>(LAB, ClusterRunner.names(scenario.settings().members()));
         try (LoadedSubject solution = new Subjects().load("solution")) {
-            ClusterRun run =
-                    new ClusterRunner<>(List.of(solution), scenario, LAB, Optional.of(recording)).run(now -> {});
+            ClusterRunner<?> runner = ClusterRunner.of(
+                    List.of(solution),
+                    scenario,
+                    ClusterRunner.guard(scenario.settings().members()));
+            Recording<?> recording = runner.startRecording();
+            ClusterRun run = runner.run(now -> {});
             return RecordedPage.of(name, recording, scenario.round().toMillis(), run.endMillis(), List.of());
         }
     }
