@@ -15,11 +15,12 @@ import gossipkit.swim.MemberState;
 import gossipkit.tests.swim.simulation.Hops;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The figures of a run, with what theory expects beside them. */
-final class Statistics {
+public final class Statistics {
 
     private final ClusterRun run;
     private final Counts counts;
@@ -43,11 +44,26 @@ final class Statistics {
                         .toList();
     }
 
+    /** The figures of a run's sites and its false alarms, by their ids. Infinite stands for never. */
+    public static Map<String, Double> ofSites(ClusterRun run) {
+        List<Statistic> all = new ArrayList<>(SiteStatistics.of(run));
+        run.counts().swim().ifPresent(swim -> all.addAll(new Statistics(run, swim).falseAlarms()));
+        return all.stream()
+                .collect(Collectors.toMap(Statistic::id, one -> one.measured().orElse(Double.POSITIVE_INFINITY)));
+    }
+
     private List<Statistic> all() {
         List<Statistic> all = new ArrayList<>();
         counts.agreements().forEach(agreement -> all.addAll(agreement(agreement)));
         all.addAll(hops());
         all.addAll(detections());
+        all.addAll(falseAlarms());
+        all.addAll(new TrafficStatistics(run, theory).all());
+        return all;
+    }
+
+    private List<Statistic> falseAlarms() {
+        List<Statistic> all = new ArrayList<>();
         double probes = counts.rounds().stream().mapToLong(Round::up).sum();
         all.addAll(falseAlarms(
                 "suspicions",
@@ -59,7 +75,6 @@ final class Statistics {
                 "false deaths declared",
                 MemberState.DEAD,
                 Expected.about(0, "there is time to refute, network whole")));
-        all.addAll(new TrafficStatistics(run, theory).all());
         return all;
     }
 
