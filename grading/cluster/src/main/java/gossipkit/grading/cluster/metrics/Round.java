@@ -1,5 +1,6 @@
 package gossipkit.grading.cluster.metrics;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
@@ -12,6 +13,7 @@ import java.util.List;
  * @param informed how many of them were right about everybody; or knew the rumour, in a run of one
  * @param sent messages sent in it
  * @param lost messages lost in it
+ * @param bytesBetweenSites sent in it from one data centre to another
  * @param happened what was done to members and network in it, in order
  * @param doubts who was not believed alive at its end by all, most doubted first
  */
@@ -22,6 +24,7 @@ public record Round(
         int informed,
         long sent,
         long lost,
+        @JsonIgnore long bytesBetweenSites,
         List<Happening> happened,
         List<Doubt> doubts) {
 

@@ -16,6 +16,7 @@ final class Rounds {
     private List<Happening> happened = new ArrayList<>();
     private long sent;
     private long lost;
+    private long bytesBetweenSites;
 
     /** @param doubts asked at the end of each round for whom not all believe alive */
     Rounds(long periodMillis, Watcher<?> census, Supplier<List<Doubt>> doubts) {
@@ -40,8 +41,9 @@ final class Rounds {
         return List.copyOf(done);
     }
 
-    void send() {
+    void send(long bytesToOtherSite) {
         sent++;
+        bytesBetweenSites += bytesToOtherSite;
     }
 
     void lose() {
@@ -55,9 +57,18 @@ final class Rounds {
     private void close(long endMillis) {
         int number = done.size() + 1;
         done.add(new Round(
-                number, endMillis, census.up(), census.informed(), sent, lost, List.copyOf(happened), doubts.get()));
+                number,
+                endMillis,
+                census.up(),
+                census.informed(),
+                sent,
+                lost,
+                bytesBetweenSites,
+                List.copyOf(happened),
+                doubts.get()));
         happened = new ArrayList<>();
         sent = 0;
         lost = 0;
+        bytesBetweenSites = 0;
     }
 }

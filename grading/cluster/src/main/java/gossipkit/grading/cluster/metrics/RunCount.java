@@ -8,6 +8,7 @@ import gossipkit.sim.TraceEvent.Lost;
 import gossipkit.sim.TraceEvent.Noted;
 import gossipkit.sim.TraceEvent.Sent;
 import gossipkit.tests.TracedRun;
+import gossipkit.tests.protocol.Nodes;
 import gossipkit.tests.simulation.Watcher;
 import gossipkit.tests.swim.simulation.ClusterState;
 import gossipkit.tests.swim.simulation.PoolWatcher;
@@ -22,12 +23,14 @@ public final class RunCount implements Consumer<TraceEvent> {
 
     private final Watcher<?> census;
     private final Optional<SwimCount> swim;
-    private final Optional<SiteCount> sites;
+    private final Optional<Sites> sites;
+    private final Optional<SiteBeliefs> siteBeliefs;
     private final Traffic traffic;
     private final Spread spread = new Spread();
     private final Rounds rounds;
     private final List<Agreement> agreements = new ArrayList<>();
     private boolean split;
+    private long messagesBetweenSites;
 
     /**
      * @param census knows how many members are up and informed; it is told all that this is told
@@ -39,7 +42,8 @@ public final class RunCount implements Consumer<TraceEvent> {
         this.census = census;
         traffic = new Traffic(words);
         Optional<ClusterState> beliefs = beliefsOf(census);
-        this.sites = sites.map(all -> new SiteCount(all, beliefs, periodMillis));
+        this.sites = sites;
+        siteBeliefs = sites.flatMap(all -> beliefs.map(state -> new SiteBeliefs(all, state)));
         swim = beliefs.map(SwimCount::new);
         rounds = new Rounds(
                 periodMillis, census, () -> swim.map(SwimCount::doubts).orElse(List.of()));
@@ -59,11 +63,13 @@ public final class RunCount implements Consumer<TraceEvent> {
         rounds.until(event.atMillis());
         census.accept(event);
         swim.ifPresent(count -> count.see(event, split));
-        sites.ifPresent(count -> count.see(event));
+        siteBeliefs.ifPresent(count -> count.see(event));
         if (event instanceof Sent sent) {
             long bytes = traffic.send(sent.message());
-            sites.ifPresent(count -> count.send(sent, bytes));
-            rounds.send();
+            boolean leavesSite =
+                    sent.to().filter(to -> areApart(sent.from(), to)).isPresent();
+            messagesBetweenSites += leavesSite ? 1 : 0;
+            rounds.send(leavesSite ? bytes : 0);
         } else if (event instanceof Lost lost) {
             traffic.lose(lost.why());
             rounds.lose();
@@ -78,6 +84,10 @@ public final class RunCount implements Consumer<TraceEvent> {
         }
     }
 
+    private boolean areApart(String one, String other) {
+        return sites.isPresent() && sites.get().areApart(Nodes.number(one), Nodes.number(other));
+    }
+
     /** Whether all that are up know the last news. */
     public boolean allKnow() {
         return spread.millisTo(100).isPresent();
@@ -85,13 +95,16 @@ public final class RunCount implements Consumer<TraceEvent> {
 
     /** All that was counted, once the run is over. */
     public Counts end(long endMillis) {
+        List<Round> all = rounds.end(endMillis);
+        List<Long> bytes = all.stream().map(Round::bytesBetweenSites).toList();
         return new Counts(
-                rounds.end(endMillis),
+                all,
                 agreements,
                 spread,
                 traffic,
                 swim.map(SwimCount::end),
-                sites.map(count -> count.end(endMillis)),
+                sites.map(
+                        any -> new SiteCounts(messagesBetweenSites, bytes, siteBeliefs.map(one -> one.end(endMillis)))),
                 census.outcome());
     }
 

@@ -34,7 +34,7 @@ public final class SimulationCsv {
                     round.doubts().stream().mapToInt(Doubt::suspecting).sum(),
                     round.doubts().stream().mapToInt(Doubt::burying).sum(),
                     CsvLine.text(round.happened().stream().map(Happening::text).collect(Collectors.joining("; ")))));
-            sites.ifPresent(counts -> cells.add(counts.bytesByRound().get(round.number() - 1)));
+            sites.ifPresent(counts -> cells.add(round.bytesBetweenSites()));
             text.append(CsvLine.of(cells.toArray()));
         }
         return text.toString();
