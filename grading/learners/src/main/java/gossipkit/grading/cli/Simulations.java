@@ -1,8 +1,7 @@
 package gossipkit.grading.cli;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import gossipkit.grading.cluster.experiment.Claim;
 import gossipkit.grading.cluster.experiment.ClaimResult;
 import gossipkit.grading.cluster.experiment.Claims;
@@ -45,9 +44,6 @@ final class Simulations {
     private static final int SCHEMA = 1;
     private static final int MILLIS_PER_SECOND = 1_000;
     private static final int COMPARED_SEEDS = 20;
-
-    private static final JsonMapper JSON =
-            JsonMapper.builder().addModule(new Jdk8Module()).build();
 
     private final Terminal terminal;
     private final SubjectChoice subject;
@@ -112,8 +108,9 @@ final class Simulations {
     }
 
     private void show(String key, List<ComparedRow> rows) {
-        ObjectNode document = JSON.createObjectNode().put("schema", SCHEMA).put("key", key);
-        document.set("rows", JSON.valueToTree(rows));
+        ObjectNode document =
+                JsonNodeFactory.instance.objectNode().put("schema", SCHEMA).put("key", key);
+        document.putPOJO("rows", rows);
         terminal.print(json ? JsonText.of(document) : ComparedText.of(key, rows));
     }
 
@@ -145,8 +142,8 @@ final class Simulations {
     }
 
     private void show(List<ClaimResult> results, boolean write) {
-        ObjectNode document = JSON.createObjectNode().put("schema", SCHEMA);
-        document.set("claims", JSON.valueToTree(results));
+        ObjectNode document = JsonNodeFactory.instance.objectNode().put("schema", SCHEMA);
+        document.putPOJO("claims", results);
         terminal.print(json ? JsonText.of(document) : ClaimsText.of(results));
         if (write) {
             Path page = subject.equipment().kit().numbers();

@@ -1,9 +1,8 @@
 package gossipkit.grading.compat;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import gossipkit.grading.cluster.experiment.ComparedRow;
 import gossipkit.grading.cluster.experiment.ComparedText;
 import gossipkit.grading.cluster.experiment.Distribution;
@@ -35,8 +34,6 @@ public final class StrategyComparison {
 
     private static final List<Integer> LOSS_PERCENT = List.of(0, 5, 20);
     private static final double PERCENT = 100;
-    private static final JsonMapper JSON =
-            JsonMapper.builder().addModule(new Jdk8Module()).build();
 
     private final List<Said> said;
     private final Scenario swim;
@@ -72,8 +69,10 @@ public final class StrategyComparison {
      */
     public String run(List<LoadedSubject> subjects, boolean json, IntConsumer done) {
         MemberGuard guard = ClusterRunner.guard(swim.settings().members());
-        List<Series> all = new ArrayList<>();
+        List<ComparedRow> all = new ArrayList<>();
+        List<Row> rows = new ArrayList<>();
         for (Strategy strategy : Strategy.values()) {
+            List<Coverage> coverage = new ArrayList<>();
             for (int loss : LOSS_PERCENT) {
                 Said lost = new Said(ScenarioKey.LOSS, loss + "%", "--compare");
                 Scenario scenario = strategy.scenario(
@@ -85,20 +84,25 @@ public final class StrategyComparison {
                             .complete(strategy.label()));
                     done.accept(all.size() * seeds + runs.size());
                 }
-                all.add(new Series(strategy, loss, runs));
+                String value = strategy.label() + (loss == 0 ? "" : ", " + loss + " % loss");
+                ComparedRow figures = ComparedRow.of(value, runs, List.of());
+                all.add(figures);
+                coverage.add(new Coverage(loss, figures.completeRuns(), figures.percentInformed()));
+                if (loss == 0) {
+                    rows.add(row(strategy, figures, runs, coverage));
+                }
             }
         }
-        return json
-                ? json(all)
-                : ComparedText.of("strategy", all.stream().map(Series::row).toList());
+        return json ? json(rows) : ComparedText.of("strategy", all);
     }
 
     private long firstSeed() {
         return swim.settings().seed();
     }
 
-    private String json(List<Series> all) {
-        ObjectNode document = JSON.createObjectNode()
+    private String json(List<Row> rows) {
+        ObjectNode document = JsonNodeFactory.instance
+                .objectNode()
                 .put("schema", 1)
                 .put("members", swim.settings().members())
                 .put("fanout", ((GossipConfig) swim.config()).fanout())
@@ -106,49 +110,35 @@ public final class StrategyComparison {
                 .put("firstSeed", firstSeed())
                 .put("seeds", seeds)
                 .put("rounds", swim.length().dividedBy(swim.round()));
-        ArrayNode rows = document.putArray("rows");
-        for (Series series : all) {
-            ComparedRow row = series.row();
-            if (series.lossPercent() == 0) {
-                rows.add(series.json());
-            }
-            rows.get(rows.size() - 1)
-                    .withArrayProperty("coverage")
-                    .addObject()
-                    .put("lossPercent", series.lossPercent())
-                    .put("completeRuns", row.completeRuns())
-                    .set("percent", JSON.valueToTree(row.percentInformed()));
-        }
-        return JsonText.of(document);
+        return JsonText.of(document.putPOJO("rows", rows));
     }
 
-    /** The runs of one strategy at one loss rate. */
-    private record Series(Strategy strategy, int lossPercent, List<ClusterRun> runs) {
+    /** A strategy in JSON. All figures but its coverage are those of the runs without loss. */
+    private record Row(
+            String strategy,
+            @JsonUnwrapped ComparedRow figures,
+            Distribution copies,
+            Distribution redundancy,
+            List<Coverage> coverage) {}
 
-        ComparedRow row() {
-            return ComparedRow.of(
-                    strategy.label() + (lossPercent == 0 ? "" : ", " + lossPercent + " % loss"), runs, List.of());
-        }
+    private record Coverage(int lossPercent, int completeRuns, Distribution percent) {}
 
-        ObjectNode json() {
-            ObjectNode row = JSON.createObjectNode().put("strategy", strategy.label());
-            row.setAll(JSON.<ObjectNode>valueToTree(row()));
-            row.set("copies", JSON.valueToTree(Distribution.of(runs.stream().mapToDouble(this::copies))));
-            row.set("redundancy", JSON.valueToTree(Distribution.of(runs.stream().mapToDouble(this::redundancy))));
-            return row;
-        }
+    private static Row row(Strategy strategy, ComparedRow figures, List<ClusterRun> runs, List<Coverage> coverage) {
+        Distribution copies = Distribution.of(runs.stream().mapToDouble(run -> copies(strategy, run)));
+        Distribution redundancy = Distribution.of(runs.stream().mapToDouble(run -> redundancy(strategy, run)));
+        return new Row(strategy.label(), figures, copies, redundancy, coverage);
+    }
 
-        /** The messages that carried the rumour. A SWIM cluster spreads no single rumour, so it has no figure. */
-        private double copies(ClusterRun run) {
-            Traffic.Sum pushes = run.counts().traffic().sent().getOrDefault("Push", new Traffic.Sum(0, 0, 0));
-            return strategy == Strategy.SWIM ? Double.POSITIVE_INFINITY : pushes.messages();
-        }
+    /** The messages that carried the rumour. A SWIM cluster spreads no single rumour, so it has no figure. */
+    private static double copies(Strategy strategy, ClusterRun run) {
+        Traffic.Sum pushes = run.counts().traffic().sent().getOrDefault("Push", new Traffic.Sum(0, 0, 0));
+        return strategy == Strategy.SWIM ? Double.POSITIVE_INFINITY : pushes.messages();
+    }
 
-        /** The copies that told nobody anything new, per member. */
-        private double redundancy(ClusterRun run) {
-            int members = run.members().size();
-            double told = Math.max(0, members * run.percentInformed() / PERCENT - 1);
-            return (copies(run) - told) / members;
-        }
+    /** The copies that told nobody anything new, per member. */
+    private static double redundancy(Strategy strategy, ClusterRun run) {
+        int members = run.members().size();
+        double told = Math.max(0, members * run.percentInformed() / PERCENT - 1);
+        return (copies(strategy, run) - told) / members;
     }
 }

@@ -1,9 +1,8 @@
 package gossipkit.grading.cluster.output;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import gossipkit.grading.cluster.metrics.SiteCounts;
 import gossipkit.grading.cluster.simulation.ClusterRun;
 import gossipkit.grading.cluster.simulation.SiteKey;
@@ -16,32 +15,32 @@ import java.util.Map;
 public final class SimulationJson {
 
     private static final int SCHEMA = 1;
-    private static final JsonMapper JSON =
-            JsonMapper.builder().addModule(new Jdk8Module()).build();
 
     private SimulationJson() {}
 
     /** All that {@link SimulationText} tells, and every crash, with more keys in {@code settings}. */
     public static String of(ClusterRun run, Map<String, Object> moreSettings) {
-        ObjectNode document = JSON.createObjectNode().put("schema", SCHEMA).put("subject", run.subject());
-        document.set("settings", settings(run).setAll(JSON.<ObjectNode>valueToTree(moreSettings)));
+        ObjectNode document =
+                JsonNodeFactory.instance.objectNode().put("schema", SCHEMA).put("subject", run.subject());
+        ObjectNode settings = document.putObject("settings");
+        putSettings(settings, run);
+        moreSettings.forEach(settings::putPOJO);
         document.put("endMillis", run.endMillis());
         document.put("failure", run.failure().map(failure -> failure.found()).orElse(null));
-        document.set("rounds", JSON.valueToTree(run.counts().rounds()));
-        document.set("crashes", JSON.valueToTree(run.counts().detections()));
-        run.counts().sites().ifPresent(counts -> document.set("betweenSites", betweenSites(counts)));
+        document.putPOJO("rounds", run.counts().rounds());
+        document.putPOJO("crashes", run.counts().detections());
+        run.counts().sites().ifPresent(counts -> putSiteCounts(document.putObject("betweenSites"), counts));
         ArrayNode statistics = document.putArray("statistics");
-        Statistics.of(run).forEach(statistic -> statistics.add(statistic(statistic)));
+        Statistics.of(run).forEach(statistic -> putStatistic(statistics.addObject(), statistic));
         if (!run.counts().outcome().isEmpty()) {
-            document.set("outcome", JSON.valueToTree(run.counts().outcome()));
+            document.putPOJO("outcome", run.counts().outcome());
         }
         return JsonText.of(document);
     }
 
-    private static ObjectNode settings(ClusterRun run) {
+    private static void putSettings(ObjectNode node, ClusterRun run) {
         SimulationSettings settings = run.scenario().settings();
-        ObjectNode node = JSON.createObjectNode()
-                .put("nodes", settings.members())
+        node.put("nodes", settings.members())
                 .put("seed", settings.seed())
                 .put("forMillis", run.scenario().length().toMillis())
                 .put("roundMillis", run.scenario().round().toMillis())
@@ -56,34 +55,20 @@ public final class SimulationJson {
                         .put("wanLatencyMinMillis", sites.latencyMin().toMillis())
                         .put("wanLatencyMaxMillis", sites.latencyMax().toMillis())
                         .put("wanLoss", sites.loss())
-                        .set("sites", JSON.valueToTree(SiteLayout.of(run.scenario()))));
-        return node;
+                        .putPOJO("sites", SiteLayout.of(run.scenario())));
     }
 
-    private static ObjectNode betweenSites(SiteCounts counts) {
-        ObjectNode node = JSON.createObjectNode();
-        node.set("bytesByRound", JSON.valueToTree(counts.bytesByRound()));
-        node.set(
-                "crashes",
-                JSON.valueToTree(
-                        counts.beliefs().map(SiteCounts.Beliefs::detections).orElse(List.of())));
-        return node;
+    private static void putSiteCounts(ObjectNode node, SiteCounts counts) {
+        node.putPOJO("bytesByRound", counts.bytesByRound());
+        node.putPOJO(
+                "crashes", counts.beliefs().map(SiteCounts.Beliefs::detections).orElse(List.of()));
     }
 
-    private static ObjectNode statistic(Statistic statistic) {
-        ObjectNode node = JSON.createObjectNode()
-                .put("id", statistic.id())
+    private static void putStatistic(ObjectNode node, Statistic statistic) {
+        node.put("id", statistic.id())
                 .put("title", statistic.title().strip())
                 .put("unit", statistic.unit().word())
-                .put(
-                        "measured",
-                        statistic.measured().isPresent() ? statistic.measured().getAsDouble() : null);
-        statistic
-                .expected()
-                .ifPresent(theory -> node.putObject("theory")
-                        .put("relation", theory.relation())
-                        .put("value", theory.value())
-                        .put("why", theory.why()));
-        return node;
+                .putPOJO("measured", statistic.measured());
+        statistic.expected().ifPresent(theory -> node.putPOJO("theory", theory));
     }
 }

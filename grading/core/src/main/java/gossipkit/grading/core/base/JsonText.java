@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import java.util.OptionalLong;
 
 /** How every JSON file of the kit is written: the same bytes on every platform. */
@@ -23,6 +24,7 @@ public final class JsonText {
     // ASCII only, so that no console or pipe with another encoding can spoil it.
     private static final ObjectWriter WRITER = JsonMapper.builder()
             .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
+            .addModule(new Jdk8Module())
             .build()
             .writer(new DefaultPrettyPrinter(SEPARATORS)
                     .withObjectIndenter(INDENTER)
