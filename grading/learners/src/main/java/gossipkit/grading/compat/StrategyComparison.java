@@ -5,11 +5,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.cluster.experiment.ComparedRow;
 import gossipkit.grading.cluster.experiment.ComparedText;
+import gossipkit.grading.cluster.experiment.Comparison.Series;
 import gossipkit.grading.cluster.experiment.Distribution;
 import gossipkit.grading.cluster.metrics.Traffic;
 import gossipkit.grading.cluster.simulation.ClusterRun;
-import gossipkit.grading.cluster.simulation.ClusterRunner;
-import gossipkit.grading.cluster.simulation.MemberGuard;
 import gossipkit.grading.cluster.simulation.Said;
 import gossipkit.grading.cluster.simulation.Scenario;
 import gossipkit.grading.cluster.simulation.ScenarioKey;
@@ -68,7 +67,7 @@ public final class StrategyComparison {
      * @param done hears after each run how many are over
      */
     public String run(List<LoadedSubject> subjects, boolean json, IntConsumer done) {
-        MemberGuard guard = ClusterRunner.guard(swim.settings().members());
+        Series series = new Series(subjects, swim.settings().members(), seeds, done);
         List<ComparedRow> all = new ArrayList<>();
         List<Row> rows = new ArrayList<>();
         for (Strategy strategy : Strategy.values()) {
@@ -77,13 +76,7 @@ public final class StrategyComparison {
                 Said lost = new Said(ScenarioKey.LOSS, loss + "%", "--compare");
                 Scenario scenario = strategy.scenario(
                         Stream.concat(said.stream(), Stream.of(lost)).toList());
-                List<ClusterRun> runs = new ArrayList<>();
-                while (runs.size() < seeds) {
-                    runs.add(ClusterRunner.of(subjects, scenario.withSeed(firstSeed() + runs.size()), guard)
-                            .run(now -> {})
-                            .complete(strategy.label()));
-                    done.accept(all.size() * seeds + runs.size());
-                }
+                List<ClusterRun> runs = series.run(strategy.label(), scenario, runner -> runner.run(now -> {}));
                 String value = strategy.label() + (loss == 0 ? "" : ", " + loss + " % loss");
                 ComparedRow figures = ComparedRow.of(value, runs, List.of());
                 all.add(figures);
@@ -96,10 +89,6 @@ public final class StrategyComparison {
         return json ? json(rows) : ComparedText.of("strategy", all);
     }
 
-    private long firstSeed() {
-        return swim.settings().seed();
-    }
-
     private String json(List<Row> rows) {
         ObjectNode document = JsonNodeFactory.instance
                 .objectNode()
@@ -107,7 +96,7 @@ public final class StrategyComparison {
                 .put("members", swim.settings().members())
                 .put("fanout", ((GossipConfig) swim.config()).fanout())
                 .put("periodMillis", swim.round().toMillis())
-                .put("firstSeed", firstSeed())
+                .put("firstSeed", swim.settings().seed())
                 .put("seeds", seeds)
                 .put("rounds", swim.length().dividedBy(swim.round()));
         return JsonText.of(document.putPOJO("rows", rows));

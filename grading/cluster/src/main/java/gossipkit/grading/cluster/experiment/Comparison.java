@@ -81,11 +81,11 @@ public record Comparison(String key, Map<String, Scenario> byValue, Map<String, 
      * @throws gossipkit.grading.cluster.simulation.EndedEarly if a member fails one of them
      */
     public List<ComparedRow> rows(List<LoadedSubject> subjects, int seeds, IntConsumer done) {
-        MemberGuard guard = ClusterRunner.guard(byValue.values().stream()
+        int membersMax = byValue.values().stream()
                 .mapToInt(scenario -> scenario.settings().members())
                 .max()
-                .orElseThrow());
-        Series series = new Series(subjects, guard, seeds, done);
+                .orElseThrow();
+        Series series = new Series(subjects, membersMax, seeds, done);
         List<ComparedRow> rows = new ArrayList<>();
         byValue.forEach((value, scenario) -> {
             String which = key + "=" + value;
@@ -104,7 +104,7 @@ public record Comparison(String key, Map<String, Scenario> byValue, Map<String, 
     }
 
     /** Runs scenarios on all seeds, and counts the runs. */
-    private static final class Series {
+    public static final class Series {
 
         private final List<LoadedSubject> subjects;
         private final MemberGuard guard;
@@ -112,14 +112,14 @@ public record Comparison(String key, Map<String, Scenario> byValue, Map<String, 
         private final IntConsumer done;
         private int count;
 
-        Series(List<LoadedSubject> subjects, MemberGuard guard, int seeds, IntConsumer done) {
+        public Series(List<LoadedSubject> subjects, int membersMax, int seeds, IntConsumer done) {
             this.subjects = subjects;
-            this.guard = guard;
+            this.guard = ClusterRunner.guard(membersMax);
             this.seeds = seeds;
             this.done = done;
         }
 
-        List<ClusterRun> run(String which, Scenario scenario, Function<ClusterRunner<?>, ClusterRun> how) {
+        public List<ClusterRun> run(String which, Scenario scenario, Function<ClusterRunner<?>, ClusterRun> how) {
             List<ClusterRun> runs = new ArrayList<>();
             for (long seed = scenario.settings().seed(); runs.size() < seeds; seed++) {
                 runs.add(how.apply(ClusterRunner.of(subjects, scenario.withSeed(seed), guard))
