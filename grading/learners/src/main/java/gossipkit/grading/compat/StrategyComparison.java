@@ -7,7 +7,6 @@ import gossipkit.grading.cluster.experiment.ComparedRow;
 import gossipkit.grading.cluster.experiment.ComparedText;
 import gossipkit.grading.cluster.experiment.Comparison.Series;
 import gossipkit.grading.cluster.experiment.Distribution;
-import gossipkit.grading.cluster.metrics.Traffic;
 import gossipkit.grading.cluster.simulation.ClusterRun;
 import gossipkit.grading.cluster.simulation.Said;
 import gossipkit.grading.cluster.simulation.Scenario;
@@ -120,8 +119,9 @@ public final class StrategyComparison {
 
     /** The messages that carried the rumour. A SWIM cluster spreads no single rumour, so it has no figure. */
     private static double copies(Strategy strategy, ClusterRun run) {
-        Traffic.Sum pushes = run.counts().traffic().sent().getOrDefault("Push", new Traffic.Sum(0, 0, 0));
-        return strategy == Strategy.SWIM ? Double.POSITIVE_INFINITY : pushes.messages();
+        return strategy == Strategy.SWIM
+                ? Double.POSITIVE_INFINITY
+                : run.counts().traffic().count("Push");
     }
 
     /** The copies that told nobody anything new, per member. */

@@ -3,7 +3,6 @@ package gossipkit.grading.cluster.experiment;
 import gossipkit.grading.cluster.metrics.Detection;
 import gossipkit.grading.cluster.metrics.FalseAlarms;
 import gossipkit.grading.cluster.metrics.Round;
-import gossipkit.grading.cluster.metrics.Traffic;
 import gossipkit.grading.cluster.simulation.ClusterRun;
 import gossipkit.swim.MemberState;
 import java.util.List;
@@ -65,8 +64,7 @@ enum Figure {
     }
 
     private static double pushes(ClusterRun run) {
-        Traffic.Sum pushes = run.counts().traffic().sent().get("Push");
-        return pushes == null ? 0 : pushes.messages();
+        return run.counts().traffic().count("Push");
     }
 
     private static double secondsToLast(ClusterRun run, Function<Detection, OptionalLong> when) {

@@ -97,6 +97,11 @@ public final class Traffic {
         return shared ? name + " (" + lab + ")" : name;
     }
 
+    /** How many messages of that kind were sent. */
+    public long count(String kind) {
+        return sent().getOrDefault(kind, Sum.NONE).messages();
+    }
+
     /** All kinds together. */
     public Sum all() {
         return sent().values().stream().reduce(Sum.NONE, Sum::plus);

@@ -59,13 +59,10 @@ final class TrafficStatistics {
             case "SyncRequest" -> statistic.atLeast(run.members().size() - 1.0, "one per join");
             default ->
                 statistic.about(
-                        sent("SyncRequest") * (1 - run.scenario().settings().loss()),
+                        traffic.count("SyncRequest")
+                                * (1 - run.scenario().settings().loss()),
                         "one per SyncRequest that arrives");
         };
-    }
-
-    private double sent(String kind) {
-        return traffic.sent().getOrDefault(kind, new Traffic.Sum(0, 0, 0)).messages();
     }
 
     /** A Sync and its request carry all that a member knows. */
