@@ -11,7 +11,6 @@ import gossipkit.grading.cluster.simulation.SimulatedLabs;
 import gossipkit.grading.cluster.simulation.SiteKey;
 import gossipkit.grading.compat.OldPlace;
 import gossipkit.grading.compat.Strategy;
-import gossipkit.grading.compat.StrategyChoice;
 import gossipkit.grading.compat.StrategyComparison;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
@@ -137,7 +136,8 @@ final class SimulateCommand extends Subcommand {
     }
 
     private ExitStatus simulate(SubjectChoice choice, Lab lab, List<Said> said) throws Ungradable {
-        Optional<StrategyChoice> named = StrategyChoice.of(said, choice.chosen(), choice::starter, choice::reference);
+        Optional<Strategy> named = Strategy.in(said);
+        Optional<Subject> running = named.map(choice::running);
         if (!SiteKey.SITES.isIn(said) && StrategyComparison.isAskedFor(compared, lab, stack != null)) {
             terminal.notice(StrategyComparison.NOTICE);
             return simulations(choice).compareStrategies(said);
@@ -145,9 +145,9 @@ final class SimulateCommand extends Subcommand {
         if (named.isEmpty()) {
             return run(choice, lab, said);
         }
-        terminal.notice(named.get().notice());
-        Subject subject = named.get().subject();
-        return run(choice.choosing(subject), subject.lab(), named.get().said());
+        Subject subject = running.orElseThrow();
+        terminal.notice(named.get().notice(subject.argument(), said));
+        return run(choice.choosing(subject), subject.lab(), named.get().applyTo(said));
     }
 
     private ExitStatus run(SubjectChoice choice, Lab lab, List<Said> said) throws Ungradable {

@@ -1,5 +1,6 @@
 package gossipkit.grading.cli;
 
+import gossipkit.grading.compat.Strategy;
 import gossipkit.grading.core.engine.PrintedOutput;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.LoadedSubject;
@@ -26,6 +27,13 @@ record SubjectChoice(Equipment equipment, IsolationOption isolation, Optional<Su
     /** The same with another subject. */
     SubjectChoice choosing(Subject subject) {
         return new SubjectChoice(equipment, isolation, Optional.of(subject), err);
+    }
+
+    /** Whose members run a strategy: they may be of another lab than the chosen subject. */
+    Subject running(Strategy strategy) {
+        Lab lab = strategy.lab();
+        return chosen.filter(one -> one.lab().equals(lab))
+                .orElseGet(() -> strategy == Strategy.SWIM ? starter(lab) : reference(lab));
     }
 
     /** Loads it, or that one if none was chosen; uses it, and lets it go. */

@@ -55,7 +55,7 @@ public enum Strategy {
      *
      * @throws UsageError if there is none with that name
      */
-    static Optional<Strategy> in(List<Said> said) {
+    public static Optional<Strategy> in(List<Said> said) {
         return said.stream()
                 .filter(one -> one.key().equals(KEY))
                 .reduce((earlier, later) -> later)
@@ -108,7 +108,7 @@ public enum Strategy {
     }
 
     /** What the user said, as it applies to this strategy's lab. */
-    List<Said> applyTo(List<Said> said) {
+    public List<Said> applyTo(List<Said> said) {
         List<Said> all = new ArrayList<>();
         for (Key key : Key.all()) {
             if (settings.containsKey(key.word())) {
@@ -132,7 +132,7 @@ public enum Strategy {
      *
      * @param subject whose members run, as a command line names it
      */
-    String notice(String subject, List<Said> said) {
+    public String notice(String subject, List<Said> said) {
         String options = settings.entrySet().stream()
                 .map(setting -> " --" + setting.getKey() + " " + setting.getValue())
                 .collect(Collectors.joining());
