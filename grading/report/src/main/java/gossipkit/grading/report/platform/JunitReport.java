@@ -11,9 +11,6 @@ import gossipkit.grading.report.text.FailureText;
 import gossipkit.grading.report.text.NotGraded;
 import gossipkit.grading.report.text.Paint;
 import gossipkit.grading.report.text.Result;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * {@code junit.xml}, as Surefire writes it: one suite, a test case for the result, and one for each check, with its
@@ -29,10 +26,11 @@ final class JunitReport {
     private final GradeReport report;
     private final String suite;
     private final FailureText failures;
-    private final XmlText xml = new XmlText();
-
-    /** Why a test case did not pass: a {@code failure} or an {@code error}. */
-    private record Problem(String element, String message, Object type, String text) {}
+    private final XmlElement root = new XmlElement("testsuite");
+    private final XmlElement properties = root.add("properties");
+    private int tests;
+    private int failed;
+    private int errors;
 
     private JunitReport(GradeReport report, FailureText failures) {
         this.report = report;
@@ -45,37 +43,21 @@ final class JunitReport {
     }
 
     private String write() {
+        writeProperties();
         if (report.verdict() == Verdict.GRADED) {
-            List<CheckReport> checks = Stream.concat(
-                            report.guarantees().stream(),
-                            report.allItems().stream().flatMap(item -> item.checks().stream()))
-                    .toList();
-            long notPassed = checks.stream().filter(check -> !check.passed()).count();
-            long failed = checks.stream().filter(JunitReport::isFailure).count();
-            int below = report.passed() ? 0 : 1;
-            startSuite(checks.size() + 1, failed + below, notPassed - failed);
             writeResult();
             report.guarantees().forEach(check -> writeCase(Item.GUARANTEES, check));
             report.allItems().forEach(item -> item.checks().forEach(check -> writeCase(item.item(), check)));
         } else {
-            startSuite(1, 0, 1);
             writeReason();
         }
-        xml.end();
-        return xml.finished();
-    }
-
-    private void startSuite(int tests, long failed, long errors) {
-        xml.start("testsuite")
-                .attribute("name", suite)
+        return root.attribute("name", suite)
                 .attribute("time", NO_TIME)
                 .attribute("tests", tests)
                 .attribute("errors", errors)
                 .attribute("skipped", 0)
-                .attribute("failures", failed);
-        xml.start("properties");
-        writeProperties();
-        xml.end();
+                .attribute("failures", failed)
+                .document();
     }
 
     private void writeProperties() {
@@ -100,50 +82,45 @@ final class JunitReport {
     }
 
     private void writeProperty(String name, Object value) {
-        xml.empty("property").attribute("name", name).attribute("value", value);
+        properties.add("property").attribute("name", name).attribute("value", value);
     }
 
     private void writeResult() {
-        writeCase(
-                suite,
-                "passes",
-                Result.reason(report).map(why -> new Problem("failure", Result.of(report), Outcome.FAILED, why)));
+        XmlElement testCase = addCase(suite, "passes");
+        Result.reason(report).ifPresent(why -> addProblem(testCase, true, Result.of(report), Outcome.FAILED, why));
     }
 
     private void writeCase(Item item, CheckReport check) {
         String id = item.id();
         String name = check.id().replaceFirst("^" + id + "\\.", "");
-        writeCase(suite + "." + id, name, check.passed() ? Optional.empty() : Optional.of(problem(check)));
-    }
-
-    private Problem problem(CheckReport check) {
-        return new Problem(
-                isFailure(check) ? "failure" : "error",
-                FailureText.reason(check, MESSAGE_CHARS_MAX),
-                check.isUnwritten() ? "NOT_WRITTEN" : check.outcome(),
-                failures.full(check));
+        XmlElement testCase = addCase(suite + "." + id, name);
+        if (!check.passed()) {
+            String message = FailureText.reason(check, MESSAGE_CHARS_MAX);
+            Object type = check.isUnwritten() ? "NOT_WRITTEN" : check.outcome();
+            addProblem(testCase, check.outcome() == Outcome.FAILED, message, type, failures.full(check));
+        }
     }
 
     private void writeReason() {
         Verdict why = report.verdict();
-        Problem problem = new Problem("error", NotGraded.title(why), why, NotGraded.withApology(report));
-        writeCase(suite, "can be graded", Optional.of(problem));
+        addProblem(addCase(suite, "can be graded"), false, NotGraded.title(why), why, NotGraded.withApology(report));
     }
 
-    private void writeCase(String className, String name, Optional<Problem> problem) {
-        XmlText testCase = problem.isPresent() ? xml.start("testcase") : xml.empty("testcase");
-        testCase.attribute("name", name).attribute("classname", className).attribute("time", NO_TIME);
-        problem.ifPresent(why -> {
-            xml.start(why.element())
-                    .attribute("message", why.message())
-                    .attribute("type", why.type())
-                    .text(why.text())
-                    .end();
-            xml.end();
-        });
+    private XmlElement addCase(String className, String name) {
+        tests++;
+        return root.add("testcase")
+                .attribute("name", name)
+                .attribute("classname", className)
+                .attribute("time", NO_TIME);
     }
 
-    private static boolean isFailure(CheckReport check) {
-        return check.outcome() == Outcome.FAILED;
+    /** Says why a test case did not pass: a {@code failure}, or else an {@code error}. */
+    private void addProblem(XmlElement testCase, boolean isFailure, String message, Object type, String text) {
+        failed += isFailure ? 1 : 0;
+        errors += isFailure ? 0 : 1;
+        testCase.add(isFailure ? "failure" : "error")
+                .attribute("message", message)
+                .attribute("type", type)
+                .text(text);
     }
 }

@@ -105,7 +105,7 @@ class JunitReportTest {
                         .getFailureDetail())
                 .contains("]]>&hostile;</error></testcase>");
         read(Reports.ungraded(Verdict.NOT_COMPILED, Reports.HOSTILE));
-        assertThat(XmlText.legal("a\t\n\r\u0000\u001f\uFFFD\uFFFE\uFFFF\uD800\uDC00\uD83D\uDE00\uD800"))
+        assertThat(XmlElement.legal("a\t\n\r\u0000\u001f\uFFFD\uFFFE\uFFFF\uD800\uDC00\uD83D\uDE00\uD800"))
                 .isEqualTo("a\t\n???\uFFFD??\uD800\uDC00\uD83D\uDE00?");
     }
 
