@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.report.text.NotGraded;
@@ -32,11 +33,7 @@ final class GradescopeReport {
     private GradescopeReport() {}
 
     static String of(GradeReport report, String subject, int hintSteps) {
-        ObjectNode root = JsonNodeFactory.instance.objectNode();
-        // Without any score Gradescope itself says that the autograder failed.
-        if (report.verdict().hasScore()) {
-            root.put(SCORE, report.score().value());
-        }
+        ObjectNode root = withScore(JsonNodeFactory.instance.objectNode(), report);
         root.put("output", summary(report, subject, hintSteps));
         root.put("output_format", FORMAT);
         root.put("visibility", SHOWN);
@@ -44,56 +41,45 @@ final class GradescopeReport {
         ArrayNode tests = root.putArray("tests");
         if (report.verdict() == Verdict.GRADED) {
             ItemText texts = new ItemText(subject, hintSteps);
-            report.items().forEach(item -> tests.add(box(item, texts)));
-            report.bonusItems().forEach(item -> tests.add(boxOfBonus(item, texts)));
+            report.items().forEach(item -> addBox(tests, item, texts.inFull(item, BOX_BYTES_MAX)));
+            report.bonusItems().forEach(item -> addBoxOfBonus(tests, item, texts.inFull(item, BOX_BYTES_MAX)));
         } else {
-            tests.add(boxOfReason(report));
+            addBoxOfReason(tests, report);
         }
         return JsonText.of(root);
     }
 
-    private static ObjectNode box(ItemReport report, ItemText texts) {
-        boolean full = report.isFull();
-        ObjectNode box = box(report.points().value(), report.item().points(), full);
-        box.put("name", report.item().id());
-        box.put("number", report.item().task());
-        box.put("output", texts.inFull(report, BOX_BYTES_MAX));
-        return finished(box, report.item().category());
+    private static void addBox(ArrayNode tests, ItemReport report, String failures) {
+        Item item = report.item();
+        ObjectNode box = tests.addObject().put(SCORE, report.points().value()).put("max_score", item.points());
+        fill(box, report.isFull(), item.id(), item.task(), failures, item.category());
     }
 
-    private static ObjectNode boxOfBonus(ItemReport report, ItemText texts) {
-        ObjectNode box = JsonNodeFactory.instance.objectNode();
-        box.put("status", report.isFull() ? PASSED : FAILED);
-        box.put("name", "bonus: " + report.item().id());
-        box.put("number", report.item().task());
-        String points = report.points() + " of " + report.item().points() + " points\n";
-        box.put("output", points + texts.inFull(report, BOX_BYTES_MAX));
-        return finished(box, report.item().category());
+    private static void addBoxOfBonus(ArrayNode tests, ItemReport report, String failures) {
+        Item item = report.item();
+        String output = report.points() + " of " + item.points() + " points\n" + failures;
+        fill(tests.addObject(), report.isFull(), "bonus: " + item.id(), item.task(), output, item.category());
     }
 
-    private static ObjectNode boxOfReason(GradeReport report) {
-        ObjectNode box = box(report.score().value(), report.maxScore(), false);
-        if (!report.verdict().hasScore()) {
-            box.remove(SCORE);
-        }
-        box.put("name", NotGraded.title(report.verdict()));
-        box.put("number", "1");
-        box.put("output", NotGraded.withApology(report) + "\n");
-        return finished(box, report.verdict().name());
+    private static void addBoxOfReason(ArrayNode tests, GradeReport report) {
+        Verdict why = report.verdict();
+        ObjectNode box = withScore(tests.addObject(), report).put("max_score", report.maxScore());
+        fill(box, false, NotGraded.title(why), "1", NotGraded.withApology(report) + "\n", why.name());
     }
 
-    private static ObjectNode box(double score, int maxScore, boolean passed) {
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put(SCORE, score)
-                .put("max_score", maxScore)
-                .put("status", passed ? PASSED : FAILED);
+    /** Without any score Gradescope itself says that the autograder failed. */
+    private static ObjectNode withScore(ObjectNode node, GradeReport report) {
+        return report.verdict().hasScore() ? node.put(SCORE, report.score().value()) : node;
     }
 
-    private static ObjectNode finished(ObjectNode box, String tag) {
+    private static void fill(ObjectNode box, boolean passed, String name, String number, String output, String tag) {
+        box.put("status", passed ? PASSED : FAILED);
+        box.put("name", name);
+        box.put("number", number);
+        box.put("output", output);
         box.put("output_format", FORMAT);
         box.putArray("tags").add(tag);
-        return box.put("visibility", SHOWN);
+        box.put("visibility", SHOWN);
     }
 
     private static String summary(GradeReport report, String subject, int hintSteps) {

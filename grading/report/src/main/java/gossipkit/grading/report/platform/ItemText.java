@@ -25,10 +25,7 @@ final class ItemText {
         StringBuilder text = new StringBuilder(start(item));
         Room room = new Room(bytesMax);
         for (CheckReport check : item.writtenFailures()) {
-            String failure = "\n" + failures.full(check);
-            if (room.take(failure)) {
-                text.append(failure);
-            }
+            text.append(room.take("\n" + failures.full(check)));
         }
         return text + room.note() + notWritten(item);
     }
@@ -41,10 +38,6 @@ final class ItemText {
 
     private static String notWritten(ItemReport item) {
         List<String> todos = OpenTodos.lines(item.failures());
-        return todos.isEmpty() ? "" : "\n  Not written yet: where the checks stop\n" + lines(todos);
-    }
-
-    private static String lines(List<String> lines) {
-        return lines.isEmpty() ? "" : String.join("\n", lines) + "\n";
+        return todos.isEmpty() ? "" : "\n  Not written yet: where the checks stop\n" + String.join("\n", todos) + "\n";
     }
 }

@@ -84,21 +84,15 @@ final class MarkdownReport {
         Room room = new Room(BYTES_MAX - NOTE_BYTES_MAX - taken);
         List<CheckReport> checks = FailureGroup.checksOf(report.diagnosis().failureGroups());
         if (!checks.isEmpty()) {
-            write("\n## First failure\n\n" + fenced(failures.full(checks.get(0))), room);
+            text.append(room.take("\n## First failure\n\n" + fenced(failures.full(checks.get(0)))));
         }
         if (checks.size() > 1) {
             line("\n<details><summary>Other failures, which may follow from the first: " + (checks.size() - 1)
                     + "</summary>");
-            checks.stream().skip(1).forEach(check -> write("\n" + fenced(failures.full(check)), room));
+            checks.stream().skip(1).forEach(check -> text.append(room.take("\n" + fenced(failures.full(check)))));
             line("\n</details>");
         }
         text.append(room.note());
-    }
-
-    private void write(String section, Room room) {
-        if (room.take(section)) {
-            text.append(section);
-        }
     }
 
     private void line(String line) {

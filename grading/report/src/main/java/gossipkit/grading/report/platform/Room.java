@@ -13,15 +13,15 @@ final class Room {
         this.bytes = bytes;
     }
 
-    /** Whether there is room for all of that failure; then there is less. */
-    boolean take(String failure) {
+    /** That failure if there is room for all of it, and then there is less; otherwise nothing. */
+    String take(String failure) {
         int needed = failure.getBytes(StandardCharsets.UTF_8).length;
         if (needed > bytes) {
             leftOut++;
-            return false;
+            return "";
         }
         bytes -= needed;
-        return true;
+        return failure;
     }
 
     /** A paragraph on what is left out, or nothing if nothing is. */
