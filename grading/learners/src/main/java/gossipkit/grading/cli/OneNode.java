@@ -22,7 +22,6 @@ import gossipkit.grading.remote.host.DefaultZone;
 import gossipkit.net.Address;
 import gossipkit.sim.Trace;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -31,7 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 
 /** One node, from its start to its end, told on the screen. */
-final class OneNode {
+final class OneNode implements Node.Listener {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
 
@@ -39,6 +38,9 @@ final class OneNode {
     private final NodeSettings settings;
     private final Optional<Address> pages;
     private final Optional<Path> traceFile;
+    private final CountDownLatch end = new CountDownLatch(1);
+    private volatile Optional<NodeServer> server = Optional.empty();
+    private volatile Throwable fault;
 
     /**
      * @param pages where it shows what it knows by HTTP
@@ -53,34 +55,31 @@ final class OneNode {
 
     /** Lets it join, and stays until it leaves or fails. */
     ExitStatus run(LoadedSubject loaded) throws InterruptedException {
-        CountDownLatch end = new CountDownLatch(1);
-        Screen screen = new Screen(end);
-        try (Node node = node(settings, screen)) {
-            Optional<NodeServer> server = pages.map(address -> server(node, address));
-            screen.server = server;
-            screen.say(settings.name() + " at " + settings.address()
+        try (Node node = node()) {
+            server = pages.map(address -> server(node, address));
+            say(settings.name() + " at " + settings.address()
                     + pages.map(address -> ", http://" + address + "/").orElse(""));
             settings.tls()
                     .flatMap(
                             tls -> tls.flaw(IpAddress.socket(settings.address()).getAddress(), Instant.now()))
-                    .ifPresent(flaw -> screen.say("other members will refuse the certificate of --tls-cert: " + flaw));
-            try (ShutdownHook stopped = new ShutdownHook(() -> finish(node, screen))) {
+                    .ifPresent(flaw -> say("other members will refuse the certificate of --tls-cert: " + flaw));
+            try (ShutdownHook stopped = new ShutdownHook(() -> finish(node))) {
                 node.start(SwimMembers.of(loaded));
-                new TypedCommands(node, screen::say, end::countDown).start();
+                new TypedCommands(node, this::say, end::countDown).start();
                 end.await();
             }
-            if (screen.fault != null) {
-                throw new GraderFault("the node broke down: " + screen.fault, screen.fault);
+            if (fault != null) {
+                throw new GraderFault("the node broke down: " + fault, fault);
             }
-            finish(node, screen);
+            finish(node);
             server.ifPresent(NodeServer::close);
             return node.failure().isEmpty() ? ExitStatus.OK : ExitStatus.BELOW;
         }
     }
 
-    private static Node node(NodeSettings settings, Node.Listener listener) {
+    private Node node() {
         try {
-            return new Node(settings, listener);
+            return new Node(settings, this);
         } catch (IOException e) {
             throw new UsageError(cannotListen("--bind", settings.address(), e));
         }
@@ -99,63 +98,50 @@ final class OneNode {
                 + "): choose a free port and an address of this computer";
     }
 
-    private void finish(Node node, Screen screen) {
+    private void finish(Node node) {
         try {
             node.leave();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         if (node.failure().isEmpty()) {
-            screen.say("left the cluster");
+            say("left the cluster");
         }
         traceFile.ifPresent(file -> {
             Trace trace = node.trace();
             String title = node.settings().name() + " in a real cluster";
             OutputFolder.writeFile(
                     file, AnimationPage.of(title, SimulatedLabs.of(Labs.flagship()), trace, Recording.notes(trace)));
-            screen.say("written: " + file);
+            say("written: " + file);
         });
     }
 
+    @Override
+    public void changed(Change change) {
+        say(change.text());
+        server.ifPresent(one -> one.tell(change));
+    }
+
+    @Override
+    public void told(String message) {
+        say(message);
+    }
+
+    @Override
+    public void failed(Failure why) {
+        say("your class failed: " + why.found());
+        end.countDown();
+    }
+
+    @Override
+    public void broken(Throwable why) {
+        fault = why;
+        end.countDown();
+    }
+
     /** Says what happens, with the time. */
-    private final class Screen implements Node.Listener {
-
-        private final PrintWriter out = terminal.out();
-        private final CountDownLatch end;
-        private volatile Optional<NodeServer> server = Optional.empty();
-        private volatile Throwable fault;
-
-        Screen(CountDownLatch end) {
-            this.end = end;
-        }
-
-        @Override
-        public void changed(Change change) {
-            say(change.text());
-            server.ifPresent(one -> one.tell(change));
-        }
-
-        @Override
-        public void told(String message) {
-            say(message);
-        }
-
-        @Override
-        public void failed(Failure why) {
-            say("your class failed: " + why.found());
-            end.countDown();
-        }
-
-        @Override
-        public void broken(Throwable why) {
-            fault = why;
-            end.countDown();
-        }
-
-        private synchronized void say(String text) {
-            out.println(LocalTime.now(DefaultZone.ofMachine()).format(TIME) + "  "
-                    + Harmless.line(text, Harmless.CHARS_MAX));
-            out.flush();
-        }
+    private synchronized void say(String text) {
+        terminal.println(
+                LocalTime.now(DefaultZone.ofMachine()).format(TIME) + "  " + Harmless.line(text, Harmless.CHARS_MAX));
     }
 }
