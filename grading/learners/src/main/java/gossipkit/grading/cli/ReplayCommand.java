@@ -94,23 +94,28 @@ final class ReplayCommand extends Subcommand {
         subject = target.subject();
         int hintSteps = hint.steps(subject.lab());
         Optional<DebugSession> debugger = debugPort.map(port -> debugSession(port, chosen));
-        IsolationOption.Use<List<Told>> replay = target.check()
-                .map(check -> play(check, target.seed().map(Seed::of).orElse(chosen)))
-                .orElseGet(() -> repeat(target.tokens(), false));
-        List<Told> runs = isolation.with(equipment, subject, replay);
+        Seed used = target.seed().map(Seed::of).orElse(chosen);
+        // A token brings its own seed.
+        boolean seedIsHidden = target.check().isPresent() && used.hidden();
+        List<Told> runs = isolation.with(equipment, subject, (loader, where) -> {
+            try (LoadedSubject loaded = loader.load(subject.sources())) {
+                return target.check()
+                        .map(check -> play(loaded, check, used.value()))
+                        .orElseGet(() -> repeat(loaded, target.tokens()));
+            }
+        });
         Told told =
                 runs.stream().filter(one -> !one.result().passed()).findFirst().orElse(runs.get(0));
         if (html != null) {
             OutputFolder.writeFile(
-                    html,
-                    ReplayHtml.of(subject.argument(), told.result(), told.seedIsHidden(), hintSteps, Token.isOld(run)));
+                    html, ReplayHtml.of(subject.argument(), told.result(), seedIsHidden, hintSteps, Token.isOld(run)));
         }
-        show(told, runs, hintSteps);
+        show(told, runs, seedIsHidden, hintSteps);
         debugger.ifPresent(session -> debug(session, told.result()));
         return told.result().passed() ? ExitStatus.OK : ExitStatus.BELOW;
     }
 
-    private record Told(CheckResult result, String printed, boolean seedIsHidden) {}
+    private record Told(CheckResult result, String printed) {}
 
     private DebugSession debugSession(int port, Seed chosen) {
         if (chosen.hidden()) {
@@ -130,42 +135,32 @@ final class ReplayCommand extends Subcommand {
     }
 
     /** A check without arguments has one run. Of the others, it takes a grade to find one that fails. */
-    private IsolationOption.Use<List<Told>> play(CheckInfo check, Seed seed) {
+    private List<Told> play(LoadedSubject loaded, CheckInfo check, long seed) {
         if (check.isPlain() || check.method().getParameterCount() == 0) {
-            return repeat(List.of(new Token(check.id(), seed.value(), SampleJson.write(List.of()))), seed.hidden());
+            return repeat(loaded, List.of(new Token(check.id(), seed, SampleJson.write(List.of()))));
         }
-        return (subjects, where) -> {
-            try (LoadedSubject loaded = subjects.load(subject.sources())) {
-                Suite suite = equipment.suite(subject.lab());
-                SuiteResult result = suite.run(loaded, seed.value(), List.of(check), Progress.NONE);
-                return List.of(
-                        new Told(suite.minimised(loaded, result.checks()).get(0), result.printed(), seed.hidden()));
-            }
-        };
+        Suite suite = equipment.suite(subject.lab());
+        SuiteResult result = suite.run(loaded, seed, List.of(check), Progress.NONE);
+        return List.of(new Told(suite.minimised(loaded, result.checks()).get(0), result.printed()));
     }
 
-    private IsolationOption.Use<List<Told>> repeat(List<Token> tokens, boolean seedIsHidden) {
-        return (subjects, where) -> {
-            Replay replay = equipment.replay(subject.lab());
-            List<Told> runs = new ArrayList<>();
-            try (LoadedSubject loaded = subjects.load(subject.sources())) {
-                for (Token token : tokens) {
-                    try (PrintedOutput printed = new PrintedOutput()) {
-                        runs.add(new Told(replay.run(loaded, token), printed.text(), seedIsHidden));
-                    }
-                }
+    private List<Told> repeat(LoadedSubject loaded, List<Token> tokens) {
+        Replay replay = equipment.replay(subject.lab());
+        List<Told> runs = new ArrayList<>();
+        for (Token token : tokens) {
+            try (PrintedOutput printed = new PrintedOutput()) {
+                runs.add(new Told(replay.run(loaded, token), printed.text()));
             }
-            return runs;
-        };
+        }
+        return runs;
     }
 
-    private void show(Told told, List<Told> runs, int hintSteps) {
+    private void show(Told told, List<Told> runs, boolean seedIsHidden, int hintSteps) {
         CheckResult result = told.result();
         Paint paint = terminal.paint();
         FailureText text = new FailureText(paint, subject.argument(), hintSteps);
         CheckReport full = CheckReport.of(result);
-        CheckReport check =
-                told.seedIsHidden() ? full.withoutSeed() : target.remembered() ? full.replayedByName() : full;
+        CheckReport check = seedIsHidden ? full.withoutSeed() : target.remembered() ? full.replayedByName() : full;
         subject.lab().terms().heading().ifPresent(terminal::println);
         if (result.passed() && Token.isOld(run)) {
             terminal.println("  " + check.id() + "  " + paint.strong(ReplayPage.NOTHING));
