@@ -1,11 +1,11 @@
-@import gossipkit.grading.cluster.node.LivePage
+@import gossipkit.grading.report.html.Page
 
-@param LivePage page
+@param Page page
 
-@template.layout(page = page.page(), content = @`
+@template.layout(page = page, content = @`
 <header class="page-head">
 <p class="eyebrow">The cluster, as this member sees it</p>
-<h1><span class="quoted">${page.name()}</span> <span class="badge" id="health" role="status">connecting</span></h1>
+<h1><span class="quoted">${page.title()}</span> <span class="badge" id="health" role="status">connecting</span></h1>
 @template.piece.course()
 <p class="soft" id="summary"></p>
 </header>

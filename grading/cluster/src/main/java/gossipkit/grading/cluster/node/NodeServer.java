@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import gossipkit.grading.cluster.memberlist.IpAddress;
+import gossipkit.grading.report.html.Asset;
+import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Templates;
 import gossipkit.net.Address;
 import java.io.ByteArrayOutputStream;
@@ -50,11 +52,12 @@ public final class NodeServer implements AutoCloseable {
 
     /** Tells those who listen that something has changed. */
     public void tell(Change change) {
-        events.tell(json(Map.of(
-                "at", change.at().toString(),
-                "member", change.member(),
-                "state", change.after(),
-                "text", change.text())));
+        events.tell(JSON.createObjectNode()
+                .put("at", change.at().toString())
+                .put("member", change.member())
+                .put("state", change.after().name())
+                .put("text", change.text())
+                .toString());
     }
 
     private void serve(HttpExchange request) throws IOException {
@@ -75,10 +78,11 @@ public final class NodeServer implements AutoCloseable {
         int status = health.healthy() ? OK : UNAVAILABLE;
         switch (path) {
             case "/" -> answer(request, OK, "text/html; charset=utf-8", page(request));
-            case "/health" -> answer(request, status, JSON_TYPE, json(health));
+            case "/health" -> answer(request, status, JSON_TYPE, JSON.writeValueAsString(health));
             case "/health/check" -> answer(request, status, TEXT, health.healthy() ? "ok\n" : "not ok\n");
-            case "/health/membership" -> answer(request, OK, JSON_TYPE, json(Membership.of(node.view())));
-            case "/health/metrics" -> answer(request, OK, JSON_TYPE, json(node.counts()));
+            case "/health/membership" ->
+                answer(request, OK, JSON_TYPE, JSON.writeValueAsString(Membership.of(node.view())));
+            case "/health/metrics" -> answer(request, OK, JSON_TYPE, JSON.writeValueAsString(node.counts()));
             case "/metrics" -> {
                 ByteArrayOutputStream text = new ByteArrayOutputStream();
                 PrometheusText.write(text, node.view(), node.counts());
@@ -89,9 +93,13 @@ public final class NodeServer implements AutoCloseable {
         }
     }
 
+    /** The page that shows the cluster as this member sees it. It asks the server for everything else. */
     private String page(HttpExchange request) {
-        LivePage page = new LivePage(node.settings().name().value());
-        request.getResponseHeaders().set("Content-Security-Policy", page.page().policy());
+        Page page = Page.of(node.settings().name().value())
+                .withStyle(Asset.text("node.css"))
+                .withScript(Asset.text("node.js"))
+                .fromServer();
+        request.getResponseHeaders().set("Content-Security-Policy", page.policy());
         return Templates.fill("node/live.jte", page);
     }
 
@@ -142,14 +150,6 @@ public final class NodeServer implements AutoCloseable {
         request.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
         request.sendResponseHeaders(status, bytes.length);
         request.getResponseBody().write(bytes);
-    }
-
-    private static String json(Object value) {
-        try {
-            return JSON.writeValueAsString(value);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("no JSON: " + value, e);
-        }
     }
 
     @Override
