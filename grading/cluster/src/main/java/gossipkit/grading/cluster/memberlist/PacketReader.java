@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32;
+import org.apache.commons.io.input.BoundedInputStream;
 import org.msgpack.core.MessagePack;
 import org.msgpack.core.MessagePackException;
 import org.msgpack.core.MessageUnpacker;
@@ -110,12 +111,22 @@ public final class PacketReader {
      * @throws IOException if the stream ends, or what comes is {@link Malformed}
      */
     public Optional<Packet> request(InputStream from) throws IOException {
-        return message(envelope.openRequest(new LimitedStream(from, STREAM_BYTES_MAX)));
+        return message(envelope.openRequest(limited(from)));
     }
 
     /** As {@link #request}, for the answer on a stream that this node has opened. */
     public Optional<Packet> reply(InputStream from) throws IOException {
-        return message(envelope.openReply(new LimitedStream(from, STREAM_BYTES_MAX)));
+        return message(envelope.openReply(limited(from)));
+    }
+
+    private static InputStream limited(InputStream from) throws IOException {
+        return BoundedInputStream.builder()
+                .setInputStream(from)
+                .setMaxCount(STREAM_BYTES_MAX + 1L)
+                .setOnMaxCount((max, count) -> {
+                    throw new Malformed("a stream without an end");
+                })
+                .get();
     }
 
     private static Optional<Packet> message(InputStream clear) throws IOException {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Random;
@@ -104,5 +105,18 @@ class PacketReaderTest {
         assertThatThrownBy(() -> new PacketReader(Envelope.PLAIN).datagram(wrapped))
                 .isInstanceOf(Malformed.class)
                 .hasMessage("wrapped too often");
+    }
+
+    @Example
+    void aStreamPastTheLimitIsRefused() {
+        byte[] endless = ByteBuffer.allocate(9 << 20)
+                .put(Type.ENCRYPTED)
+                .putInt(Integer.MAX_VALUE)
+                .array();
+        Envelope withKey = new Envelope("", Optional.of(Encryption.of("A".repeat(32))));
+
+        assertThatThrownBy(() -> new PacketReader(withKey).request(new ByteArrayInputStream(endless)))
+                .isInstanceOf(Malformed.class)
+                .hasMessage("a stream without an end");
     }
 }
