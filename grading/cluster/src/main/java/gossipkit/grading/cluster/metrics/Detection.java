@@ -23,11 +23,6 @@ public record Detection(
         OptionalLong knownAt,
         OptionalLong restartedAt) {
 
-    static Detection of(String member, long crashedAt) {
-        OptionalLong not = OptionalLong.empty();
-        return new Detection(member, crashedAt, not, not, not, not);
-    }
-
     /** Those of the crashes that count: whoever starts again at once was not there to be found missing. */
     public static List<Detection> lasting(List<Detection> crashes) {
         return crashes.stream()
@@ -51,25 +46,5 @@ public record Detection(
     /** As {@link #knownAt}, but empty if all were right only because nobody had heard of the member. */
     public OptionalLong learnedAt() {
         return declaredAt.isPresent() ? knownAt : OptionalLong.empty();
-    }
-
-    Detection suspect(long atMillis) {
-        return new Detection(member, crashedAt, first(suspectedAt, atMillis), declaredAt, knownAt, restartedAt);
-    }
-
-    Detection declare(long atMillis) {
-        return new Detection(member, crashedAt, suspectedAt, first(declaredAt, atMillis), knownAt, restartedAt);
-    }
-
-    Detection know(long atMillis) {
-        return new Detection(member, crashedAt, suspectedAt, declaredAt, first(knownAt, atMillis), restartedAt);
-    }
-
-    Detection restart(long atMillis) {
-        return new Detection(member, crashedAt, suspectedAt, declaredAt, knownAt, first(restartedAt, atMillis));
-    }
-
-    private static OptionalLong first(OptionalLong before, long atMillis) {
-        return before.isPresent() ? before : OptionalLong.of(atMillis);
     }
 }

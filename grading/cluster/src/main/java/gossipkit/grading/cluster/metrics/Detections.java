@@ -4,21 +4,41 @@ import gossipkit.tests.swim.simulation.Belief;
 import gossipkit.tests.swim.simulation.ClusterState;
 import gossipkit.tests.swim.simulation.ProcessState;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
-import java.util.function.UnaryOperator;
 
 /** How the crashes of a run are noticed. */
 final class Detections implements ClusterState.Follower {
 
+    private enum Stage {
+        SUSPECTED,
+        DECLARED,
+        KNOWN,
+        RESTARTED
+    }
+
+    private record Crash(String member, long atMillis, Map<Stage, Long> reached) {
+
+        Detection detection() {
+            return new Detection(
+                    member, atMillis, at(Stage.SUSPECTED), at(Stage.DECLARED), at(Stage.KNOWN), at(Stage.RESTARTED));
+        }
+
+        private OptionalLong at(Stage stage) {
+            return reached.containsKey(stage) ? OptionalLong.of(reached.get(stage)) : OptionalLong.empty();
+        }
+    }
+
     private final BiPredicate<Integer, Integer> observes;
     private final IntPredicate allAreRight;
-    private final List<Detection> all = new ArrayList<>();
-    /** Where in the list the crash of a member stands that is being noticed. */
-    private final Map<Integer, Integer> open = new HashMap<>();
+    private final List<Crash> all = new ArrayList<>();
+    /** The crashes that are being noticed, by member. */
+    private final Map<Integer, Crash> open = new HashMap<>();
 
     /**
      * @param observes whether the belief of the first member about the second counts
@@ -32,10 +52,10 @@ final class Detections implements ClusterState.Follower {
     @Override
     public void process(long atMillis, int member, ProcessState now) {
         if (now == ProcessState.CRASHED) {
-            open.put(member, all.size());
-            all.add(Detection.of("node" + (member + 1), atMillis));
+            open.put(member, new Crash("node" + (member + 1), atMillis, new EnumMap<>(Stage.class)));
+            all.add(open.get(member));
         } else if (now == ProcessState.RUNNING) {
-            update(member, detection -> detection.restart(atMillis));
+            reach(member, Stage.RESTARTED, atMillis);
             open.remove(member);
         }
         // Whoever was not aware of a crash may be gone.
@@ -48,28 +68,27 @@ final class Detections implements ClusterState.Follower {
             return;
         }
         if (now == Belief.SUSPECT) {
-            update(about, detection -> detection.suspect(atMillis));
+            reach(about, Stage.SUSPECTED, atMillis);
         } else if (now == Belief.DEAD) {
-            update(about, detection -> detection.declare(atMillis));
+            reach(about, Stage.DECLARED, atMillis);
         }
         look(about, atMillis);
     }
 
     private void look(int member, long nowMillis) {
         if (open.containsKey(member) && allAreRight.test(member)) {
-            update(member, detection -> detection.know(nowMillis));
+            reach(member, Stage.KNOWN, nowMillis);
             open.remove(member);
         }
     }
 
-    private void update(int member, UnaryOperator<Detection> change) {
-        Integer place = open.get(member);
-        if (place != null) {
-            all.set(place, change.apply(all.get(place)));
+    private void reach(int member, Stage stage, long atMillis) {
+        if (open.containsKey(member)) {
+            open.get(member).reached().putIfAbsent(stage, atMillis);
         }
     }
 
     List<Detection> all() {
-        return List.copyOf(all);
+        return all.stream().map(Crash::detection).toList();
     }
 }
