@@ -2,6 +2,7 @@ package gossipkit.grading.cli;
 
 import gossipkit.grading.cluster.experiment.Comparison;
 import gossipkit.grading.cluster.output.AnimationPage;
+import gossipkit.grading.cluster.simulation.EndedEarly;
 import gossipkit.grading.cluster.simulation.Key;
 import gossipkit.grading.cluster.simulation.Said;
 import gossipkit.grading.cluster.simulation.Scenario;
@@ -132,7 +133,12 @@ final class SimulateCommand extends Subcommand {
         }
         SubjectChoice choice = choice();
         Lab lab = choice.chosen().map(Subject::lab).orElseGet(Labs::flagship);
-        return claims ? simulations(choice).claims(lab, write) : simulate(choice, lab, said());
+        try {
+            return claims ? simulations(choice).claims(lab, write) : simulate(choice, lab, said());
+        } catch (EndedEarly why) {
+            terminal.notice(why.getMessage());
+            return ExitStatus.BELOW;
+        }
     }
 
     private ExitStatus simulate(SubjectChoice choice, Lab lab, List<Said> said) throws Ungradable {

@@ -16,7 +16,6 @@ import gossipkit.grading.cluster.output.SimulationJson;
 import gossipkit.grading.cluster.output.SimulationText;
 import gossipkit.grading.cluster.simulation.ClusterRun;
 import gossipkit.grading.cluster.simulation.ClusterRunner;
-import gossipkit.grading.cluster.simulation.EndedEarly;
 import gossipkit.grading.cluster.simulation.MemberGuard;
 import gossipkit.grading.cluster.simulation.Recording;
 import gossipkit.grading.cluster.simulation.Said;
@@ -34,7 +33,7 @@ import gossipkit.grading.core.submission.Ungradable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiFunction;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 
@@ -88,30 +87,25 @@ final class Simulations {
     /** @param other another lab whose members run in the same processes */
     ExitStatus compare(Comparison comparison, Optional<Lab> other) throws Ungradable {
         int count = seeds.orElse(COMPARED_SEEDS);
-        return measured(
+        List<ComparedRow> rows = measured(
                 subject.starter(Labs.flagship()),
                 other,
                 (members, done) -> comparison.rows(members, count, done),
-                comparison.runs(count),
-                rows -> show(comparison.key(), rows));
+                comparison.runs(count));
+        ObjectNode document = newDocument().put("key", comparison.key()).putPOJO("rows", rows);
+        terminal.print(json ? JsonText.of(document) : ComparedText.of(comparison.key(), rows));
+        return ExitStatus.OK;
     }
 
     /** @param said the settings for all strategies */
     ExitStatus compareStrategies(List<Said> said) throws Ungradable {
         StrategyComparison comparison = new StrategyComparison(said, seeds.orElse(COMPARED_SEEDS));
-        return measured(
+        terminal.print(measured(
                 subject.starter(Strategy.SWIM.lab()),
                 Optional.of(Strategy.PUSH.lab()),
                 (members, done) -> comparison.run(members, json, done),
-                comparison.runs(),
-                terminal::print);
-    }
-
-    private void show(String key, List<ComparedRow> rows) {
-        ObjectNode document =
-                JsonNodeFactory.instance.objectNode().put("schema", SCHEMA).put("key", key);
-        document.putPOJO("rows", rows);
-        terminal.print(json ? JsonText.of(document) : ComparedText.of(key, rows));
+                comparison.runs()));
+        return ExitStatus.OK;
     }
 
     /**
@@ -133,46 +127,32 @@ final class Simulations {
             subject.equipment().kit().requireCheckout("simulate --write");
         }
         int count = seeds.orElse(Claims.USUAL_SEEDS);
-        return measured(
+        List<ClaimResult> results = measured(
                 subject.reference(labs.get(0)),
                 labs.stream().skip(1).findFirst(),
                 (members, done) -> Claims.measure(members, count, done),
-                count,
-                results -> show(results, write));
-    }
-
-    private void show(List<ClaimResult> results, boolean write) {
-        ObjectNode document = JsonNodeFactory.instance.objectNode().put("schema", SCHEMA);
-        document.putPOJO("claims", results);
-        terminal.print(json ? JsonText.of(document) : ClaimsText.of(results));
+                count);
+        terminal.print(json ? JsonText.of(newDocument().putPOJO("claims", results)) : ClaimsText.of(results));
         if (write) {
             Path page = subject.equipment().kit().numbers();
             OutputFolder.writeFile(page, NumbersPage.of(results));
             (json ? terminal.err() : terminal.out()).println("\nwritten: " + page);
         }
-    }
-
-    /** What is measured with a subject's members, and tells how much of it is done. */
-    @FunctionalInterface
-    private interface Measurement<T> {
-        T of(List<LoadedSubject> members, IntConsumer done);
-    }
-
-    private <T> ExitStatus measured(
-            Subject usual, Optional<Lab> other, Measurement<T> measurement, int total, Consumer<T> show)
-            throws Ungradable {
-        T result;
-        try {
-            result = subject.with(usual, other, members -> {
-                try (ProgressLine progress = terminal.progress("runs")) {
-                    return measurement.of(members, done -> progress.ended(done, total));
-                }
-            });
-        } catch (EndedEarly why) {
-            terminal.notice(why.getMessage());
-            return ExitStatus.BELOW;
-        }
-        show.accept(result);
         return ExitStatus.OK;
+    }
+
+    private static ObjectNode newDocument() {
+        return JsonNodeFactory.instance.objectNode().put("schema", SCHEMA);
+    }
+
+    /** @param measurement runs the subject's members, and tells how many of the total runs are done */
+    private <T> T measured(
+            Subject usual, Optional<Lab> other, BiFunction<List<LoadedSubject>, IntConsumer, T> measurement, int total)
+            throws Ungradable {
+        return subject.with(usual, other, members -> {
+            try (ProgressLine progress = terminal.progress("runs")) {
+                return measurement.apply(members, done -> progress.ended(done, total));
+            }
+        });
     }
 }
