@@ -12,12 +12,12 @@
 </header>
 <main class="film" data-opens-at-end="${page.hasFailed()}">
 @template.simulate.stage()
-@template.simulate.axis(informed = page.picture().informed())
+@template.simulate.axis(informed = page.animation().picture().informed())
 @template.simulate.side()
 @if(page.replay().isPresent())
 @template.piece.log(replay = page.replay().get())
 @endif
-@template.simulate.about(notes = page.notes(), about = page.picture().about())
+@template.simulate.about(notes = page.notes(), about = page.animation().picture().about())
 </main>
-<script type="application/json" id="run">$unsafe{page.data()}</script>
+<script type="application/json" id="run">$unsafe{page.animation().json()}</script>
 `)

@@ -1,7 +1,7 @@
 package gossipkit.grading.cli;
 
 import gossipkit.grading.cluster.experiment.Comparison;
-import gossipkit.grading.cluster.output.AnimationPage;
+import gossipkit.grading.cluster.output.Animation;
 import gossipkit.grading.cluster.simulation.EndedEarly;
 import gossipkit.grading.cluster.simulation.Key;
 import gossipkit.grading.cluster.simulation.Said;
@@ -173,7 +173,7 @@ final class SimulateCommand extends Subcommand {
         Scenario scenario = Scenario.of(simulated, said);
         try {
             if (html != null) {
-                AnimationPage.requireFit(scenario.settings().members());
+                Animation.requireRing(scenario.settings().members());
             }
             return scenario;
         } catch (UsageError tooMany) {

@@ -25,7 +25,7 @@ import java.util.Map;
  * @param period one round
  * @param sites each gets a ring, in place of one for all members
  */
-record Animation(
+public record Animation(
         List<String> names,
         long period,
         long end,
@@ -88,7 +88,7 @@ record Animation(
     }
 
     /** @throws UsageError if so many members are too much for a page */
-    static void requireRing(int members) {
+    public static void requireRing(int members) {
         requireFewEnough("members", members, MEMBERS_MAX);
     }
 
@@ -100,7 +100,7 @@ record Animation(
     }
 
     /** For a data block in a page: nothing in it can end the block. */
-    String json() {
+    public String json() {
         try {
             // In JSON a < can only be in a string.
             return JsonMapper.builder().build().writeValueAsString(this).replace("<", "\\u003c");

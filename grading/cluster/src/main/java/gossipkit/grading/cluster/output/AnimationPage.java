@@ -8,7 +8,6 @@ import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.ReplayPage;
 import gossipkit.grading.report.html.Templates;
 import gossipkit.sim.Trace;
-import gossipkit.tests.simulation.Picture;
 import gossipkit.tests.simulation.SimulatedLab;
 import java.util.List;
 import java.util.Optional;
@@ -20,18 +19,10 @@ import java.util.stream.Stream;
  *
  * @param title what it is a run of
  * @param notes what else there is to know of it, a line each
- * @param picture how members are shown
- * @param data what the scripts play, as JSON that can stand in a script element
+ * @param animation what the scripts play
  * @param replay the check whose run it is, if it is a check's
- * @param withSites whether each data centre has a ring of its own
  */
-public record AnimationPage(
-        String title,
-        List<String> notes,
-        Picture picture,
-        String data,
-        Optional<ReplayPage> replay,
-        boolean withSites) {
+public record AnimationPage(String title, List<String> notes, Animation animation, Optional<ReplayPage> replay) {
 
     private static final List<String> SCRIPTS = List.of(
             "data",
@@ -71,13 +62,7 @@ public record AnimationPage(
                 .toList();
         return Templates.fill(
                 "simulate/animation.jte",
-                new AnimationPage(
-                        Harmless.line(title, Harmless.CHARS_MAX),
-                        shown,
-                        animation.picture(),
-                        animation.json(),
-                        replay,
-                        !animation.sites().isEmpty()));
+                new AnimationPage(Harmless.line(title, Harmless.CHARS_MAX), shown, animation, replay));
     }
 
     /** The page of what a trace still knows. */
@@ -90,15 +75,11 @@ public record AnimationPage(
         return html(replay.title(), Animation.of(lab.forReplay(), trace), notes, Optional.of(replay));
     }
 
-    /** @throws gossipkit.grading.core.base.UsageError if so many members are too much for a page */
-    public static void requireFit(int members) {
-        Animation.requireRing(members);
-    }
-
     /** What the layout needs to know. */
     public Page page() {
+        boolean withSites = !animation.sites().isEmpty();
         String style = Asset.text("simulate.css") + (withSites ? Asset.text("simulate-sites.css") : "");
-        Page page = Page.of(title).withStyle(style).withScript(script());
+        Page page = Page.of(title).withStyle(style).withScript(script(withSites));
         return replay.map(check -> check.addTo(page)).orElse(page);
     }
 
@@ -107,7 +88,7 @@ public record AnimationPage(
         return replay.filter(run -> !run.check().passed()).isPresent();
     }
 
-    private String script() {
+    private static String script(boolean withSites) {
         return SCRIPTS.stream()
                 .filter(name -> withSites || !name.equals("sites"))
                 .map(name -> Asset.text("simulate-" + name + ".js"))
