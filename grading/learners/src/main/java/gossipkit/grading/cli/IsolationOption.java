@@ -7,7 +7,6 @@ import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.submission.Subject;
 import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.core.submission.Ungradable;
-import java.io.PrintWriter;
 import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -111,9 +110,8 @@ public final class IsolationOption {
                         + box.stronger().orElseThrow() + ", or add " + NAME + " to run it anyway");
             }
             if (box.stronger().isPresent()) {
-                PrintWriter err = spec.commandLine().getErr();
-                err.println("kit: submissions run in a separate process " + box.text());
-                err.flush();
+                String notice = "submissions run in a separate process " + box.text();
+                ErrorLine.notice(notice, spec.commandLine().getErr());
             }
         }
     }

@@ -21,7 +21,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -49,7 +48,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "%nkit COMMAND -h explains a command. kit grade -h explains SUBJECT.",
             "New here? Start with ${bundle:firstPage}."
         },
-        versionProvider = Kit.Version.class,
         synopsisSubcommandLabel = "COMMAND")
 public final class Kit implements Runnable {
 
@@ -156,6 +154,7 @@ public final class Kit implements Runnable {
 
     private static CommandLine with(List<Subcommand> commands) {
         CommandLine kit = new CommandLine(new Kit());
+        kit.getCommandSpec().version("Gossip Kit " + KitVersion.text());
         commands.forEach(kit::addSubcommand);
         Optional.ofNullable(kit.getSubcommands().get("simulate")).ifPresent(SimulateCommand::addKeys);
         return kit.registerConverter(Path.class, Kit::path)
@@ -237,13 +236,5 @@ public final class Kit implements Runnable {
                 ? Optional.of("this kit has no command \""
                         + unmatched.getUnmatched().get(0) + "\": " + KitCommand.of("-h") + " lists those that it has")
                 : Optional.empty();
-    }
-
-    static final class Version implements IVersionProvider {
-
-        @Override
-        public String[] getVersion() {
-            return new String[] {"Gossip Kit " + KitVersion.text()};
-        }
     }
 }

@@ -1,12 +1,12 @@
 package gossipkit.grading.cli;
 
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -49,12 +49,10 @@ record LastScores(Path file) {
     }
 
     private Properties all() {
-        Properties scores = new Properties();
-        try (Reader reader = Files.newBufferedReader(file)) {
-            scores.load(reader);
+        try {
+            return Resource.properties(Files.readString(file));
         } catch (IOException noneYet) {
-            scores.clear();
+            return new Properties();
         }
-        return scores;
     }
 }

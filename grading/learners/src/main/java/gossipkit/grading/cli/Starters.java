@@ -1,13 +1,13 @@
 package gossipkit.grading.cli;
 
 import gossipkit.grading.core.base.PathOrder;
+import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,8 +66,7 @@ public record Starters(KitFolder kit) {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        Properties checksums = new Properties();
-        checksums.load(new StringReader(TextFile.contentOf(file)));
+        Properties checksums = Resource.properties(TextFile.contentOf(file));
         return Optional.ofNullable(checksums.getProperty(lab.id()));
     }
 
