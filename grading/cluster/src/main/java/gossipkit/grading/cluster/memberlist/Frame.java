@@ -90,7 +90,9 @@ public record Frame(boolean isPacket, String sender, Bytes datagram) {
     }
 
     private static Frame parse(ByteBuffer message) throws Malformed {
-        Frame frame = STREAM;
+        boolean isPacket = false;
+        byte[] sender = {};
+        byte[] datagram = {};
         while (message.hasRemaining()) {
             long tag = readVarint(message);
             long type = tag & (1 << TYPE_BITS) - 1;
@@ -98,21 +100,15 @@ public record Frame(boolean isPacket, String sender, Bytes datagram) {
             if (type == WITH_LENGTH && value >= 0 && value <= message.remaining()) {
                 byte[] bytes = new byte[(int) value];
                 message.get(bytes);
-                frame = frame.with(tag >> TYPE_BITS, bytes);
+                sender = tag >> TYPE_BITS == SENDER ? bytes : sender;
+                datagram = tag >> TYPE_BITS == DATAGRAM ? bytes : datagram;
             } else if (type != VARINT || tag >> TYPE_BITS == KIND && value != 0 && value != 1) {
                 throw new Malformed("a frame with an unknown field");
             } else if (tag >> TYPE_BITS == KIND) {
-                frame = new Frame(value == 1, frame.sender, frame.datagram);
+                isPacket = value == 1;
             }
         }
-        return frame;
-    }
-
-    private Frame with(long field, byte... value) {
-        return new Frame(
-                isPacket,
-                field == SENDER ? new String(value, StandardCharsets.UTF_8) : sender,
-                field == DATAGRAM ? Bytes.of(value) : datagram);
+        return new Frame(isPacket, new String(sender, StandardCharsets.UTF_8), Bytes.of(datagram));
     }
 
     private static long readVarint(ByteBuffer from) throws Malformed {
