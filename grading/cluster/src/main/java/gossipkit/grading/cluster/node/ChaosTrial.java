@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -94,19 +93,13 @@ public final class ChaosTrial {
     private void crash(MemberProcess member) throws InterruptedException {
         member.kill();
         String what = member.name() + " crashes";
-        OptionalDouble noticed = LocalCluster.await(() -> !cluster.allHold(member, MemberState.ALIVE));
+        Optional<Duration> noticed = LocalCluster.await(() -> !cluster.allHold(member, MemberState.ALIVE));
         if (noticed.isPresent()) {
-            OptionalDouble dead = LocalCluster.await(() -> cluster.allHold(member, MemberState.DEAD));
-            tell(what, "suspected after " + seconds(noticed) + ", dead to all", plus(noticed, dead));
+            Optional<Duration> dead = LocalCluster.await(() -> cluster.allHold(member, MemberState.DEAD));
+            tell(what, "suspected after " + seconds(noticed) + ", dead to all", dead.map(noticed.get()::plus));
         } else {
             tell(what, "suspected", noticed);
         }
-    }
-
-    private static OptionalDouble plus(OptionalDouble one, OptionalDouble other) {
-        return one.isPresent() && other.isPresent()
-                ? OptionalDouble.of(one.getAsDouble() + other.getAsDouble())
-                : OptionalDouble.empty();
     }
 
     /** Others can still reach both: with their help, nobody is suspected. */
@@ -121,13 +114,13 @@ public final class ChaosTrial {
         tell(
                 "no way from " + one.name() + " to " + other.name(),
                 dead ? "one of them was declared dead" : "both stayed alive; agreed",
-                dead ? OptionalDouble.empty() : LocalCluster.await(cluster::agrees));
+                dead ? Optional.empty() : LocalCluster.await(cluster::agrees));
     }
 
     private void cutOff(MemberProcess member) throws InterruptedException {
         member.cut(cluster.members().stream().filter(other -> other != member).toArray(MemberProcess[]::new));
         String what = member.name() + " is cut off for a while";
-        OptionalDouble noticed = LocalCluster.await(() -> cluster.anybodyHolds(member, MemberState.SUSPECT));
+        Optional<Duration> noticed = LocalCluster.await(() -> cluster.anybodyHolds(member, MemberState.SUSPECT));
         member.cut();
         if (noticed.isPresent()) {
             tell(what, "suspected after " + seconds(noticed) + ", refuted", LocalCluster.await(cluster::agrees));
@@ -144,7 +137,7 @@ public final class ChaosTrial {
                 LocalCluster.await(() -> cluster.allHold(member, MemberState.LEFT)));
     }
 
-    private boolean tell(String what, String result, OptionalDouble after) {
+    private boolean tell(String what, String result, Optional<Duration> after) {
         String why = after.isPresent() ? "" : cluster.disagreement();
         return line(
                 after.isPresent(),
@@ -160,7 +153,7 @@ public final class ChaosTrial {
         return good;
     }
 
-    private static String seconds(OptionalDouble time) {
-        return String.format(Locale.ROOT, "%.1f s", time.orElseThrow());
+    private static String seconds(Optional<Duration> time) {
+        return String.format(Locale.ROOT, "%.1f s", time.orElseThrow().toMillis() / 1_000.0);
     }
 }

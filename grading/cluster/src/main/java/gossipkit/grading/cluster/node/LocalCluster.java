@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,7 +21,6 @@ public final class LocalCluster implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
     private static final long POLL_MILLIS = 50;
-    private static final double NANOS_PER_SECOND = 1e9;
 
     private final List<MemberProcess> members = new ArrayList<>();
 
@@ -81,14 +79,14 @@ public final class LocalCluster implements AutoCloseable {
     boolean allHold(MemberProcess about, MemberState state) {
         return members.stream()
                 .filter(member -> member != about && member.takesPart())
-                .allMatch(member -> member.beliefOf(about).equals(Optional.of(state)));
+                .allMatch(member -> member.beliefOf(about.name()).equals(Optional.of(state)));
     }
 
     /** Whether anybody holds it in that state. */
     boolean anybodyHolds(MemberProcess about, MemberState state) {
         return members.stream()
                 .filter(member -> member != about && member.takesPart())
-                .anyMatch(member -> member.beliefOf(about).equals(Optional.of(state)));
+                .anyMatch(member -> member.beliefOf(about.name()).equals(Optional.of(state)));
     }
 
     /** Whether all that run hold all that run ALIVE. */
@@ -111,25 +109,25 @@ public final class LocalCluster implements AutoCloseable {
         return members.stream()
                 .flatMap(member -> members.stream()
                         .filter(other -> other != member && member.takesPart() && other.takesPart())
-                        .filter(other -> !member.beliefOf(other).equals(Optional.of(MemberState.ALIVE)))
+                        .filter(other -> !member.beliefOf(other.name()).equals(Optional.of(MemberState.ALIVE)))
                         .map(other -> member.name() + " holds " + other.name() + " "
-                                + member.beliefOf(other).map(Enum::name).orElse("unknown")));
+                                + member.beliefOf(other.name()).map(Enum::name).orElse("unknown")));
     }
 
-    /** How many seconds it takes until that is so; empty if it takes too long. */
-    public static OptionalDouble await(BooleanSupplier condition) throws InterruptedException {
+    /** How long it takes until that is so; empty if it takes too long. */
+    public static Optional<Duration> await(BooleanSupplier condition) throws InterruptedException {
         return await(condition, LIMIT);
     }
 
-    static OptionalDouble await(BooleanSupplier condition, Duration limit) throws InterruptedException {
+    static Optional<Duration> await(BooleanSupplier condition, Duration limit) throws InterruptedException {
         long start = System.nanoTime();
         while (System.nanoTime() - start < limit.toNanos()) {
             if (condition.getAsBoolean()) {
-                return OptionalDouble.of((System.nanoTime() - start) / NANOS_PER_SECOND);
+                return Optional.of(Duration.ofNanos(System.nanoTime() - start));
             }
             Thread.sleep(POLL_MILLIS);
         }
-        return OptionalDouble.empty();
+        return Optional.empty();
     }
 
     @Override

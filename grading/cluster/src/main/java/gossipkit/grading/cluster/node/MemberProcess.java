@@ -105,12 +105,7 @@ final class MemberProcess {
         }
     }
 
-    /** What it believes of another one; empty if it knows nothing, or does not answer. */
-    Optional<MemberState> beliefOf(MemberProcess other) {
-        return beliefOf(other.name);
-    }
-
-    /** The same for the member with that name. */
+    /** What it believes of the member with that name; empty if it knows nothing, or does not answer. */
     Optional<MemberState> beliefOf(String other) {
         return StreamSupport.stream(ask("/health/membership").path("members").spliterator(), false)
                 .filter(entry -> entry.path("name").asText().equals(other))
