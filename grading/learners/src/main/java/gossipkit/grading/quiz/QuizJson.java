@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.JsonText;
+import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.result.GradeReport;
 import java.util.TreeMap;
 
@@ -16,7 +17,7 @@ public final class QuizJson {
     public static String of(QuizReport report) {
         ObjectNode root = JsonNodeFactory.instance.objectNode();
         root.put("schema", GradeReport.SCHEMA);
-        root.put("kit", report.kit());
+        root.put("kit", KitVersion.text());
         root.put("exercise", report.lab().id());
         report.lab().terms().forEachField(root::put);
         root.put("marked", report.isMarked());

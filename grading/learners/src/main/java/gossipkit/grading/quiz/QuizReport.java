@@ -1,6 +1,5 @@
 package gossipkit.grading.quiz;
 
-import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.lab.Lab;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,11 +9,10 @@ import java.util.Optional;
 /**
  * What somebody has answered, and what it is worth if the key is there.
  *
- * @param kit the kit's version
  * @param lab the lab whose quiz it is
  * @param entries one for each question, in their order
  */
-public record QuizReport(String kit, Lab lab, List<Entry> entries) {
+public record QuizReport(Lab lab, List<Entry> entries) {
 
     private static final int PERCENT = 100;
 
@@ -49,7 +47,6 @@ public record QuizReport(String kit, Lab lab, List<Entry> entries) {
         AnswerKey key = AnswerKey.read(quiz, questions);
         Map<Integer, String> letters = AnswerSheet.read(answers, questions);
         return new QuizReport(
-                KitVersion.text(),
                 quiz.lab(),
                 questions.stream()
                         .map(question -> new Entry(

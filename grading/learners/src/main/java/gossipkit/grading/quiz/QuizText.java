@@ -1,5 +1,6 @@
 package gossipkit.grading.quiz;
 
+import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.report.text.Labelled;
 import gossipkit.grading.report.text.Paint;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ public final class QuizText {
     /** The whole report. */
     public static String of(QuizReport report, Paint paint) {
         QuizText text = new QuizText(paint);
-        text.lines.add("Gossip Kit " + report.kit() + "  quiz, lab " + report.lab());
+        text.lines.add("Gossip Kit " + KitVersion.text() + "  quiz, lab " + report.lab());
         report.lab().terms().heading().ifPresent(text.lines::add);
         text.lines.add("");
         if (report.open().size() == report.maxScore()) {

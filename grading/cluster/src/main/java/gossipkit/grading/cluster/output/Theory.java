@@ -58,16 +58,12 @@ final class Theory {
         return directFails * StrictMath.pow(indirectFails, relays);
     }
 
-    /** Rounds until news has reached all members. */
-    double spreadRounds() {
-        return pushRounds(members, config.fanout());
-    }
-
     /**
      * Rounds until all know, by Pittel's "On spreading a rumor" (1987) with f members told in a round for his 1: log(n)
      * to the base f + 1 until about half know, and ln(n) / f for the rest.
      */
-    static double pushRounds(int members, double told) {
+    double spreadRounds() {
+        double told = config.fanout();
         double log = StrictMath.log(members);
         return log / StrictMath.log(told + 1) + log / told;
     }
