@@ -11,9 +11,7 @@ import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.report.text.Paint;
 import gossipkit.grading.watch.Display;
-import gossipkit.grading.watch.Event;
 import gossipkit.grading.watch.SourceWatch;
-import gossipkit.grading.watch.Standing;
 import gossipkit.grading.watch.TerminalDisplay;
 import gossipkit.grading.watch.Transcript;
 import gossipkit.grading.watch.Watch;
@@ -80,23 +78,10 @@ final class WatchCommand extends Subcommand {
             WatchedCourse course = new WatchedCourse(
                     ActiveCourse.folder().map(CourseFolder::settings),
                     () -> equipment.grader(Labs.of(subject.lab().id())));
-            Watch watch = new Watch(watched, course::grader, seed.value());
+            LastGrades grades = LastGrades.of(equipment.kit());
+            Watch watch = new Watch(watched, course::grader, seed.value(), report -> grades.remember(subject, report));
             watch.follow(new SourceWatch(() -> List.of(watched.look(), course.look())));
-            return run(watch, new Remembering(display(watch), LastGrades.of(equipment.kit()), subject));
-        }
-    }
-
-    /** Stores the failures on the screen for {@code kit replay}. */
-    private record Remembering(Display display, LastGrades grades, Subject subject) implements Display {
-
-        @Override
-        public void show(Event event, Standing standing) {
-            display.show(event, standing.withReport(report -> grades.remember(subject, report)));
-        }
-
-        @Override
-        public void close() {
-            display.close();
+            return run(watch, display(watch));
         }
     }
 

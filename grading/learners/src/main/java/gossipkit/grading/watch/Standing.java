@@ -61,7 +61,7 @@ public record Standing(
     }
 
     /** The same with a changed report. */
-    public Standing withReport(UnaryOperator<GradeReport> change) {
+    Standing withReport(UnaryOperator<GradeReport> change) {
         Grades changed = new Grades(grades.newest().map(change), grades.fresh(), grades.refusal());
         return new Standing(terms, changed, chosen, hints, activity, stuck, page);
     }

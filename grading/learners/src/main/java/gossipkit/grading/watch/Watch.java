@@ -17,6 +17,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Grades once, and again whenever it is told of a save, until the user quits. One thread takes the events and draws,
@@ -30,6 +31,7 @@ public final class Watch {
     private final WatchedSubject watched;
     private final Supplier<Grader> graders;
     private final long seed;
+    private final UnaryOperator<GradeReport> remember;
     private final BlockingQueue<Happened> events = new LinkedBlockingQueue<>();
     private final ExecutorService worker = Executors.newSingleThreadExecutor(Watch::daemon);
     private Standing standing = Standing.START;
@@ -48,11 +50,13 @@ public final class Watch {
      * @param watched what to grade
      * @param graders gives the same, warm grader until the course's settings change
      * @param seed rules everything that is chosen at random
+     * @param remember stores the failures on the screen for {@code kit replay}, and returns the report to show
      */
-    public Watch(WatchedSubject watched, Supplier<Grader> graders, long seed) {
+    public Watch(WatchedSubject watched, Supplier<Grader> graders, long seed, UnaryOperator<GradeReport> remember) {
         this.watched = watched;
         this.graders = graders;
         this.seed = seed;
+        this.remember = remember;
     }
 
     /** Something has happened: for any thread. */
@@ -132,7 +136,7 @@ public final class Watch {
 
     private void show(Event event, Display display) {
         standing = standing.after(event);
-        display.show(event, standing);
+        display.show(event, standing.withReport(remember));
     }
 
     private static Thread daemon(Runnable work) {

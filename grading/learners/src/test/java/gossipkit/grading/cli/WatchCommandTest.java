@@ -25,7 +25,7 @@ class WatchCommandTest {
         Broken display = new Broken();
         try (WatchedSubject watched =
                 new WatchedSubject("exercise", subjects, subjects, Isolation.NONE, IsolatedSubjects::start)) {
-            assertThatThrownBy(() -> WatchCommand.run(new Watch(watched, () -> grader, 1), display))
+            assertThatThrownBy(() -> WatchCommand.run(new Watch(watched, () -> grader, 1, report -> report), display))
                     .hasMessage("cannot draw");
         }
         assertThat(display.closed).isTrue();

@@ -64,7 +64,7 @@ class WatchTest {
         save(Sources.doNothing());
         String argument = folder.toString();
         watched = new WatchedSubject(argument, subjects, subjects, Isolation.NONE, IsolatedSubjects::start);
-        watch = new Watch(watched, () -> grader, 1);
+        watch = new Watch(watched, () -> grader, 1, report -> report);
         watch.follow(new SourceWatch(this::look));
         watching = new Thread(this::runWatch);
         watching.start();
