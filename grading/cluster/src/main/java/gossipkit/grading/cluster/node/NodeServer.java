@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import gossipkit.grading.cluster.memberlist.IpAddress;
-import gossipkit.grading.report.html.Asset;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Templates;
 import gossipkit.net.Address;
@@ -96,8 +95,8 @@ public final class NodeServer implements AutoCloseable {
     /** The page that shows the cluster as this member sees it. It asks the server for everything else. */
     private String page(HttpExchange request) {
         Page page = Page.of(node.settings().name().value())
-                .withStyle(Asset.text("node.css"))
-                .withScript(Asset.text("node.js"))
+                .withStyle("node.css")
+                .withScript("node.js")
                 .fromServer();
         request.getResponseHeaders().set("Content-Security-Policy", page.policy());
         return Templates.fill("node/live.jte", page);

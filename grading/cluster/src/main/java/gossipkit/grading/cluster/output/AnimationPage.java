@@ -3,7 +3,6 @@ package gossipkit.grading.cluster.output;
 import gossipkit.grading.cluster.simulation.ClusterRun;
 import gossipkit.grading.cluster.simulation.Recording;
 import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.report.html.Asset;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.ReplayPage;
 import gossipkit.grading.report.html.Templates;
@@ -11,7 +10,6 @@ import gossipkit.sim.Trace;
 import gossipkit.tests.simulation.SimulatedLab;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -78,8 +76,8 @@ public record AnimationPage(String title, List<String> notes, Animation animatio
     /** What the layout needs to know. */
     public Page page() {
         boolean withSites = !animation.sites().isEmpty();
-        String style = Asset.text("simulate.css") + (withSites ? Asset.text("simulate-sites.css") : "");
-        Page page = Page.of(title).withStyle(style).withScript(script(withSites));
+        Page styled = Page.of(title).withStyle("simulate.css");
+        Page page = (withSites ? styled.withStyle("simulate-sites.css") : styled).withScript(scripts(withSites));
         return replay.map(check -> check.addTo(page)).orElse(page);
     }
 
@@ -88,10 +86,10 @@ public record AnimationPage(String title, List<String> notes, Animation animatio
         return replay.filter(run -> !run.check().passed()).isPresent();
     }
 
-    private static String script(boolean withSites) {
+    private static String[] scripts(boolean withSites) {
         return SCRIPTS.stream()
                 .filter(name -> withSites || !name.equals("sites"))
-                .map(name -> Asset.text("simulate-" + name + ".js"))
-                .collect(Collectors.joining());
+                .map(name -> "simulate-" + name + ".js")
+                .toArray(String[]::new);
     }
 }

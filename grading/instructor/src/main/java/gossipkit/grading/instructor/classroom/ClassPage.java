@@ -2,7 +2,6 @@ package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.report.html.Asset;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Share;
 import gossipkit.grading.report.html.Templates;
@@ -37,8 +36,8 @@ public record ClassPage(ClassReport report) {
                                 .passes()
                                 .orElse(report.scores().passed() + " of "
                                         + report.scores().count() + " passed"))
-                .withStyle(Asset.text("sortable.css") + Asset.text("classreport.css"))
-                .withScript(Asset.text("sortable.js") + Asset.text("comments.js"));
+                .withStyle("sortable.css", "classreport.css")
+                .withScript("sortable.js", "comments.js");
     }
 
     /** The roster's names of the authors of a submission; its own name if they are not known. */

@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.exam;
 
-import gossipkit.grading.report.html.Asset;
 import gossipkit.grading.report.html.Page;
 
 /**
@@ -11,6 +10,6 @@ import gossipkit.grading.report.html.Page;
 public record OwnTestsPage(OwnTestsReport report, String account) {
 
     public Page page() {
-        return Page.of("Own tests: " + report.subject()).withStyle(Asset.text("classreport.css"));
+        return Page.of("Own tests: " + report.subject()).withStyle("classreport.css");
     }
 }

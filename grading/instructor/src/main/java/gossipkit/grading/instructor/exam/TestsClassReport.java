@@ -9,7 +9,6 @@ import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.instructor.batch.BatchOrder;
 import gossipkit.grading.instructor.classroom.MarkSheet;
-import gossipkit.grading.report.html.Asset;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Templates;
 import java.util.Comparator;
@@ -112,8 +111,8 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks
 
     public Page page() {
         return Page.of("Own tests of the lab " + order.lab())
-                .withStyle(Asset.text("sortable.css") + Asset.text("classreport.css"))
-                .withScript(Asset.text("sortable.js"));
+                .withStyle("sortable.css", "classreport.css")
+                .withScript("sortable.js");
     }
 
     void write(OutputFolder out) {

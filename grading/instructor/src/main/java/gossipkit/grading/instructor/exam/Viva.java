@@ -3,7 +3,6 @@ package gossipkit.grading.instructor.exam;
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Sha256;
-import gossipkit.grading.report.html.Asset;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Templates;
 import java.util.List;
@@ -49,7 +48,7 @@ public record Viva(String name, List<Question> questions, Optional<FileSelection
 
     /** What the layout needs to know. */
     public Page page() {
-        return Page.of("Viva - " + name).withStyle(Asset.text("viva.css")).withScript(Asset.text("viva.js"));
+        return Page.of("Viva - " + name).withStyle("viva.css").withScript("viva.js");
     }
 
     /** A sentence for each question that does not count. */

@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.mutation;
 
-import gossipkit.grading.report.html.Asset;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Templates;
 import java.util.List;
@@ -17,6 +16,6 @@ public record CoursePage(List<InstructorReport> reports) {
     }
 
     public Page page() {
-        return Page.of("How good the checks are - Gossip Kit").withStyle(Asset.text("instructor.css"));
+        return Page.of("How good the checks are - Gossip Kit").withStyle("instructor.css");
     }
 }

@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.mutation;
 
+import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.report.html.Asset;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Templates;
 
@@ -23,13 +23,13 @@ public record ElementsPage(Page page, InstructorReport report) {
         Lab lab = report.lab();
         // In JSON a < can only be in a string; what the sources say must not end the script.
         String data = json.replace("<", "\\u003c");
-        String script = "\n" + Asset.text(LIBRARY).replace("</script", "<\\/script")
+        String script = "\n" + Resource.text(ElementsPage.class, LIBRARY).replace("</script", "<\\/script")
                 + "\ndocument.querySelector('mutation-test-report-app').setAttribute('title-postfix', '" + lab
                 + " - Gossip Kit');"
                 + "\ndocument.querySelector('mutation-test-report-app').report = " + data + ";\n";
-        Page page = Page.of("Mutation report of " + lab + " - Gossip Kit")
-                .withStyle("body { overflow-wrap: normal; }")
-                .withScript(script);
+        Page shared = Page.of("Mutation report of " + lab + " - Gossip Kit");
+        String style = shared.style() + "body { overflow-wrap: normal; }";
+        Page page = new Page(shared.title(), style, shared.script() + script, false);
         return Templates.fill("instructor/elements.jte", new ElementsPage(page, report));
     }
 }

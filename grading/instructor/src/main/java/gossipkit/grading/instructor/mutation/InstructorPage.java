@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.mutation;
 
-import gossipkit.grading.report.html.Asset;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Templates;
 import java.util.List;
@@ -24,8 +23,8 @@ public record InstructorPage(InstructorReport report, List<CheckKills> checks, S
     /** For the layout. */
     public Page page() {
         return Page.of("How good the checks of " + report.lab() + " are - Gossip Kit")
-                .withStyle(Asset.text("sortable.css") + Asset.text("failure.css") + Asset.text("instructor.css"))
-                .withScript(Asset.text("sortable.js") + Asset.text("instructor.js"));
+                .withStyle("sortable.css", "failure.css", "instructor.css")
+                .withScript("sortable.js", "instructor.js");
     }
 
     /** Where the other page shows what a mutant changes. */

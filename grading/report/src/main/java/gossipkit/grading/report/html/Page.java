@@ -1,8 +1,11 @@
 package gossipkit.grading.report.html;
 
+import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.Sha256;
 import java.util.Base64;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the layout needs to know of a page. Nothing that a submission says may be in its style or script.
@@ -22,17 +25,17 @@ public record Page(String title, String style, String script, boolean served) {
 
     /** A page with the shared style and script. */
     public static Page of(String title) {
-        return new Page(title, Asset.text("page.css"), Asset.text("page.js"), false);
+        return new Page(title, read("page.css"), read("page.js"), false);
     }
 
-    /** The same with more rules after the shared ones. */
-    public Page withStyle(String more) {
-        return new Page(title, style + more, script, served);
+    /** The same with the rules of those files after the shared ones. */
+    public Page withStyle(String... files) {
+        return new Page(title, style + read(files), script, served);
     }
 
-    /** The same with more statements after the shared ones. */
-    public Page withScript(String more) {
-        return new Page(title, style, script + more, served);
+    /** The same with the statements of those files after the shared ones. */
+    public Page withScript(String... files) {
+        return new Page(title, style, script + read(files), served);
     }
 
     /** The same for a server to hand out. */
@@ -49,6 +52,11 @@ public record Page(String title, String style, String script, boolean served) {
                 + Base64.getEncoder().encodeToString(new Sha256().add(script).bytes())
                 + "'; connect-src " + (served ? "'self'" : "'none'")
                 + "; img-src data:; base-uri 'none'; form-action 'none'";
+    }
+
+    /** Styles and scripts are files among the resources of this package. */
+    private static String read(String... files) {
+        return Stream.of(files).map(file -> Resource.text(Page.class, file)).collect(Collectors.joining());
     }
 
     private static void requireNoEnd(String text, String end) {

@@ -41,12 +41,12 @@ public record ReplayPage(String title, CheckReport check, Optional<RunLog> log, 
     }
 
     public Page page() {
-        return addTo(Page.of(title).withStyle(Asset.text("report.css")));
+        return addTo(Page.of(title).withStyle("report.css"));
     }
 
     /** That page, with what it takes to show the failure and the steps on it. */
     public Page addTo(Page page) {
-        return page.withStyle(Asset.text("failure.css")).withScript(Asset.text("replay.js"));
+        return page.withStyle("failure.css").withScript("replay.js");
     }
 
     /** What came of the run, in a few words. */

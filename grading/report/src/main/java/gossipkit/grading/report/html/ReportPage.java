@@ -38,8 +38,7 @@ public record ReportPage(GradeReport report, String subject, int hintSteps, List
     /** What the layout needs to know. */
     public Page page() {
         String title = isGraded() ? report.score() + " of " + report.maxScore() : result();
-        return Page.of(title + " - " + report.subject())
-                .withStyle(Asset.text("report.css") + Asset.text("failure.css"));
+        return Page.of(title + " - " + report.subject()).withStyle("report.css", "failure.css");
     }
 
     /** Whether there is a grade. */

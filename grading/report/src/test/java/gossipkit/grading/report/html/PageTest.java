@@ -15,13 +15,15 @@ class PageTest {
                 // As openssl computes it.
                 .contains("script-src 'sha256-bhHHL3z2vDgxUt0W3dWQOrprscmda2Y5pLsLg4GF+pI='")
                 .contains("default-src 'none'");
-        assertThat(PAGE.withScript("alert(1)").policy()).isNotEqualTo(PAGE.policy());
+        assertThat(PAGE.withScript("replay.js").policy()).isNotEqualTo(PAGE.policy());
     }
 
     @Test
     void noStyleOrScriptEndsBeforeItsEnd() {
-        assertThatThrownBy(() -> PAGE.withStyle("a{}</STYLE><p>")).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> PAGE.withScript("'</script >'")).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> new Page("a page", "a{}</STYLE><p>", "", false))
+                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> new Page("a page", "", "'</script >'", false))
+                .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
