@@ -96,7 +96,7 @@ public final class RunCount implements Consumer<TraceEvent> {
     /** All that was counted, once the run is over. */
     public Counts end(long endMillis) {
         List<Round> all = rounds.end(endMillis);
-        List<Long> bytes = all.stream().map(Round::bytesBetweenSites).toList();
+        long bytes = all.stream().mapToLong(Round::bytesBetweenSites).sum();
         return new Counts(
                 all,
                 agreements,

@@ -8,10 +8,10 @@ import java.util.Optional;
  * What passed between the data centres of a run. Lost messages count too.
  *
  * @param messages sent from one site to another
- * @param bytesByRound their bytes, for each round
+ * @param bytes of those messages
  * @param beliefs what the sites believed about each other, if their members run SWIM
  */
-public record SiteCounts(long messages, List<Long> bytesByRound, Optional<Beliefs> beliefs) {
+public record SiteCounts(long messages, long bytes, Optional<Beliefs> beliefs) {
 
     /**
      * What the sites believed about each other.
@@ -26,13 +26,4 @@ public record SiteCounts(long messages, List<Long> bytesByRound, Optional<Belief
             long falseSuspicions,
             long believedDead,
             Map<String, Long> millisWithoutBridge) {}
-
-    /** Copies the list. */
-    public SiteCounts {
-        bytesByRound = List.copyOf(bytesByRound);
-    }
-
-    public long bytes() {
-        return bytesByRound.stream().mapToLong(Long::longValue).sum();
-    }
 }

@@ -3,6 +3,7 @@ package gossipkit.grading.cluster.output;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import gossipkit.grading.cluster.metrics.Round;
 import gossipkit.grading.cluster.metrics.SiteCounts;
 import gossipkit.grading.cluster.simulation.ClusterRun;
 import gossipkit.grading.cluster.simulation.SiteKey;
@@ -29,7 +30,7 @@ public final class SimulationJson {
         document.put("failure", run.failure().map(failure -> failure.found()).orElse(null));
         document.putPOJO("rounds", run.counts().rounds());
         document.putPOJO("crashes", run.counts().detections());
-        run.counts().sites().ifPresent(counts -> putSiteCounts(document.putObject("betweenSites"), counts));
+        run.counts().sites().ifPresent(counts -> putSiteCounts(document.putObject("betweenSites"), run, counts));
         ArrayNode statistics = document.putArray("statistics");
         Statistics.of(run).forEach(statistic -> putStatistic(statistics.addObject(), statistic));
         if (!run.counts().outcome().isEmpty()) {
@@ -58,8 +59,10 @@ public final class SimulationJson {
                         .putPOJO("sites", SiteLayout.of(run.scenario())));
     }
 
-    private static void putSiteCounts(ObjectNode node, SiteCounts counts) {
-        node.putPOJO("bytesByRound", counts.bytesByRound());
+    private static void putSiteCounts(ObjectNode node, ClusterRun run, SiteCounts counts) {
+        List<Long> bytes =
+                run.counts().rounds().stream().map(Round::bytesBetweenSites).toList();
+        node.putPOJO("bytesByRound", bytes);
         node.putPOJO(
                 "crashes", counts.beliefs().map(SiteCounts.Beliefs::detections).orElse(List.of()));
     }
