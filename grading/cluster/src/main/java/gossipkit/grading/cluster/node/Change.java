@@ -10,11 +10,10 @@ import java.util.Optional;
  *
  * @param at when
  * @param member the other one's name
- * @param before what was believed of it; empty if it was unknown
  * @param after what is believed now
- * @param why in a few words
+ * @param text such as {@code b: ALIVE -> SUSPECT, no Ack for a period}
  */
-public record Change(Instant at, String member, Optional<MemberState> before, MemberState after, String why) {
+public record Change(Instant at, String member, MemberState after, String text) {
 
     /** @param source who said so in a message; empty if the member found out by itself */
     static Change of(Instant at, MembershipChange change, Optional<String> source) {
@@ -26,7 +25,9 @@ public record Change(Instant at, String member, Optional<MemberState> before, Me
             case DEAD -> source.map(Change::says).orElse("it did not refute in time");
             case LEFT -> "it said so";
         };
-        return new Change(at, change.member().value(), change.oldState(), after, why);
+        String member = change.member().value();
+        String before = change.oldState().map(state -> state + " -> ").orElse("");
+        return new Change(at, member, after, member + ": " + before + after + ", " + why);
     }
 
     private static String backFrom(MemberState before) {
@@ -35,10 +36,5 @@ public record Change(Instant at, String member, Optional<MemberState> before, Me
 
     private static String says(String source) {
         return source + " says so";
-    }
-
-    /** {@code b: ALIVE -> SUSPECT, no Ack for a period}. */
-    public String text() {
-        return member + ": " + before.map(state -> state + " -> ").orElse("") + after + ", " + why;
     }
 }

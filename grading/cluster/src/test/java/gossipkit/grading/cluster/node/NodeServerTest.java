@@ -3,6 +3,8 @@ package gossipkit.grading.cluster.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.net.Address;
+import gossipkit.swim.GossipAction.MembershipChange;
+import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -87,7 +89,10 @@ class NodeServerTest {
         try (BufferedReader events =
                 new BufferedReader(new InputStreamReader(response.body(), StandardCharsets.UTF_8))) {
             assertThat(events.readLine()).isEqualTo(": hello");
-            server.tell(new Change(Instant.EPOCH, "c", Optional.empty(), MemberState.ALIVE, "new"));
+            server.tell(Change.of(
+                    Instant.EPOCH,
+                    new MembershipChange(new MemberId("c"), Optional.empty(), MemberState.ALIVE),
+                    Optional.empty()));
             assertThat(nextEvent(events)).contains("\"text\":\"c: ALIVE, new\"", "\"at\":\"1970-01-01T00:00:00Z\"");
         }
     }
