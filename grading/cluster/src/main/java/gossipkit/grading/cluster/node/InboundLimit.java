@@ -14,18 +14,14 @@ final class InboundLimit {
     private static final int PEERS_MAX = 1_000;
 
     private final RateLimit total = new RateLimit(PER_SECOND, 2.0 * PER_SECOND, System.nanoTime());
-    private final Map<Address, RateLimit> byPeer = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Address, RateLimit> eldest) {
-            return size() > PEERS_MAX;
-        }
-    };
+    private final Map<Address, RateLimit> byPeer = new LinkedHashMap<>(16, 0.75f, true);
 
     synchronized boolean allows(Address peer, long nowNanos) {
         RateLimit own = byPeer.computeIfAbsent(
                 peer, fresh -> new RateLimit(PER_SECOND_OF_PEER, 2.0 * PER_SECOND_OF_PEER, nowNanos));
+        if (byPeer.size() > PEERS_MAX) {
+            byPeer.remove(byPeer.keySet().iterator().next());
+        }
         return own.allows(nowNanos) && total.allows(nowNanos);
     }
 }
