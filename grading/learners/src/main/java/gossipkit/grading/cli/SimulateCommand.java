@@ -1,7 +1,8 @@
 package gossipkit.grading.cli;
 
 import gossipkit.grading.cluster.experiment.Comparison;
-import gossipkit.grading.cluster.output.AnimationPage;
+import gossipkit.grading.cluster.output.Animation;
+import gossipkit.grading.cluster.simulation.EndedEarly;
 import gossipkit.grading.cluster.simulation.Key;
 import gossipkit.grading.cluster.simulation.Said;
 import gossipkit.grading.cluster.simulation.Scenario;
@@ -11,7 +12,6 @@ import gossipkit.grading.cluster.simulation.SimulatedLabs;
 import gossipkit.grading.cluster.simulation.SiteKey;
 import gossipkit.grading.compat.OldPlace;
 import gossipkit.grading.compat.Strategy;
-import gossipkit.grading.compat.StrategyChoice;
 import gossipkit.grading.compat.StrategyComparison;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
@@ -133,11 +133,17 @@ final class SimulateCommand extends Subcommand {
         }
         SubjectChoice choice = choice();
         Lab lab = choice.chosen().map(Subject::lab).orElseGet(Labs::flagship);
-        return claims ? simulations(choice).claims(lab, write) : simulate(choice, lab, said());
+        try {
+            return claims ? simulations(choice).claims(lab, write) : simulate(choice, lab, said());
+        } catch (EndedEarly why) {
+            terminal.notice(why.getMessage());
+            return ExitStatus.BELOW;
+        }
     }
 
     private ExitStatus simulate(SubjectChoice choice, Lab lab, List<Said> said) throws Ungradable {
-        Optional<StrategyChoice> named = StrategyChoice.of(said, choice.chosen(), choice::starter, choice::reference);
+        Optional<Strategy> named = Strategy.in(said);
+        Optional<Subject> running = named.map(choice::running);
         if (!SiteKey.SITES.isIn(said) && StrategyComparison.isAskedFor(compared, lab, stack != null)) {
             terminal.notice(StrategyComparison.NOTICE);
             return simulations(choice).compareStrategies(said);
@@ -145,9 +151,9 @@ final class SimulateCommand extends Subcommand {
         if (named.isEmpty()) {
             return run(choice, lab, said);
         }
-        terminal.notice(named.get().notice());
-        Subject subject = named.get().subject();
-        return run(choice.choosing(subject), subject.lab(), named.get().said());
+        Subject subject = running.orElseThrow();
+        terminal.notice(named.get().notice(subject.argument(), said));
+        return run(choice.choosing(subject), subject.lab(), named.get().applyTo(said));
     }
 
     private ExitStatus run(SubjectChoice choice, Lab lab, List<Said> said) throws Ungradable {
@@ -167,7 +173,7 @@ final class SimulateCommand extends Subcommand {
         Scenario scenario = Scenario.of(simulated, said);
         try {
             if (html != null) {
-                AnimationPage.requireFit(scenario.settings().members());
+                Animation.requireRing(scenario.settings().members());
             }
             return scenario;
         } catch (UsageError tooMany) {

@@ -4,8 +4,8 @@ import gossipkit.grading.cluster.memberlist.Packet.Alive;
 import gossipkit.grading.cluster.memberlist.Packet.Entry;
 import gossipkit.grading.cluster.memberlist.Packet.Exchange;
 import gossipkit.grading.cluster.memberlist.Packet.Sender;
-import gossipkit.grading.cluster.memberlist.Packet.State;
 import gossipkit.net.Bytes;
+import gossipkit.swim.MemberState;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32;
+import org.apache.commons.io.input.BoundedInputStream;
 import org.msgpack.core.MessagePack;
 import org.msgpack.core.MessagePackException;
 import org.msgpack.core.MessageUnpacker;
@@ -110,12 +111,22 @@ public final class PacketReader {
      * @throws IOException if the stream ends, or what comes is {@link Malformed}
      */
     public Optional<Packet> request(InputStream from) throws IOException {
-        return message(envelope.openRequest(new LimitedStream(from, STREAM_BYTES_MAX)));
+        return message(envelope.openRequest(limited(from)));
     }
 
     /** As {@link #request}, for the answer on a stream that this node has opened. */
     public Optional<Packet> reply(InputStream from) throws IOException {
-        return message(envelope.openReply(new LimitedStream(from, STREAM_BYTES_MAX)));
+        return message(envelope.openReply(limited(from)));
+    }
+
+    private static InputStream limited(InputStream from) throws IOException {
+        return BoundedInputStream.builder()
+                .setInputStream(from)
+                .setMaxCount(STREAM_BYTES_MAX + 1L)
+                .setOnMaxCount((max, count) -> {
+                    throw new Malformed("a stream without an end");
+                })
+                .get();
     }
 
     private static Optional<Packet> message(InputStream clear) throws IOException {
@@ -183,8 +194,8 @@ public final class PacketReader {
         for (long i = 0; i < count; i++) {
             Fields fields = Fields.read(from, STREAM_BYTES_MAX);
             long state = fields.number("State");
-            require(state >= 0 && state < State.values().length, "an unknown state: " + state);
-            members.add(new Entry(alive(fields.text("Name"), fields), State.values()[(int) state]));
+            require(state >= 0 && state < MemberState.values().length, "an unknown state: " + state);
+            members.add(new Entry(alive(fields.text("Name"), fields), MemberState.values()[(int) state]));
         }
         long length = header.number("UserStateLen");
         require(length >= 0 && length <= STREAM_BYTES_MAX, "too long: " + length);

@@ -3,16 +3,13 @@ package gossipkit.grading.cluster.output;
 import gossipkit.grading.cluster.simulation.ClusterRun;
 import gossipkit.grading.cluster.simulation.Recording;
 import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.report.html.Asset;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.ReplayPage;
 import gossipkit.grading.report.html.Templates;
 import gossipkit.sim.Trace;
-import gossipkit.tests.simulation.Picture;
 import gossipkit.tests.simulation.SimulatedLab;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -20,18 +17,10 @@ import java.util.stream.Stream;
  *
  * @param title what it is a run of
  * @param notes what else there is to know of it, a line each
- * @param picture how members are shown
- * @param data what the scripts play, as JSON that can stand in a script element
+ * @param animation what the scripts play
  * @param replay the check whose run it is, if it is a check's
- * @param withSites whether each data centre has a ring of its own
  */
-public record AnimationPage(
-        String title,
-        List<String> notes,
-        Picture picture,
-        String data,
-        Optional<ReplayPage> replay,
-        boolean withSites) {
+public record AnimationPage(String title, List<String> notes, Animation animation, Optional<ReplayPage> replay) {
 
     private static final List<String> SCRIPTS = List.of(
             "data",
@@ -54,66 +43,41 @@ public record AnimationPage(
     private static final String WITHOUT_CONTENTS = "What the messages carried is too much for a page, and left out.";
 
     /**
-     * The text of the page.
+     * The page of a run of {@code simulate}, with its settings and figures.
      *
-     * @param title what it is a run of
-     * @param recording what to play
-     * @param periodMillis one round
-     * @param endMillis how long the run lasted
-     * @param notes what else there is to know of the run, a line each: its settings, its numbers
      * @throws gossipkit.grading.core.base.UsageError if it is too much for a page
      */
-    public static String of(
-            String title, Recording<?> recording, long periodMillis, long endMillis, List<String> notes) {
-        return html(title, Animation.of(recording, periodMillis, endMillis), notes, Optional.empty());
-    }
-
-    /** The page of a run of {@code simulate}, with its settings and figures. */
     public static String of(ClusterRun run, Recording<?> recording) {
-        Animation animation = Animation.of(recording, run.scenario().round().toMillis(), run.endMillis())
-                .in(SiteLayout.of(run.scenario()));
+        Animation animation = Animation.of(
+                recording, run.scenario().round().toMillis(), run.endMillis(), SiteLayout.of(run.scenario()));
         return html(SimulationText.title(run), animation, SimulationText.notes(run), Optional.empty());
     }
 
-    private static String html(String title, Animation animation, List<String> notes, Optional<ReplayPage> replay) {
-        Stream<String> left = animation.withContents() ? Stream.of() : Stream.of(WITHOUT_CONTENTS);
+    static String html(String title, Animation animation, List<String> notes, Optional<ReplayPage> replay) {
+        Stream<String> left = animation.messages().withContents() ? Stream.of() : Stream.of(WITHOUT_CONTENTS);
         List<String> shown = Stream.concat(notes.stream(), left)
                 .map(note -> Harmless.part(note, Harmless.CHARS_MAX))
                 .toList();
         return Templates.fill(
                 "simulate/animation.jte",
-                new AnimationPage(
-                        Harmless.line(title, Harmless.CHARS_MAX),
-                        shown,
-                        animation.picture(),
-                        animation.json(),
-                        replay,
-                        animation.hasSites()));
+                new AnimationPage(Harmless.line(title, Harmless.CHARS_MAX), shown, animation, replay));
     }
 
-    /** The same of what a trace still knows. Who takes part is whoever is named in it. */
+    /** The page of what a trace still knows. */
     public static String of(String title, SimulatedLab<?> lab, Trace trace, List<String> notes) {
-        long periodMillis = Math.max(1, lab.roundOf(trace.header()).toMillis());
-        return of(title, Recording.of(lab, trace), periodMillis, trace.endMillis(), notes);
+        return html(title, Animation.of(lab, trace), notes, Optional.empty());
     }
 
     /** The page of a check's run: it shows the failure and the steps too, and opens at the end of a run that failed. */
     public static String of(ReplayPage replay, SimulatedLab<?> lab, Trace trace, List<String> notes) {
-        Recording<?> recording = Recording.of(lab.forReplay(), trace);
-        long periodMillis = Math.max(1, lab.roundOf(trace.header()).toMillis());
-        long endMillis = Math.max(trace.endMillis(), recording.lastMillis());
-        return html(replay.title(), Animation.of(recording, periodMillis, endMillis), notes, Optional.of(replay));
-    }
-
-    /** @throws gossipkit.grading.core.base.UsageError if so many members are too much for a page */
-    public static void requireFit(int members) {
-        Animation.requireRing(members);
+        return html(replay.title(), Animation.of(lab.forReplay(), trace), notes, Optional.of(replay));
     }
 
     /** What the layout needs to know. */
     public Page page() {
-        String style = Asset.text("simulate.css") + (withSites ? Asset.text("simulate-sites.css") : "");
-        Page page = Page.of(title).withStyle(style).withScript(script());
+        boolean withSites = !animation.sites().isEmpty();
+        Page styled = Page.of(title).withStyle("simulate.css");
+        Page page = (withSites ? styled.withStyle("simulate-sites.css") : styled).withScript(scripts(withSites));
         return replay.map(check -> check.addTo(page)).orElse(page);
     }
 
@@ -122,10 +86,10 @@ public record AnimationPage(
         return replay.filter(run -> !run.check().passed()).isPresent();
     }
 
-    private String script() {
+    private static String[] scripts(boolean withSites) {
         return SCRIPTS.stream()
                 .filter(name -> withSites || !name.equals("sites"))
-                .map(name -> Asset.text("simulate-" + name + ".js"))
-                .collect(Collectors.joining());
+                .map(name -> "simulate-" + name + ".js")
+                .toArray(String[]::new);
     }
 }

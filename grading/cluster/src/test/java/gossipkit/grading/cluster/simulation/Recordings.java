@@ -1,6 +1,7 @@
 package gossipkit.grading.cluster.simulation;
 
 import gossipkit.grading.cluster.output.AnimationPage;
+import gossipkit.grading.cluster.output.RecordedPage;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subjects;
@@ -14,7 +15,6 @@ import gossipkit.tests.swim.simulation.SwimSimulation;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -40,12 +40,14 @@ public final class Recordings {
     public static String scenario(String name) throws Ungradable {
         Path file = Checkout.path("exercise/swim/scenarios/" + name + ".yaml");
         Scenario scenario = Scenario.of(LAB, ScenarioFile.read(file));
-        Recording<MembershipProtocol> recording =
-                new Recording<>(LAB, ClusterRunner.names(scenario.settings().members()));
         try (LoadedSubject solution = new Subjects().load("solution")) {
-            ClusterRun run =
-                    new ClusterRunner<>(List.of(solution), scenario, LAB, Optional.of(recording)).run(now -> {});
-            return AnimationPage.of(name, recording, scenario.round().toMillis(), run.endMillis(), List.of());
+            ClusterRunner<?> runner = ClusterRunner.of(
+                    List.of(solution),
+                    scenario,
+                    ClusterRunner.guard(scenario.settings().members()));
+            Recording<?> recording = runner.startRecording();
+            ClusterRun run = runner.run(now -> {});
+            return RecordedPage.of(name, recording, scenario.round().toMillis(), run.endMillis(), List.of());
         }
     }
 
@@ -86,7 +88,7 @@ public final class Recordings {
             faults.accept(cluster);
             cluster.runFor(length);
             recording.end(length.toMillis());
-            return AnimationPage.of(title, recording, 1_000, length.toMillis(), List.of("a note of the run"));
+            return RecordedPage.of(title, recording, 1_000, length.toMillis(), List.of("a note of the run"));
         }
     }
 }

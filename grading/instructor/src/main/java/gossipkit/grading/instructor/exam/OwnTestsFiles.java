@@ -1,7 +1,6 @@
 package gossipkit.grading.instructor.exam;
 
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.report.html.Asset;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Templates;
 import gossipkit.grading.report.text.Paint;
@@ -19,7 +18,7 @@ public record OwnTestsFiles(OwnTestsReport report, List<String> finalMark) {
     }
 
     public Page page() {
-        return Page.of("Own tests: " + report.subject()).withStyle(Asset.text("classreport.css"));
+        return Page.of("Own tests: " + report.subject()).withStyle("classreport.css");
     }
 
     public void write(OutputFolder folder) {
