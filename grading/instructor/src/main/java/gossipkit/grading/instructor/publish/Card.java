@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.JavaRelease;
-import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.TextFile;
@@ -20,12 +19,10 @@ import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
-import gossipkit.grading.core.submission.Subject;
 import gossipkit.grading.instructor.mutation.Samples;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 
 /** The card of a lab, for a learning platform: what the kit knows of the lab, and the facts that its author adds. */
@@ -76,7 +73,7 @@ public final class Card {
     }
 
     private static ObjectNode facts(KitFolder kit, Lab lab) {
-        ObjectNode card = defaults(kit, lab);
+        ObjectNode card = CardDefaults.of(kit, lab);
         Path file = kit.cardFacts(lab);
         if (Files.exists(file)) {
             JsonNode own = read(file, "correct it");
@@ -86,46 +83,6 @@ public final class Card {
             return withDefaults((ObjectNode) own, card);
         }
         return card;
-    }
-
-    /** What a card says where its author has written nothing else. */
-    private static ObjectNode defaults(KitFolder kit, Lab lab) {
-        ObjectNode card = JSON.createObjectNode();
-        ObjectNode deploy = card.withObject("deploy")
-                .put("schema", 1)
-                .put("kit_version", "")
-                .put("exercise_slug", lab.id());
-        describe(deploy.withObject("metadata"), lab);
-        deploy.put("command", KitCommand.IN_FILES.line("grade", "SUBJECT", "--json"));
-        deploy.withObject("files")
-                .put(path(kit, kit.instructions(lab).resolve("README.md")), "the instructions")
-                .put(
-                        path(kit, kit.exercise(lab).resolve(lab.exercise().file())),
-                        "the starter: the one file to hand in")
-                .put("exercise/src/main/java/" + lab.vocabulary().replace('.', '/'), "the API types")
-                .put("tests/src/main/java/gossipkit/tests/" + lab, "the checks, a class for each task")
-                .put(path(kit, kit.solution(lab)), "the reference")
-                .put(path(kit, kit.variants(lab)), "correct implementations unlike the reference")
-                .put(KitCommand.SCRIPT, "the command line");
-        if (!lab.exercise().hasInterface()) {
-            deploy.withObject("files").remove("exercise/src/main/java/gossipkit/" + lab);
-        }
-        ObjectNode reference = expect(card, "pass", Subject.Reference.argumentFor(lab));
-        reference.put("score", 100.0);
-        lab.bonus().ifPresent(bonus -> reference.put("bonus", 100.0));
-        expect(card, "fail", Subject.Starter.argumentFor(lab)).put("score", 0.0);
-        return card;
-    }
-
-    private static void describe(ObjectNode metadata, Lab lab) {
-        Lab.Hours hours = lab.hours();
-        metadata.put("exercise_id", lab.id())
-                .put("exercise_name", lab.id())
-                .put("concept_name", lab.title())
-                .put("type", "code")
-                .put("language", "java")
-                .put("duration_minutes", Duration.ofHours(hours.pass()).toMinutes())
-                .put("duration_info", hours.pass() + " hours to pass, and " + hours.all() + " hours for 100 points.");
     }
 
     /** Own fields keep their order. The list of files is taken whole: an author may leave some out. */
@@ -142,7 +99,7 @@ public final class Card {
     }
 
     /** Adds a subject to those that must "pass" or "fail", and returns its entry. */
-    private static ObjectNode expect(ObjectNode card, String outcome, String subject) {
+    static ObjectNode expect(ObjectNode card, String outcome, String subject) {
         ArrayNode expected = card.withArray("/deploy/validation/expected_" + outcome);
         return expected.addObject().put("subject", subject);
     }
@@ -157,7 +114,7 @@ public final class Card {
     }
 
     /** Below the kit's root, and the same on every system. */
-    private static String path(KitFolder kit, Path file) {
+    static String path(KitFolder kit, Path file) {
         return PathOrder.nameIn(kit.root(), file);
     }
 

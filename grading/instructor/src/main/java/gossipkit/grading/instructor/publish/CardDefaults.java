@@ -1,0 +1,54 @@
+package gossipkit.grading.instructor.publish;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import gossipkit.grading.core.base.KitCommand;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.Subject;
+import java.time.Duration;
+
+/** What the {@link Card} of a lab says where its author has written nothing else. */
+final class CardDefaults {
+
+    private CardDefaults() {}
+
+    static ObjectNode of(KitFolder kit, Lab lab) {
+        ObjectNode card = JsonNodeFactory.instance.objectNode();
+        ObjectNode deploy = card.withObject("deploy")
+                .put("schema", 1)
+                .put("kit_version", "")
+                .put("exercise_slug", lab.id());
+        describe(deploy.withObject("metadata"), lab);
+        deploy.put("command", KitCommand.IN_FILES.line("grade", "SUBJECT", "--json"));
+        deploy.withObject("files")
+                .put(Card.path(kit, kit.instructions(lab).resolve("README.md")), "the instructions")
+                .put(
+                        Card.path(kit, kit.exercise(lab).resolve(lab.exercise().file())),
+                        "the starter: the one file to hand in")
+                .put("exercise/src/main/java/" + lab.vocabulary().replace('.', '/'), "the API types")
+                .put("tests/src/main/java/gossipkit/tests/" + lab, "the checks, a class for each task")
+                .put(Card.path(kit, kit.solution(lab)), "the reference")
+                .put(Card.path(kit, kit.variants(lab)), "correct implementations unlike the reference")
+                .put(KitCommand.SCRIPT, "the command line");
+        if (!lab.exercise().hasInterface()) {
+            deploy.withObject("files").remove("exercise/src/main/java/gossipkit/" + lab);
+        }
+        ObjectNode reference = Card.expect(card, "pass", Subject.Reference.argumentFor(lab));
+        reference.put("score", 100.0);
+        lab.bonus().ifPresent(bonus -> reference.put("bonus", 100.0));
+        Card.expect(card, "fail", Subject.Starter.argumentFor(lab)).put("score", 0.0);
+        return card;
+    }
+
+    private static void describe(ObjectNode metadata, Lab lab) {
+        Lab.Hours hours = lab.hours();
+        metadata.put("exercise_id", lab.id())
+                .put("exercise_name", lab.id())
+                .put("concept_name", lab.title())
+                .put("type", "code")
+                .put("language", "java")
+                .put("duration_minutes", Duration.ofHours(hours.pass()).toMinutes())
+                .put("duration_info", hours.pass() + " hours to pass, and " + hours.all() + " hours for 100 points.");
+    }
+}
