@@ -1,16 +1,13 @@
 package gossipkit.grading.instructor.mutation;
 
-import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.PitFile;
-import gossipkit.grading.core.base.SourceCode;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.engine.Fingerprint;
+import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
-import gossipkit.grading.core.submission.Subjects;
-import gossipkit.grading.core.submission.Ungradable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -29,20 +27,18 @@ public final class PitLookup {
     private static final String OF_MAVEN = "solution/target/pit-reports/mutations.xml";
 
     private final KitFolder kit;
+    private final PitCache cache;
     private final List<PitFile> named = new ArrayList<>();
     private final Optional<PitFile> ofMaven;
-
-    /** @param text the hash of the sources with their comments and layout, which the line numbers depend on */
-    private record Kept(String text, PitResults results) {}
 
     /**
      * @param files results of PIT for the references of any labs
      * @param warnings told if Maven's file is passed over
-     * @throws UsageError if a named file cannot be read, or is about no lab, or if there is no cache to write to
+     * @throws UsageError if a named file cannot be read, or is about no lab
      */
     public PitLookup(KitFolder kit, List<Path> files, Consumer<String> warnings) {
         this.kit = kit;
-        ResultStore.requireCache(kit);
+        this.cache = new PitCache(kit);
         for (Path file : files) {
             PitFile xml = PitFile.read(file);
             if (Labs.all().stream().noneMatch(lab -> PitXml.covers(xml, lab))) {
@@ -87,19 +83,19 @@ public final class PitLookup {
             Stream.concat(
                             Stream.of(PitTarget.reference(checks.lab(), kit)),
                             PitTarget.variants(checks.lab(), kit).stream())
-                    .filter(target -> cached(target).isEmpty()
+                    .filter(target -> cache.find(target).isEmpty()
                             && namedFile(target, checks).isEmpty())
                     .forEach(targets::add);
         }
-        new PitWorkers(targets, this::cache, progress).run();
+        new PitWorkers(targets, cache::put, progress).run();
     }
 
     private PitOutcome outcome(PitTarget target, CheckCatalogue checks) {
         boolean isNamed = about(target, named).isPresent();
         Optional<PitResults> results =
-                isNamed ? namedFile(target, checks) : cached(target).or(() -> mavensFile(target, checks));
+                isNamed ? namedFile(target, checks) : cache.find(target).or(() -> mavensFile(target, checks));
         boolean hasRun = isNamed
-                || Files.exists(cacheFile(target))
+                || Files.exists(cache.file(target))
                 || about(target, ofMaven.stream().toList()).isPresent();
         return results.map(found -> PitOutcome.current(target, found, target.exclusions(kit)))
                 .orElse(PitOutcome.missing(target.name(), hasRun));
@@ -111,7 +107,7 @@ public final class PitLookup {
 
     /** If the cache was written later, it knows better: a restored source may have an old time. */
     private Optional<PitResults> mavensFile(PitTarget target, CheckCatalogue checks) {
-        long cachedMillis = cacheFile(target).toFile().lastModified();
+        long cachedMillis = cache.file(target).toFile().lastModified();
         return about(target, ofMaven.stream().toList())
                 .filter(xml -> xml.written().toMillis() > cachedMillis)
                 .flatMap(xml -> ifCurrent(xml, target, checks));
@@ -124,37 +120,27 @@ public final class PitLookup {
     }
 
     private Optional<PitResults> ifCurrent(PitFile xml, PitTarget target, CheckCatalogue checks) {
-        return PitXml.isOlderThanASource(xml, kit, target.lab())
+        return isOlderThanASource(xml, target.lab())
                 ? Optional.empty()
                 : PitXml.results(xml, target.sources().files(), checks);
     }
 
-    private Optional<PitResults> cached(PitTarget target) {
-        return store(target)
-                .find(target.name(), target.sources().codeHash(), Kept.class)
-                .flatMap(kept ->
-                        kept.text().equals(text(target)) ? Optional.of(kept.results()) : moved(kept.results(), target));
-    }
-
-    private void cache(PitTarget target, PitResults results) {
-        store(target).put(target.name(), target.sources().codeHash(), new Kept(text(target), results));
-    }
-
-    /** It exists once that class was mutated, even if the results are stale. */
-    private Path cacheFile(PitTarget target) {
-        return ResultStore.inCache(kit, target.lab(), target.name());
-    }
-
-    private Optional<PitResults> moved(PitResults results, PitTarget target) {
-        return Ungradable.orFault(() -> results.movedTo(new PitRun(new Subjects(kit), target.sources()).mutations()));
-    }
-
-    private static String text(PitTarget target) {
-        return SourceCode.hash(target.sources().files());
-    }
-
-    private ResultStore store(PitTarget target) {
-        String checks = Fingerprint.ofChecks(target.lab(), true) + KitVersion.text() + PitMutants.MUTATORS;
-        return new ResultStore(cacheFile(target), "", checks);
+    /** The sources are those of the reference and of the checks, without the starters and the other labs. */
+    private boolean isOlderThanASource(PitFile xml, Lab lab) {
+        String foreign = Labs.names().stream()
+                .filter(other -> !other.equals(lab.id()) && !lab.over().containsKey(other))
+                // The simulator, which all labs share, uses the flagship's vocabulary.
+                .map(other -> (other.equals(Labs.FLAGSHIP) ? "tests/" : "(tests/)?") + other)
+                .collect(Collectors.joining("|", "gossipkit/(exercise|", ")/.*"));
+        List<Path> files = new ArrayList<>(CourseFolder.files(kit.solution(lab)));
+        for (String module : List.of("exercise", "tests")) {
+            Path folder = kit.root().resolve(module + "/src/main/java");
+            CourseFolder.files(folder).stream()
+                    .filter(file -> !PathOrder.nameIn(folder, file).matches(foreign))
+                    .forEach(files::add);
+        }
+        return files.stream()
+                .filter(file -> file.toString().endsWith(".java"))
+                .anyMatch(file -> file.toFile().lastModified() > xml.written().toMillis());
     }
 }

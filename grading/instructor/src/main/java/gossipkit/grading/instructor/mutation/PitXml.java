@@ -1,14 +1,9 @@
 package gossipkit.grading.instructor.mutation;
 
-import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.PitFile;
-import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.submission.KitFolder;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -100,24 +95,5 @@ final class PitXml {
     /** PIT may have run the checks in a class that inherits them: LeaveTest has those of LeaveChecks. */
     private static String testName(String type, String method) {
         return type.replaceFirst("(Test|Checks)$", "") + "." + method;
-    }
-
-    /** The sources are those of the reference and of the checks, without the starters and the other labs. */
-    static boolean isOlderThanASource(PitFile xml, KitFolder kit, Lab lab) {
-        String foreign = Labs.names().stream()
-                .filter(other -> !other.equals(lab.id()) && !lab.over().containsKey(other))
-                // The simulator, which all labs share, uses the flagship's vocabulary.
-                .map(other -> (other.equals(Labs.FLAGSHIP) ? "tests/" : "(tests/)?") + other)
-                .collect(Collectors.joining("|", "gossipkit/(exercise|", ")/.*"));
-        List<Path> files = new ArrayList<>(CourseFolder.files(kit.solution(lab)));
-        for (String module : List.of("exercise", "tests")) {
-            Path folder = kit.root().resolve(module + "/src/main/java");
-            CourseFolder.files(folder).stream()
-                    .filter(file -> !PathOrder.nameIn(folder, file).matches(foreign))
-                    .forEach(files::add);
-        }
-        return files.stream()
-                .filter(file -> file.toString().endsWith(".java"))
-                .anyMatch(file -> file.toFile().lastModified() > xml.written().toMillis());
     }
 }

@@ -55,9 +55,9 @@ final class ResultStore {
         }
     }
 
-    /** The file of a store in the {@link #requireCache cache} of that kit. */
+    /** The file of a store in the {@link #cache} of that kit. */
     static Path inCache(KitFolder kit, Lab lab, String name) {
-        return requireCache(kit).resolve(lab.id()).resolve(name.replace(' ', '-') + ".txt");
+        return cache(kit).resolve(lab.id()).resolve(name.replace(' ', '-') + ".txt");
     }
 
     /**
@@ -65,7 +65,7 @@ final class ResultStore {
      *
      * @throws UsageError if the user of the package has no cache folder
      */
-    static Path requireCache(KitFolder kit) {
+    static Path cache(KitFolder kit) {
         if (kit.isInstalled() && !kit.canWriteCache()) {
             throw new UsageError(
                     "cannot write to the cache " + kit.cache() + ": set XDG_CACHE_HOME to a folder of your own");

@@ -93,7 +93,7 @@ class CourseReportTest {
     @Test
     void theCommittedRecordGivesTheSameFilesAsGrading(@TempDir Path other) throws IOException {
         Lab lab = Labs.of("versions");
-        Path cache = ResultStore.requireCache(copy.kit()).resolve("versions/mutants-1.txt");
+        Path cache = ResultStore.cache(copy.kit()).resolve("versions/mutants-1.txt");
         report("--lab", "versions").ending(0);
         Files.delete(cache);
         Path record = copy.write("mutants/failures/versions.txt", Files.readString(real.failures(lab)), KitCopy.SAVED);
