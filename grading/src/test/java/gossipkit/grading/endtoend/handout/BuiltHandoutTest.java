@@ -11,6 +11,7 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.instructor.publish.Handout;
+import gossipkit.grading.instructor.publish.KitSecrets;
 import gossipkit.grading.instructor.publish.Secrets;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BuiltHandoutTest {
 
     private static final KitFolder KIT = KitFolder.find();
-    private static final Secrets SECRETS = Secrets.of(KIT, new KnownMutants(KIT).list(), CheckCatalogue::of);
+    private static final Secrets SECRETS = KitSecrets.of(KIT, new KnownMutants(KIT).list(), CheckCatalogue::of);
 
     /** Where Maven keeps what it has fetched, if not in its usual place. */
     private static final String REPOSITORY = System.getProperty("localRepository");

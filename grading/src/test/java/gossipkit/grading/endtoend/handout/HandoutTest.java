@@ -10,6 +10,7 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.instructor.publish.Handout;
+import gossipkit.grading.instructor.publish.KitSecrets;
 import gossipkit.grading.instructor.publish.Secrets;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HandoutTest {
 
     private static final KitFolder KIT = KitFolder.find();
-    private static final Secrets SECRETS = Secrets.of(KIT, new KnownMutants(KIT).list(), CheckCatalogue::of);
+    private static final Secrets SECRETS = KitSecrets.of(KIT, new KnownMutants(KIT).list(), CheckCatalogue::of);
 
     @TempDir
     private Path folder;

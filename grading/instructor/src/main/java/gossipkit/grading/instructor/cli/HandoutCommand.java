@@ -17,6 +17,7 @@ import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.authoring.CourseSummary;
 import gossipkit.grading.instructor.publish.Handout;
 import gossipkit.grading.instructor.publish.HandoutRepository;
+import gossipkit.grading.instructor.publish.KitSecrets;
 import gossipkit.grading.instructor.publish.Secrets;
 import java.nio.file.Path;
 import java.util.List;
@@ -122,7 +123,7 @@ final class HandoutCommand extends Subcommand {
     }
 
     private Secrets.Search secrets(KitFolder kit) {
-        return Secrets.of(kit, equipment.mutants().get(), equipment.checks()).search();
+        return KitSecrets.of(kit, equipment.mutants().get(), equipment.checks()).search();
     }
 
     /** Whoever tries the exercise in this kit must not hand out the answer. */

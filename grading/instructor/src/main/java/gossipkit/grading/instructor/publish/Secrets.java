@@ -1,28 +1,14 @@
 package gossipkit.grading.instructor.publish;
 
-import gossipkit.grading.core.base.CodeSources;
-import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.base.TextFile;
-import gossipkit.grading.core.course.ActiveCourse;
-import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
-import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -42,68 +28,7 @@ public record Secrets(SortedSet<String> lines, SortedSet<String> words) {
     private static final Pattern TELLING_NAME = Pattern.compile("([A-Z][a-z]+){2,}");
 
     /**
-     * The secrets of a kit, of whatever lab.
-     *
-     * @throws GraderFault if the kit cannot be read
-     */
-    public static Secrets of(KitFolder kit, List<KnownMutant> mutants, Function<Lab, CheckCatalogue> checks) {
-        try {
-            SortedMap<String, String> references = new TreeMap<>();
-            SortedMap<String, String> shown = texts(kit.root().resolve("tests/src/main/java"));
-            shown.keySet().removeIf(Contents::isHidden);
-            List<String> everybodys = new ArrayList<>(shown.values());
-            List<CheckInfo> hidden = new ArrayList<>();
-            for (Lab lab : Labs.all()) {
-                references.putAll(texts(kit.solution(lab)));
-                everybodys.addAll(whatEveryClassHas(kit, lab));
-                checks.apply(Labs.whole(lab.id())).checks().stream()
-                        .filter(check -> check.hidden() && !ActiveCourse.has(check.type()))
-                        .forEach(hidden::add);
-            }
-            // A course's checks and diffs are never copied, and their names may be common words.
-            List<KnownMutant> ofKit = mutants.stream()
-                    .filter(mutant -> ActiveCourse.folder()
-                            .filter(course -> kit.diff(mutant).startsWith(course.root()))
-                            .isEmpty())
-                    .toList();
-            return of(references, everybodys, ofKit, hidden);
-        } catch (IOException e) {
-            throw new GraderFault("the kit cannot be read: " + e.getMessage(), e);
-        }
-    }
-
-    /** Not the learner's first class: somebody may have written it here. */
-    private static List<String> whatEveryClassHas(KitFolder kit, Lab lab) throws IOException {
-        Path root = kit.rootOf(lab);
-        List<String> all = new ArrayList<>();
-        if (ActiveCourse.owns(lab.id())) {
-            // Its starter may be the reference without the bodies of its methods.
-            all.addAll(texts(root.resolve("exercise")).values());
-            all.addAll(texts(root.resolve("tests")).values());
-            return all;
-        }
-        all.addAll(
-                texts(root.resolve("exercise/src/main/java/gossipkit/" + lab)).values());
-        Path effortless = kit.trivial(lab).resolve("do-nothing");
-        if (Files.isDirectory(effortless)) {
-            all.addAll(texts(effortless).values());
-        }
-        if (lab.bonus().isPresent()) {
-            Path bonus = kit.exercise(lab).resolve(lab.bonus().get().file());
-            all.add(TextFile.contentOf(bonus));
-        }
-        return all;
-    }
-
-    private static SortedMap<String, String> texts(Path folder) throws IOException {
-        SortedMap<String, String> texts = new TreeMap<>();
-        CodeSources.contents(folder, path -> path.endsWith(".java"))
-                .forEach((path, content) -> texts.put(path, TextFile.decode(content)));
-        return texts;
-    }
-
-    /**
-     * The secrets in those parts of a kit.
+     * Those of a kit.
      *
      * @param reference the text of each of the reference's files, by its name
      * @param everybodys texts that learners have anyway: what is in them is no secret
