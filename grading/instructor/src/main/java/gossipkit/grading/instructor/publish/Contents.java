@@ -1,7 +1,6 @@
 package gossipkit.grading.instructor.publish;
 
 import gossipkit.grading.cli.Starters;
-import gossipkit.grading.core.base.JarBytes;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.UsageError;
@@ -16,11 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * What goes to learners: the files that are named here, and no others. Of the grader they get the source of the checks,
@@ -54,9 +51,8 @@ final class Contents {
             Pattern.compile("(?<=JDK, |JDK \\(|compiler\\.release>|<version>\\[|devcontainers/java:)17\\b");
 
     private final SortedMap<String, byte[]> files = new TreeMap<>();
-    private final SortedMap<String, byte[]> jars;
-    /** The entries of the kit's own jars, by jar and path. */
-    private final SortedMap<String, byte[]> jarEntries;
+    private final BuiltGrader grader;
+    private final SourceJars attached;
 
     /**
      * Those of a kit.
@@ -65,11 +61,8 @@ final class Contents {
      * @param labs what is handed out
      */
     Contents(Path kit, Collection<Lab> labs) throws IOException {
-        BuiltGrader grader = new BuiltGrader(new KitFolder(kit), labs, BuiltGrader.Use.HANDOUT);
-        jars = grader.files();
-        jarEntries = grader.classes();
-        addSourceJar(kit, labs, "exercise", grader.version());
-        addSourceJar(kit, labs, "tests", grader.version());
+        grader = new BuiltGrader(new KitFolder(kit), labs, BuiltGrader.Use.HANDOUT);
+        attached = new SourceJars(kit, labs, grader.version());
         for (String file : FILES) {
             add(kit, kit.resolve(file));
         }
@@ -115,44 +108,19 @@ final class Contents {
     }
 
     /** The content of each file, by its path in the handout with {@code /} between its parts. */
-    SortedMap<String, byte[]> files() {
+    SortedMap<String, byte[]> files() throws IOException {
         SortedMap<String, byte[]> all = new TreeMap<>(files);
-        jars.forEach((path, content) -> all.put(JARS + path, content));
+        grader.files().forEach((path, content) -> all.put(JARS + path, content));
+        attached.files().forEach((path, content) -> all.put(JARS + path, content));
         return all;
     }
 
     /** All that could tell a secret: those files, and what is in the kit's own jars. */
     SortedMap<String, byte[]> readable() {
         SortedMap<String, byte[]> all = new TreeMap<>(files);
-        jarEntries.forEach((path, content) -> all.put(JARS + path, content));
+        grader.classes().forEach((path, content) -> all.put(JARS + path, content));
+        attached.sources().forEach((path, content) -> all.put(JARS + path, content));
         return all;
-    }
-
-    /** The sources of the checks and of the simulator lie beside their classes, so that an editor can step into them. */
-    private void addSourceJar(Path kit, Collection<Lab> labs, String module, String version) throws IOException {
-        List<Path> roots = Stream.concat(Stream.of(kit), labs.stream().map(new KitFolder(kit)::rootOf))
-                .distinct()
-                .toList();
-        SortedMap<String, byte[]> sources = new TreeMap<>();
-        for (Path root : roots) {
-            Path folder = root.resolve(module + "/src/main/java");
-            for (Map.Entry<String, Path> file : PortableFiles.in(folder).entrySet()) {
-                if (belongsInSourceJar(file.getKey(), labs)) {
-                    sources.put(file.getKey(), PortableFiles.read(file.getValue()));
-                }
-            }
-        }
-        String jar = BuiltGrader.pathOf("gossipkit-" + module, version) + "-sources.jar";
-        jars.put(jar, JarBytes.of(sources));
-        sources.forEach((path, content) -> jarEntries.put(jar + "/" + path, content));
-    }
-
-    private static boolean belongsInSourceJar(String path, Collection<Lab> labs) {
-        return !path.startsWith("gossipkit/exercise/")
-                && !Contents.isHidden(path)
-                && Labs.all().stream()
-                        .filter(lab -> !labs.contains(lab))
-                        .noneMatch(other -> path.matches("gossipkit/(tests/)?" + other + "/.*"));
     }
 
     private void addLab(Path root, Lab lab) throws IOException {

@@ -1,0 +1,69 @@
+package gossipkit.grading.instructor.publish;
+
+import gossipkit.grading.core.base.JarBytes;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KitFolder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The sources of the checks and of the simulator, in jars beside their classes: an editor can step into them. */
+final class SourceJars {
+
+    private static final List<String> MODULES = List.of("exercise", "tests");
+
+    private final SortedMap<String, SortedMap<String, byte[]>> jars = new TreeMap<>();
+
+    /**
+     * @param kit its root
+     * @param labs what is handed out: the sources of other labs stay here
+     * @param version of the jars with the classes
+     */
+    SourceJars(Path kit, Collection<Lab> labs, String version) throws IOException {
+        List<Path> roots = Stream.concat(Stream.of(kit), labs.stream().map(new KitFolder(kit)::rootOf))
+                .distinct()
+                .toList();
+        for (String module : MODULES) {
+            SortedMap<String, byte[]> sources = new TreeMap<>();
+            for (Path root : roots) {
+                for (Map.Entry<String, Path> file : PortableFiles.in(root.resolve(module + "/src/main/java"))
+                        .entrySet()) {
+                    if (belongs(file.getKey(), labs)) {
+                        sources.put(file.getKey(), PortableFiles.read(file.getValue()));
+                    }
+                }
+            }
+            jars.put(BuiltGrader.pathOf("gossipkit-" + module, version) + "-sources.jar", sources);
+        }
+    }
+
+    private static boolean belongs(String path, Collection<Lab> labs) {
+        return !path.startsWith("gossipkit/exercise/")
+                && !Contents.isHidden(path)
+                && Labs.all().stream()
+                        .filter(lab -> !labs.contains(lab))
+                        .noneMatch(other -> path.matches("gossipkit/(tests/)?" + other + "/.*"));
+    }
+
+    /** Each jar, by its path in the Maven repository. */
+    SortedMap<String, byte[]> files() throws IOException {
+        SortedMap<String, byte[]> files = new TreeMap<>();
+        for (Map.Entry<String, SortedMap<String, byte[]>> jar : jars.entrySet()) {
+            files.put(jar.getKey(), JarBytes.of(jar.getValue()));
+        }
+        return files;
+    }
+
+    /** The contents of the jars, by jar and path. */
+    SortedMap<String, byte[]> sources() {
+        SortedMap<String, byte[]> all = new TreeMap<>();
+        jars.forEach((jar, sources) -> sources.forEach((path, content) -> all.put(jar + "/" + path, content)));
+        return all;
+    }
+}
