@@ -13,6 +13,7 @@ import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.MutantModule.Opened;
 import gossipkit.grading.core.submission.MutantModule.Refreshed;
+import gossipkit.grading.instructor.mutation.KillsRefresh;
 import gossipkit.grading.instructor.mutation.KillsTable;
 import gossipkit.grading.instructor.mutation.MutantRun;
 import java.io.PrintWriter;
@@ -117,15 +118,14 @@ final class MutantDesk {
 
     /** The catalogue that is running is that of before: a new mutant cannot be run now. */
     private boolean tellLater(List<KnownMutant> mutants) {
-        KillsTable.read(kit.kills())
-                .missing(mutants)
+        KillsRefresh.without(KillsTable.read(kit.kills()), mutants)
                 .forEach(mutant -> out.println("mutants/kills.txt has no line for " + mutant.id()
                         + " yet: once all diffs fit, run this again"));
         return true;
     }
 
     private boolean refreshKills(List<KnownMutant> mutants, MutantRun run, ProgressLine progress) {
-        KillsTable.Refresh kills = KillsTable.refresh(kit.kills(), mutants, run, progress);
+        KillsRefresh.Result kills = KillsRefresh.run(kit.kills(), mutants, run, progress);
         kills.changes().forEach(line -> out.println("mutants/kills.txt: " + line));
         kills.refused().forEach(mutant -> out.println("mutants/kills.txt: no line for " + mutant));
         return kills.refused().isEmpty();

@@ -27,10 +27,10 @@ class KillsRefreshTest {
     @TempDir
     Path folder;
 
-    private KillsTable.Refresh refresh(Path table) {
+    private KillsRefresh.Result refresh(Path table) {
         Grader grader = new Grader(CheckCatalogue.of(Swim.LAB), SuiteSettings.outcomesOnly());
         MutantRun run = new MutantRun(new Subjects(KIT), grader, 1, 1);
-        return KillsTable.refresh(table, MUTANTS, run, Progress.NONE);
+        return KillsRefresh.run(table, MUTANTS, run, Progress.NONE);
     }
 
     @Test
@@ -48,7 +48,7 @@ class KillsRefreshTest {
         Path table = folder.resolve("kills.txt");
         Files.writeString(table, before.replace(NEW + " 1\n", "") + "zero-gone 4\n");
 
-        KillsTable.Refresh result = refresh(table);
+        KillsRefresh.Result result = refresh(table);
 
         // The count changes with the checks.
         assertThat(result.changes()).hasSize(2).startsWith("- zero-gone");
