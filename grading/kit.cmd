@@ -16,7 +16,7 @@ if exist "%java%" goto options
 exit /b 4
 
 :options
-rem As in gossipkit.grading.core.base.ThisJava: the user's tuning may clash with the kit's, which yields.
+rem As in gossipkit.grading.core.base.JavaOptions: the user's tuning may clash with the kit's, which yields.
 set "tuning="
 for %%V in (JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS) do if defined %%V call :note_tuning %%V
 set "flags=-XX:-UsePerfData"

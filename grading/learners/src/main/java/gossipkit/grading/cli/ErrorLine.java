@@ -2,7 +2,7 @@ package gossipkit.grading.cli;
 
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.base.ThisJava;
+import gossipkit.grading.core.base.JavaOptions;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Grader;
 import java.io.PrintWriter;
@@ -47,7 +47,7 @@ public final class ErrorLine {
             return FileErrors.unopenable(path);
         }
         if (failure instanceof OutOfMemoryError) {
-            List<String> tuning = ThisJava.tuning(System.getenv());
+            List<String> tuning = JavaOptions.inherited().tuning();
             return "the kit ran out of memory: " + firstLine(failure)
                     + (tuning.isEmpty() ? "" : ". Allow a larger heap in " + String.join(" and ", tuning));
         }

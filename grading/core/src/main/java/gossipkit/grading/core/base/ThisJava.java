@@ -23,9 +23,6 @@ public final class ThisJava {
     /** The launcher sets it under {@code ulimit -v}, where Java would reserve more addresses than it may have. */
     private static final String HEAP_MAX = "gossipkit.heapMax";
 
-    /** Every JVM takes options from these variables of the environment. */
-    private static final List<String> VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
-
     private ThisJava() {}
 
     /** Where it is installed. */
@@ -43,16 +40,16 @@ public final class ThisJava {
 
     /** The beginning of a command line, to be added to. The launchers have the same flags. */
     public static List<String> command() {
-        return command(System.getenv());
+        return command(JavaOptions.inherited());
     }
 
-    /** The same for a process that does not inherit the user's environment. */
+    /** The same for a process that does not inherit the user's {@link JavaOptions}. */
     public static List<String> commandInEmptyEnvironment() {
-        return command(Map.of());
+        return command(new JavaOptions(Map.of()));
     }
 
-    static List<String> command(Map<String, String> environment) {
-        boolean yields = !tuning(environment).isEmpty();
+    static List<String> command(JavaOptions ofUser) {
+        boolean yields = !ofUser.tuning().isEmpty();
         List<String> command =
                 new ArrayList<>(List.of(home().resolve("bin/java").toString()));
         command.addAll(QUICK_START);
@@ -63,12 +60,5 @@ public final class ThisJava {
             command.addAll(yields ? List.of() : List.of("-Xmx" + heapMax));
         }
         return command;
-    }
-
-    /** The variables that tune the JVM, themselves or by a file: the kit's own collector and heap may clash with them. */
-    public static List<String> tuning(Map<String, String> environment) {
-        return VARIABLES.stream()
-                .filter(name -> environment.getOrDefault(name, "").matches("(?s).*(-X|@).*"))
-                .toList();
     }
 }

@@ -15,7 +15,7 @@ class ThisJavaTest {
     @CsvSource({"JAVA_TOOL_OPTIONS,-XX:+UseParallelGC", "JDK_JAVA_OPTIONS,-XX:+UseG1GC", "_JAVA_OPTIONS,-Xmx48m"})
     void aJvmStartsWhateverTheUserHasTuned(String variable, String option) throws IOException, InterruptedException {
         Map<String, String> environment = Map.of(variable, option);
-        ProcessBuilder builder = new ProcessBuilder(ThisJava.command(environment));
+        ProcessBuilder builder = new ProcessBuilder(ThisJava.command(new JavaOptions(environment)));
         builder.command().add("-version");
         builder.environment().putAll(environment);
 
@@ -27,7 +27,7 @@ class ThisJavaTest {
 
     @Test
     void propertiesLeaveTheKitItsOwnTuning() {
-        assertThat(ThisJava.command(Map.of("JAVA_TOOL_OPTIONS", "-Dhttp.proxyPort=8080")))
+        assertThat(ThisJava.command(new JavaOptions(Map.of("JAVA_TOOL_OPTIONS", "-Dhttp.proxyPort=8080"))))
                 .contains("-XX:+UseSerialGC");
     }
 }
