@@ -37,7 +37,7 @@ public final class EditedSubject {
     /** Empty unless it is a readable folder without archives. */
     private Optional<String> hashOfFolder() {
         try {
-            SourceTree tree = new FileTree(argument, path());
+            SourceTree tree = new FolderTree(argument, path());
             Sha256 all = new Sha256();
             for (String file : tree.files()) {
                 if (file.isEmpty() || ArchiveReader.isArchive(file)) {

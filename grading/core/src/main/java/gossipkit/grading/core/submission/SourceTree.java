@@ -22,8 +22,11 @@ interface SourceTree {
     /**
      * Files in it, as relative paths with {@code /} between the parts, sorted; what build tools, editors and operating
      * systems leave behind is no part of it, nor is what its archives hold.
+     *
+     * @throws Ungradable if there are more than {@link #FILES_MAX} files
+     * @throws IOException if it cannot be read
      */
-    List<String> files();
+    List<String> files() throws IOException, Ungradable;
 
     /**
      * The first bytes of a file.
@@ -52,7 +55,7 @@ interface SourceTree {
      */
     static SourceTree at(String name, Path path, UnpackLimit limit) throws IOException, Ungradable {
         if (Files.isDirectory(path)) {
-            return new FileTree(name, path);
+            return new FolderTree(name, path);
         }
         // Nothing that blocks its reader, or never ends.
         if (Files.isRegularFile(path)) {
