@@ -3,6 +3,7 @@ package gossipkit.grading.remote.client;
 import gossipkit.grading.remote.host.Decoder;
 import gossipkit.grading.remote.host.Lists;
 import gossipkit.grading.remote.host.ThrownCopy;
+import gossipkit.grading.remote.host.ThrownKind;
 import java.io.IOException;
 
 /** What a call on a member threw in another process, if no copy of it can be made here. */
@@ -27,19 +28,28 @@ public final class SubjectThrew extends RuntimeException {
      * vocabulary.
      */
     static Throwable read(Decoder answer, Class<?> vocabulary) throws IOException {
+        ThrownKind kind = kind(answer.u8());
         String type = answer.text();
         String message = Lists.nullable(answer, Decoder::text);
         StackTraceElement frame = Lists.nullable(answer, SubjectThrew::frame);
         byte[] copy = Lists.nullable(answer, Decoder::blob);
-        Throwable thrown = copy != null ? ThrownCopy.read(copy, vocabulary) : withoutCopy(type, message);
+        Throwable thrown = copy != null
+                ? ThrownCopy.read(copy, vocabulary)
+                : switch (kind) {
+                    case NULL_POINTER -> new NullPointerException(message);
+                    case UNSUPPORTED_OPERATION -> new UnsupportedOperationException(message);
+                    case STACK_OVERFLOW -> new StackOverflowError();
+                    case ERROR, OTHER -> new SubjectThrew(type, message);
+                };
         thrown.setStackTrace(frame == null ? new StackTraceElement[0] : new StackTraceElement[] {frame});
         return thrown;
     }
 
-    private static Throwable withoutCopy(String type, String message) {
-        return type.equals(StackOverflowError.class.getName())
-                ? new StackOverflowError()
-                : new SubjectThrew(type, message);
+    private static ThrownKind kind(int ordinal) throws IOException {
+        if (ordinal >= ThrownKind.values().length) {
+            throw new IOException("no kind of exception");
+        }
+        return ThrownKind.values()[ordinal];
     }
 
     /** A line of the submission's source. */

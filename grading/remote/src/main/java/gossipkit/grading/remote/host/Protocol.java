@@ -7,7 +7,7 @@ package gossipkit.grading.remote.host;
 public final class Protocol {
 
     /** Both sides must speak the same version. */
-    public static final int VERSION = 11;
+    public static final int VERSION = 10;
 
     /** No request and no answer is longer. */
     public static final int FRAME_BYTES_MAX = 16 << 20;

@@ -11,17 +11,22 @@ final class ThrownText {
 
     private ThrownText() {}
 
-    /** Class, message or null, the newest stack frame of the submission or null, and a copy or null. */
+    /** Kind, class, message or null, the newest stack frame of the submission or null, and a copy or null. */
     static void write(Encoder to, Throwable thrown, SubmissionLoader submission) {
-        FailedInitialiser failed = FailedInitialiser.in(thrown, submission).orElse(null);
-        if (failed != null) {
-            write(to, FailedInitialiser.TYPE, failed.thrown(), newestFrame(failed.stack(), submission));
-        } else if (thrown instanceof StackOverflowError) {
-            Optional<StackTraceElement> line = newestFrame(stackOf(thrown), submission);
-            write(to, StackOverflowError.class.getName(), null, line.map(ThrownText::repeatable));
-        } else {
-            write(to, thrown.getClass().getName(), messageOf(thrown), newestFrame(stackOf(thrown), submission));
-        }
+        FailedInitialiser.in(thrown, submission)
+                .ifPresentOrElse(
+                        failed -> write(
+                                to,
+                                ThrownKind.ERROR,
+                                FailedInitialiser.TYPE,
+                                failed.thrown(),
+                                newestFrame(failed.stack(), submission)),
+                        () -> write(
+                                to,
+                                ThrownKind.of(thrown),
+                                thrown.getClass().getName(),
+                                messageOf(thrown),
+                                newestFrame(stackOf(thrown), submission).map(frame -> repeatable(thrown, frame))));
         Lists.nullable(to, copyOf(thrown, submission), Encoder::blob);
     }
 
@@ -32,22 +37,20 @@ final class ThrownText {
                     ? ThrownCopy.write(thrown, submission.labInterface())
                     : null;
         } catch (Throwable hostile) {
-            // Checks expect these two types, so a subclass that cannot be copied arrives as its superclass.
-            if (thrown instanceof NullPointerException) {
-                return copyOf(new NullPointerException(messageOf(thrown)), submission);
-            }
-            return thrown instanceof UnsupportedOperationException
-                    ? copyOf(new UnsupportedOperationException(messageOf(thrown)), submission)
-                    : null;
+            return null;
         }
     }
 
     /** Where the stack ends is chance, and would be elsewhere when the member runs again: only the package is told. */
-    private static StackTraceElement repeatable(StackTraceElement frame) {
-        return new StackTraceElement(frame.getClassName().replaceFirst("[^.]*$", "?"), "?", null, -1);
+    private static StackTraceElement repeatable(Throwable thrown, StackTraceElement frame) {
+        return thrown instanceof StackOverflowError
+                ? new StackTraceElement(frame.getClassName().replaceFirst("[^.]*$", "?"), "?", null, -1)
+                : frame;
     }
 
-    private static void write(Encoder to, String type, String message, Optional<StackTraceElement> line) {
+    private static void write(
+            Encoder to, ThrownKind kind, String type, String message, Optional<StackTraceElement> line) {
+        to.u8(kind.ordinal());
         to.text(cut(type));
         Lists.nullable(to, message, (frame, text) -> frame.text(cut(text)));
         Lists.nullable(to, line.orElse(null), ThrownText::write);
