@@ -143,11 +143,10 @@ public final class Kit implements Runnable {
                 new ArchiveCommand());
         // An instructor's command takes the place of the learners' one with the same name.
         Map<String, Subcommand> byName = new LinkedHashMap<>();
-        Stream.concat(ofLearners, MoreCommands.all(equipment))
-                .forEach(command -> {
-byName.remove(nameOf(command));
-byName.put(nameOf(command), command.using(equipment));
-});
+        Stream.concat(ofLearners, MoreCommands.all(equipment)).forEach(command -> {
+            byName.remove(nameOf(command));
+            byName.put(nameOf(command), command.using(equipment));
+        });
         return List.copyOf(byName.values());
     }
 

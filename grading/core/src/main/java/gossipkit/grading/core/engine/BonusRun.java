@@ -1,6 +1,5 @@
 package gossipkit.grading.core.engine;
 
-import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
@@ -8,6 +7,7 @@ import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.submission.Bonus;
+import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.submission.LoadedSubject;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package gossipkit.grading.instructor.classroom;
 
-import java.util.Optional;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Something that the instructor should know about a submission. It changes no mark. */
 record Caution(Kind kind, String text) {
@@ -31,7 +31,9 @@ record Caution(Kind kind, String text) {
     static List<Caution> of(SubmissionStatus status, Optional<String> counted) {
         List<Caution> all = new ArrayList<>();
         status.lateness()
-                .map(late -> late + counted.orElse(", which costs nothing without --late-from-roster, or \"late\" in course.yaml"))
+                .map(late -> late
+                        + counted.orElse(
+                                ", which costs nothing without --late-from-roster, or \"late\" in course.yaml"))
                 .ifPresent(text -> all.add(new Caution(Kind.LATE, text)));
         switch (status.state()) {
             case DRAFT -> all.add(new Caution(Kind.DRAFT, "this is a draft, which was not submitted"));

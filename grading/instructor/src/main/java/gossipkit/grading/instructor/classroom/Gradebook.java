@@ -228,7 +228,9 @@ public final class Gradebook {
     public String summary(Path out) {
         List<LearnerResult> results = results();
         Optional<String> steps = uploadOf(results).map(upload -> upload.steps(out));
-        return new MarksSummary(roster, scheme.passMark(), importFile.map(ImportFile::column), results, strangers(), steps).text(out);
+        return new MarksSummary(
+                        roster, scheme.passMark(), importFile.map(ImportFile::column), results, strangers(), steps)
+                .text(out);
     }
 
     private Optional<RosterFormat.Upload> uploadOf(List<LearnerResult> results) {

@@ -126,7 +126,11 @@ public final class HandIns {
     }
 
     List<Caution> cautionsOf(Learner learner) {
-        Optional<String> counted = adjustments.of(learner).lateDays.map(days -> " on the platform, and counts as " + (days.signum() == 0 ? "on time" : MarkingScheme.lateness(days)));
+        Optional<String> counted = adjustments
+                .of(learner)
+                .lateDays
+                .map(days -> " on the platform, and counts as "
+                        + (days.signum() == 0 ? "on time" : MarkingScheme.lateness(days)));
         List<Caution> cautions = new ArrayList<>();
         if (!attribution.submissionsOf(learner).isEmpty()) {
             cautions.addAll(Caution.of(statusOf(learner), counted));

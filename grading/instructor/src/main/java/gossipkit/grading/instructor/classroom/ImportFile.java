@@ -86,7 +86,8 @@ public final class ImportFile {
         }
         Export source = cell.source().orElseThrow();
         if (!source.kind().equals(kind)) {
-            return Optional.of(has + ", the mark for " + source.kind() + ": check that this is the right column, and then " + advice);
+            return Optional.of(has + ", the mark for " + source.kind()
+                    + ": check that this is the right column, and then " + advice);
         }
         return cell.droppedBy(mark)
                 .filter(any -> source.migrated() && mark.account().isEmpty())

@@ -41,7 +41,10 @@ record MarksSummary(
         list("no mark for ", unmarked, lines);
         list("not written for ", kept, lines);
         list("0 points for ", remarks(mark -> mark.points().equals(Points.ZERO)), lines);
-        list("adjusted for ", remarks(mark -> !mark.account().isEmpty() && mark.points().tenths() > 0), lines);
+        list(
+                "adjusted for ",
+                remarks(mark -> !mark.account().isEmpty() && mark.points().tenths() > 0),
+                lines);
         for (Caution.Kind kind : Caution.Kind.values()) {
             if (kind == Caution.Kind.CHANGE) {
                 cautions(kind).forEach(change -> lines.add("the upload changes " + change));
@@ -56,10 +59,12 @@ record MarksSummary(
         }
         lines.add("");
         MarkSheet.passes(results).ifPresent(passes -> lines.add("by the final marks, " + passes));
-        int failed = remarks(mark -> !mark.passed() && mark.points().compareTo(Points.of(passMark)) >= 0).size();
+        int failed = remarks(mark -> !mark.passed() && mark.points().compareTo(Points.of(passMark)) >= 0)
+                .size();
         if (failed > 0) {
             lines.add(counted(failed, "learner has", "learners have")
-                    + " enough points, but did not pass. That lowers no mark: " + Gradebook.MARKS + " says who and why");
+                    + " enough points, but did not pass. That lowers no mark: " + Gradebook.MARKS
+                    + " says who and why");
         }
         lines.add(written());
         long locked = kept.stream()

@@ -24,7 +24,9 @@ public record RuleStanding(Rule rule, int submissions, Example example) {
                                 .filter(entry -> entry.rules().contains(rule))
                                 .count(),
                         examples.get(rule)))
-                .sorted(Comparator.comparing(RuleStanding::submissions).thenComparing(standing -> standing.example.ofThatRule()).reversed())
+                .sorted(Comparator.comparing(RuleStanding::submissions)
+                        .thenComparing(standing -> standing.example.ofThatRule())
+                        .reversed())
                 .toList();
     }
 }

@@ -132,8 +132,8 @@ final class BatchCommand extends Subcommand {
         Function<Graders, ExitStatus> batch = graders -> {
             opened.keep();
             ExitStatus status = checked.apply(graders);
-kept.repeatWarnings();
-return status;
+            kept.repeatWarnings();
+            return status;
         };
         try {
             if (address.isPresent()) {

@@ -1,11 +1,11 @@
 package gossipkit.grading.instructor.cli;
 
-import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.IsolationOption;
 import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.cli.Terminal;
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.instructor.batch.BatchOrder;
 import gossipkit.grading.instructor.batch.BatchResult;
@@ -46,8 +46,8 @@ final class BatchRun {
     static void requireOwnFolder(Path out, boolean tests) {
         boolean holdsTests = Files.exists(out.resolve(TestsClassReport.FOUND));
         if (Files.exists(out.resolve("grades.csv")) && holdsTests != tests) {
-            throw new UsageError(out + " has the grades of " + (holdsTests ? "tests" : "code")
-                    + ": name another folder with --out");
+            throw new UsageError(
+                    out + " has the grades of " + (holdsTests ? "tests" : "code") + ": name another folder with --out");
         }
     }
 
@@ -115,7 +115,7 @@ final class BatchRun {
         order.lab().terms().heading().ifPresent(lines::add);
         lines.add(submissions.naming());
         int others = result.grades().size() - result.gradedNow();
-lines.add("graded now: " + result.gradedNow() + "; cached, identical to another or unreadable: " + others);
+        lines.add("graded now: " + result.gradedNow() + "; cached, identical to another or unreadable: " + others);
         lines.add("grades: " + order.out().resolve("grades.csv") + ", before lateness and adjustments");
         lines.add("cohort report: " + order.out().resolve("class.html"));
         lines.add("reports: " + order.out().resolve("reports") + ", a folder for each");
@@ -127,7 +127,8 @@ lines.add("graded now: " + result.gradedNow() + "; cached, identical to another 
             lines.add("skipped, since they are no submissions: "
                     + Harmless.line(String.join(", ", submissions.leftOut()), LEFT_OUT_CHARS_MAX));
         }
-        if (submissions.all().stream().anyMatch(one -> one.name().equals(order.lab().exercise().className()))) {
+        if (submissions.all().stream()
+                .anyMatch(one -> one.name().equals(order.lab().exercise().className()))) {
             lines.add("if this folder is a single submission, use " + KitCommand.of("grade") + " instead");
         }
         terminal.print(String.join("\n", lines) + "\n" + gradebook.summary(order.out()));

@@ -76,7 +76,7 @@ final class GradebookOptions {
             paramLabel = "FILE",
             description = "Adjustments for single learners: a table with name, reason, and any of points, mark, days,"
                     + " until, and the course's parts. Points and marks are out of 100."
-+ " Learners see the reason. Later runs use a saved copy.")
+                    + " Learners see the reason. Later runs use a saved copy.")
     private Optional<Path> adjust = Optional.empty();
 
     /**
@@ -121,7 +121,7 @@ final class GradebookOptions {
         if (table.isPresent() && roster.isEmpty()) {
             kept.tell(
                     "this run removes the files to upload, because the saved roster may lack marks that you have entered on"
-+ " the platform. For new files, give a fresh one with --roster");
+                            + " the platform. For new files, give a fresh one with --roster");
         }
         Optional<ImportFile> importFile = table.filter(any -> roster.isPresent())
                 .map(rows -> new ImportFile(rows, assignment, kind, exported, overwrite));

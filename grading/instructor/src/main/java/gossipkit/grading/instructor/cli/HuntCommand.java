@@ -101,7 +101,11 @@ final class HuntCommand extends Subcommand {
         }
         Lab lab = hunt.task().lab();
         GradebookOptions.Opened opened = gradebook.open(
-                lab, MarkingScheme.Work.HUNT, submissions, new KeptTerms(folder, lab, terminal::notice), Optional.empty());
+                lab,
+                MarkingScheme.Work.HUNT,
+                submissions,
+                new KeptTerms(folder, lab, terminal::notice),
+                Optional.empty());
         opened.keep();
         Submissions handedIn = opened.submissions();
         Gradebook marks = opened.gradebook();

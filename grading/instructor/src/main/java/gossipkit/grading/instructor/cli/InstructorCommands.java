@@ -26,8 +26,8 @@ public final class InstructorCommands implements MoreCommands {
         return List.of(
                 new CourseCommand(),
                 new HandoutCommand(),
-new HiddenSeedCommand(),
-new BatchCommand(),
+                new HiddenSeedCommand(),
+                new BatchCommand(),
                 new CompareCommand(),
                 new VivaCommand(),
                 new HuntCommand(),

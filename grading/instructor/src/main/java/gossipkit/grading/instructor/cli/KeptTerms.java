@@ -1,16 +1,13 @@
 package gossipkit.grading.instructor.cli;
 
-import java.util.Set;
-import java.util.LinkedHashSet;
-import java.util.stream.Collectors;
-import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.cli.Options;
 import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.instructor.classroom.table.Layout;
 import gossipkit.grading.instructor.classroom.table.Table;
 import java.io.IOException;
@@ -18,12 +15,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The options that change marks, as a results folder keeps them: a file for each, which counts until it is deleted. */
 final class KeptTerms {
@@ -44,7 +44,8 @@ final class KeptTerms {
         this.out = out;
         this.notices = notices;
         Path top = out.resolve("terms");
-        String first = Files.exists(top.resolve(LAB)) ? TextFile.read(top.resolve(LAB)).strip() : lab.id();
+        String first =
+                Files.exists(top.resolve(LAB)) ? TextFile.read(top.resolve(LAB)).strip() : lab.id();
         this.folder = first.equals(lab.id()) ? top : top.resolve(lab.id());
         given.put(LAB, (lab.id() + "\n").getBytes(StandardCharsets.UTF_8));
         if (!folder.equals(top)) {
@@ -78,8 +79,8 @@ final class KeptTerms {
      */
     Optional<Table> table(String option, Optional<Path> named, Layout layout) {
         List<String> names = TABLE_ENDINGS.stream().map(option::concat).toList();
-            Optional<Path> kept =
-                    names.stream().map(folder::resolve).filter(Files::exists).findFirst();
+        Optional<Path> kept =
+                names.stream().map(folder::resolve).filter(Files::exists).findFirst();
         if (named.isEmpty()) {
             kept.ifPresent(file -> tellOfUse(option, file));
             return kept.map(file -> Table.read(file, layout, notices));
@@ -108,8 +109,8 @@ final class KeptTerms {
             Set<String> dropped = rowsOf(Table.read(kept, layout, warning -> {}));
             dropped.removeAll(rowsOf(table));
             if (!dropped.isEmpty()) {
-                warn(table.source() + " replaces the earlier table. Lines that no longer count (" + dropped.size() + "): "
-                        + Harmless.line(String.join("; ", dropped), Harmless.CHARS_MAX));
+                warn(table.source() + " replaces the earlier table. Lines that no longer count (" + dropped.size()
+                        + "): " + Harmless.line(String.join("; ", dropped), Harmless.CHARS_MAX));
             }
         } catch (UsageError e) {
             warn(table.source() + " replaces an earlier table that cannot be read: " + e.getMessage());

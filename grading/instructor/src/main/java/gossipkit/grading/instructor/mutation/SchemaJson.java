@@ -79,7 +79,7 @@ public final class SchemaJson {
         Difference difference = difference(result);
         ObjectNode mutant = mutants.addObject();
         mutant.put("id", result.mutant().id());
-        mutant.put("mutatorName", "written mutant " + result.mutant().id());
+        mutant.put("mutatorName", "known mutant " + result.mutant().id());
         mutant.put("description", result.mutant().title());
         mutant.put("replacement", difference.replacement());
         mutant.put("status", status(result));

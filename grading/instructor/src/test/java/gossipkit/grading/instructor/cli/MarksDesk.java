@@ -28,8 +28,8 @@ final class MarksDesk {
     }
 
     void lab(String id) {
-lab = Labs.of(id);
-}
+        lab = Labs.of(id);
+    }
 
     void course(String settings) {
         lab = CourseLabs.of("versions", settings);
