@@ -165,7 +165,7 @@ public class Cluster<P> {
         Life life = running(node);
         note(life.node(), "pause " + millis + " ms");
         life.pauseUntil(Millis.sum(nowMillis(), millis));
-        timeline.schedule(new PauseEnd(life), millis);
+        timeline.schedule(new PlannedVerb(() -> life.resume(nowMillis(), host)), millis);
     }
 
     /**
