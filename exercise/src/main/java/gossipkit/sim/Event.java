@@ -1,10 +1,15 @@
 package gossipkit.sim;
 
+import java.util.Comparator;
+
 /**
  * Something that happens at an instant of virtual time. It is itself the link of the list that {@link EventQueue} keeps
  * it in: a queue of a million events then costs no further objects. So it is in at most one queue at a time.
  */
 abstract class Event {
+
+    static final Comparator<Event> BY_TIME =
+            Comparator.comparingLong(Event::atMillis).thenComparingLong(Event::order);
 
     private long atMillis;
     private long order;

@@ -1,13 +1,12 @@
 package gossipkit.sim;
 
-import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /**
  * The events to come, by time and {@link Event#order()}. Those of the near future are in a ring with a slot for each
- * millisecond, so that adding and taking one costs no comparisons; the rest wait in a heap until the ring comes near.
+ * millisecond, so that adding and taking one costs no comparisons; the rest wait in a heap.
  * Where ties are shuffled and a storm rages, thousands share a millisecond: those that would have to go far from both
- * ends of their slot are in a heap of their own.
+ * ends of their slot wait in the heap too.
  *
  * <pre>{@code
  *        base              base + slots
@@ -19,25 +18,17 @@ final class EventQueue implements Agenda {
     /** Two default probe intervals. A bigger ring costs more to allocate than a small simulation takes. */
     static final int SLOTS = 2_048;
 
-    /** How many events of a slot one is compared with, before it belongs to the crowd. */
+    /** How many events of a slot one is compared with, before it goes to the heap. */
     private static final int COMPARED_MAX = 32;
-
-    private static final int NONE = -1;
-
-    private static final Comparator<Event> BY_TIME =
-            Comparator.comparingLong(Event::atMillis).thenComparingLong(Event::order);
 
     /** The last event of each slot; its {@code next} is the first one, so that both ends are at hand. */
     private final Event[] lastOfSlot;
 
     private final OccupiedSlots occupied;
     private final int mask;
-    private final PriorityQueue<Event> farFuture = new PriorityQueue<>(BY_TIME);
-    private final PriorityQueue<Event> crowd = new PriorityQueue<>(BY_TIME);
+    private final PriorityQueue<Event> heap = new PriorityQueue<>(Event.BY_TIME);
     private long base;
     private int inRing;
-    /** Of all three together: it is asked for at each event, and to look at the heaps would take time. */
-    private int size;
 
     EventQueue() {
         this(SLOTS);
@@ -64,7 +55,7 @@ final class EventQueue implements Agenda {
 
     @Override
     public int size() {
-        return size;
+        return inRing + heap.size();
     }
 
     /** @throws IllegalArgumentException if its time is before that of an event already taken */
@@ -74,79 +65,32 @@ final class EventQueue implements Agenda {
         if (ahead < 0) {
             throw new IllegalArgumentException("an event at " + event.atMillis() + " ms, but it is " + base + " ms");
         }
-        size++;
         if (ahead <= mask) {
             addToRing(event);
         } else {
-            farFuture.add(event);
+            heap.add(event);
         }
     }
 
     @Override
     public Event pollUntil(long endMillis) {
-        Event event = inRing == size ? pollRing(endMillis) : pollAll(endMillis);
-        if (event != null) {
-            size--;
-        }
-        return event;
-    }
-
-    /** The usual case: there is nothing elsewhere. */
-    private Event pollRing(long endMillis) {
-        if (inRing == 0) {
-            return null;
-        }
-        int slot = firstOccupiedSlot();
-        long atMillis = base + (slot - base & mask);
-        if (atMillis > endMillis) {
-            return null;
-        }
-        base = atMillis;
-        return removeFirst(slot);
-    }
-
-    private Event pollAll(long endMillis) {
-        if (inRing == 0 && crowd.isEmpty() && !jumpToFarFuture(endMillis)) {
-            return null;
-        }
-        int slot = inRing == 0 ? NONE : firstOccupiedSlot();
-        boolean fromCrowd = !crowd.isEmpty() && (slot == NONE || isFirst(crowd.peek(), lastOfSlot[slot].next));
-        long atMillis = fromCrowd ? crowd.peek().atMillis() : lastOfSlot[slot].atMillis();
-        if (atMillis > endMillis) {
-            return null;
-        }
-        if (atMillis != base) {
-            moveTo(atMillis);
-        }
-        return fromCrowd ? crowd.remove() : removeFirst(slot);
-    }
-
-    private static boolean isFirst(Event one, Event other) {
-        return BY_TIME.compare(one, other) < 0;
-    }
-
-    private boolean jumpToFarFuture(long endMillis) {
-        Event first = farFuture.peek();
+        Event ofRing = inRing == 0 ? null : lastOfSlot[occupied.next(slotOf(base))].next;
+        Event ofHeap = heap.peek();
+        boolean fromRing = ofHeap == null || ofRing != null && Event.BY_TIME.compare(ofRing, ofHeap) < 0;
+        Event first = fromRing ? ofRing : ofHeap;
         if (first == null || first.atMillis() > endMillis) {
-            return false;
+            return null;
         }
-        moveTo(first.atMillis());
-        return true;
+        base = first.atMillis();
+        return fromRing ? removeFirst(slotOf(base)) : heap.remove();
     }
 
-    private void moveTo(long atMillis) {
-        base = atMillis;
-        while (!farFuture.isEmpty() && farFuture.peek().atMillis() - base <= mask) {
-            addToRing(farFuture.remove());
-        }
-    }
-
-    private int firstOccupiedSlot() {
-        return occupied.next((int) base & mask);
+    private int slotOf(long atMillis) {
+        return (int) atMillis & mask;
     }
 
     private void addToRing(Event event) {
-        int slot = (int) event.atMillis() & mask;
+        int slot = slotOf(event.atMillis());
         Event last = lastOfSlot[slot];
         if (last == null) {
             inRing++;
@@ -158,7 +102,7 @@ final class EventQueue implements Agenda {
         boolean goesLast = last.order() <= event.order();
         Event before = goesLast ? last : predecessor(last, event);
         if (before == null) {
-            crowd.add(event);
+            heap.add(event);
             return;
         }
         inRing++;

@@ -1,6 +1,7 @@
 package gossipkit.sim;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -34,17 +35,8 @@ final class OpenOrder implements Agenda {
             messages.add(waiting);
             return;
         }
-        int place = dues.size();
-        while (place > 0 && isBefore(event, dues.get(place - 1).event())) {
-            place--;
-        }
-        dues.add(place, waiting);
-    }
-
-    private static boolean isBefore(Event event, Event other) {
-        return event.atMillis() == other.atMillis()
-                ? event.order() < other.order()
-                : event.atMillis() < other.atMillis();
+        dues.add(waiting);
+        dues.sort(Comparator.comparing(Waiting::event, Event.BY_TIME));
     }
 
     /** @throws RedundantRun if all that could come next has been seen in an equivalent run */
