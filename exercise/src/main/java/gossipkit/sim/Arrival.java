@@ -62,7 +62,7 @@ final class Arrival extends MemberEvent {
 
     /** How a trace tells that it was sent then. */
     TraceEvent sentAt(long atMillis) {
-        Optional<String> receiver = to == null ? Optional.empty() : to.someName();
+        Optional<String> receiver = Optional.ofNullable(to).map(Node::name);
         return new TraceEvent.Sent(atMillis, number, from.name(), receiver, message);
     }
 

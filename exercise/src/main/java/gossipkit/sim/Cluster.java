@@ -287,6 +287,6 @@ public class Cluster<P> {
     }
 
     private void note(Node about, String what) {
-        trace.add(new TraceEvent.Noted(nowMillis(), about.someName(), what));
+        trace.add(new TraceEvent.Noted(nowMillis(), Optional.of(about.name()), what));
     }
 }

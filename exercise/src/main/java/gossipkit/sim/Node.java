@@ -1,7 +1,6 @@
 package gossipkit.sim;
 
 import gossipkit.net.Address;
-import java.util.Optional;
 import java.util.SplittableRandom;
 
 /** A place in the cluster: what stays the same when its process crashes and a new one starts. */
@@ -11,7 +10,6 @@ final class Node {
 
     private final int number;
     private final String name;
-    private final Optional<String> someName;
     private final Address address;
     private final SplittableRandom wire;
     private Life life;
@@ -19,7 +17,6 @@ final class Node {
     Node(int number, SplittableRandom wire) {
         this.number = number;
         this.name = "node" + number;
-        this.someName = Optional.of(name);
         this.address = addressOf(number);
         this.wire = wire;
     }
@@ -36,11 +33,6 @@ final class Node {
 
     String name() {
         return name;
-    }
-
-    /** {@link #name}, wrapped once for all the trace events that tell it. */
-    Optional<String> someName() {
-        return someName;
     }
 
     Address address() {

@@ -1,6 +1,8 @@
 package gossipkit.sim;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The order of events in one run. Wherever several events could come next, a list of choices decides; after the end of
@@ -9,12 +11,9 @@ import java.util.Arrays;
  */
 public final class Schedule {
 
-    private static final int POINTS_AT_FIRST = 64;
-
     private final int[] planned;
     private int lossesLeft;
-    private int[] options = new int[POINTS_AT_FIRST];
-    private int points;
+    private final List<Integer> options = new ArrayList<>();
     private long events;
 
     Schedule(int lossesMax, int... planned) {
@@ -28,14 +27,10 @@ public final class Schedule {
         if (count == 1) {
             return 0;
         }
-        if (points == options.length) {
-            options = Arrays.copyOf(options, 2 * points);
-        }
-        options[points] = count;
+        int point = options.size();
+        options.add(count);
         // Fewer options than last time: the protocol is not deterministic.
-        int choice = points < planned.length && planned[points] < count ? planned[points] : 0;
-        points++;
-        return choice;
+        return point < planned.length && planned[point] < count ? planned[point] : 0;
     }
 
     boolean mayLose() {
@@ -53,12 +48,12 @@ public final class Schedule {
 
     /** At how many points of the run there was something to decide. */
     int points() {
-        return points;
+        return options.size();
     }
 
     /** How many options there were at that point. */
     int options(int point) {
-        return options[point];
+        return options.get(point);
     }
 
     /** The choices of this one up to that point, and then another one than the default. */

@@ -26,8 +26,7 @@ public final class Trace {
 
     private int next;
 
-    /** How often the ring was filled to its capacity, and begun again. */
-    private long laps;
+    private long count;
 
     private long endMillis;
     private Consumer<TraceEvent> follower;
@@ -88,12 +87,12 @@ public final class Trace {
         ring[place] = event;
         times[place] = time;
         next = place + 1;
+        count++;
     }
 
     /** Where the next event goes when the end of the ring is reached. */
     private int makeRoom() {
         if (next == capacity) {
-            laps++;
             return 0;
         }
         int length = (int) Math.min(capacity, 2L * next);
@@ -119,7 +118,7 @@ public final class Trace {
 
     /** The newest events, oldest first. */
     public List<TraceEvent> events() {
-        int size = laps == 0 ? next : capacity;
+        int size = (int) Math.min(count, capacity);
         List<TraceEvent> events = new ArrayList<>(size);
         for (int i = 0; i < size; i++) {
             int place = (next + i) % size;
@@ -137,11 +136,11 @@ public final class Trace {
 
     /** How many older events are no longer kept. */
     public long dropped() {
-        return laps == 0 ? 0 : (laps - 1) * capacity + next;
+        return Math.max(0, count - capacity);
     }
 
     /** How many events were added, including those that are no longer kept. */
     public long count() {
-        return laps * capacity + next;
+        return count;
     }
 }
