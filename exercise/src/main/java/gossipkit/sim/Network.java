@@ -1,6 +1,9 @@
 package gossipkit.sim;
 
+import gossipkit.net.Address;
 import gossipkit.net.Outgoing;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
@@ -10,7 +13,7 @@ import java.util.SplittableRandom;
  */
 final class Network {
 
-    private final Directory directory;
+    private final Map<Address, Node> nodes = new HashMap<>();
     private final Links links;
     private final Timeline timeline;
     private final Trace trace;
@@ -24,7 +27,6 @@ final class Network {
     private Latency latencyBetweenSites;
 
     Network(SimulationSettings settings, Timeline timeline, Trace trace) {
-        this.directory = new Directory(settings.members());
         this.links = new Links(settings.members());
         this.timeline = timeline;
         this.trace = trace;
@@ -35,7 +37,7 @@ final class Network {
 
     /** Gives a member its address. */
     void register(Node node) {
-        directory.enter(node);
+        nodes.put(node.address(), node);
     }
 
     Links links() {
@@ -60,7 +62,7 @@ final class Network {
         long delay = wire.nextLong();
         long delayOfCopy = wire.nextLong();
 
-        Node to = directory.at(send.to());
+        Node to = nodes.get(send.to());
         boolean far = sites != null && to != null && sites.areApart(from.number(), to.number());
         String obstacle = obstacle(from, to, luck, far);
         if (obstacle != null) {
