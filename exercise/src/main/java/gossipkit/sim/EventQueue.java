@@ -1,5 +1,6 @@
 package gossipkit.sim;
 
+import java.util.BitSet;
 import java.util.PriorityQueue;
 
 /**
@@ -24,7 +25,7 @@ final class EventQueue implements Agenda {
     /** The last event of each slot; its {@code next} is the first one, so that both ends are at hand. */
     private final Event[] lastOfSlot;
 
-    private final OccupiedSlots occupied;
+    private final BitSet occupied;
     private final int mask;
     private final PriorityQueue<Event> heap = new PriorityQueue<>(Event.BY_TIME);
     private long base;
@@ -36,15 +37,14 @@ final class EventQueue implements Agenda {
 
     /**
      * @param slots the milliseconds that the ring covers, a power of two
-     * @throws IllegalArgumentException if it is not a power of two, or too big
+     * @throws IllegalArgumentException if it is not a power of two
      */
     EventQueue(int slots) {
-        if (Integer.bitCount(slots) != 1 || slots > OccupiedSlots.SLOTS_MAX) {
-            throw new IllegalArgumentException(
-                    "slots must be a power of two up to " + OccupiedSlots.SLOTS_MAX + ": " + slots);
+        if (Integer.bitCount(slots) != 1) {
+            throw new IllegalArgumentException("slots must be a power of two: " + slots);
         }
         lastOfSlot = new Event[slots];
-        occupied = new OccupiedSlots(slots);
+        occupied = new BitSet(slots);
         mask = slots - 1;
     }
 
@@ -74,7 +74,7 @@ final class EventQueue implements Agenda {
 
     @Override
     public Event pollUntil(long endMillis) {
-        Event ofRing = inRing == 0 ? null : lastOfSlot[occupied.next(slotOf(base))].next;
+        Event ofRing = inRing == 0 ? null : firstOfRing();
         Event ofHeap = heap.peek();
         boolean fromRing = ofHeap == null || ofRing != null && Event.BY_TIME.compare(ofRing, ofHeap) < 0;
         Event first = fromRing ? ofRing : ofHeap;
@@ -83,6 +83,11 @@ final class EventQueue implements Agenda {
         }
         base = first.atMillis();
         return fromRing ? removeFirst(slotOf(base)) : heap.remove();
+    }
+
+    private Event firstOfRing() {
+        int slot = occupied.nextSetBit(slotOf(base));
+        return lastOfSlot[slot < 0 ? occupied.nextSetBit(0) : slot].next;
     }
 
     private int slotOf(long atMillis) {
@@ -96,7 +101,7 @@ final class EventQueue implements Agenda {
             inRing++;
             event.next = event;
             lastOfSlot[slot] = event;
-            occupied.add(slot);
+            occupied.set(slot);
             return;
         }
         boolean goesLast = last.order() <= event.order();
@@ -134,7 +139,7 @@ final class EventQueue implements Agenda {
         Event first = last.next;
         if (first == last) {
             lastOfSlot[slot] = null;
-            occupied.remove(slot);
+            occupied.clear(slot);
         } else {
             last.next = first.next;
         }
