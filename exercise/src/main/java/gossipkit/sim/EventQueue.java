@@ -36,7 +36,7 @@ final class EventQueue implements Agenda {
     }
 
     /**
-     * @param slots the milliseconds that the ring covers, a power of two
+     * @param slots the milliseconds that the ring covers, a power of two; with 1, the heap does nearly all the work
      * @throws IllegalArgumentException if it is not a power of two
      */
     EventQueue(int slots) {
@@ -46,11 +46,6 @@ final class EventQueue implements Agenda {
         lastOfSlot = new Event[slots];
         occupied = new BitSet(slots);
         mask = slots - 1;
-    }
-
-    /** One whose heap does all the work: with a single slot, all but the present millisecond waits there. */
-    static EventQueue withoutRing() {
-        return new EventQueue(1);
     }
 
     @Override

@@ -33,22 +33,15 @@ public final class Simulation extends Cluster<MembershipProtocol> {
             ProtocolFactory factory,
             SimulationSettings settings,
             List<? extends Invariant<MembershipProtocol>> invariants) {
-        this(factory, settings, invariants, new EventQueue());
+        this(SwimAdapter.of(factory, configOf(settings)), settings, invariants, new EventQueue());
     }
 
     Simulation(
-            ProtocolFactory factory,
+            SwimAdapter adapter,
             SimulationSettings settings,
             List<? extends Invariant<MembershipProtocol>> invariants,
             Agenda queue) {
-        super(SwimAdapter.of(factory, configOf(settings)), settings, invariants, queue);
-    }
-
-    private Simulation(
-            SwimAdapter adapter,
-            SimulationSettings settings,
-            List<? extends Invariant<MembershipProtocol>> invariants) {
-        super(adapter, settings, invariants);
+        super(adapter, settings, invariants, queue);
     }
 
     private Simulation(
@@ -71,7 +64,7 @@ public final class Simulation extends Cluster<MembershipProtocol> {
             AdvancedGossipConfig config,
             SimulationSettings settings,
             List<? extends Invariant<MembershipProtocol>> invariants) {
-        return new Simulation(SwimAdapter.advanced(factory, config), settings, invariants);
+        return new Simulation(SwimAdapter.advanced(factory, config), settings, invariants, new EventQueue());
     }
 
     /**

@@ -58,7 +58,8 @@ class DeterminismTest {
 
     @Test
     void the_size_of_the_ring_is_no_part_of_the_run() {
-        Simulation simulation = new Simulation(PingPongProtocol::new, rough(1), List.of(), EventQueue.withoutRing());
+        SwimAdapter adapter = SwimAdapter.of(PingPongProtocol::new, Simulation.configOf(rough(1)));
+        Simulation simulation = new Simulation(adapter, rough(1), List.of(), new EventQueue(1));
         Simulation usual = new Simulation(PingPongProtocol::new, rough(1), List.of());
         for (Simulation one : List.of(simulation, usual)) {
             one.joinAll();

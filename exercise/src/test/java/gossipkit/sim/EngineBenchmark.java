@@ -38,7 +38,7 @@ class EngineBenchmark {
             double[] heaps = new double[ROUNDS];
             for (int round = 0; round < ROUNDS; round++) {
                 rings[round] = eventsPerSecond(members, new EventQueue());
-                heaps[round] = eventsPerSecond(members, EventQueue.withoutRing());
+                heaps[round] = eventsPerSecond(members, new EventQueue(1));
             }
             double ring = median(rings);
             double heap = median(heaps);
@@ -54,7 +54,8 @@ class EngineBenchmark {
 
     private static double eventsPerSecond(int members, EventQueue queue) {
         SimulationSettings settings = SimulationSettings.of(members, 1).withEventBudget(100 * EVENTS_PER_RUN);
-        Simulation simulation = new Simulation(PingsItself::new, settings, List.of(), queue);
+        SwimAdapter adapter = SwimAdapter.of(PingsItself::new, GossipConfig.defaults());
+        Simulation simulation = new Simulation(adapter, settings, List.of(), queue);
         long nanosBefore = cpuNanos();
         while (simulation.events() < EVENTS_PER_RUN) {
             simulation.runFor(Duration.ofSeconds(10));
