@@ -5,8 +5,10 @@ import gossipkit.swim.GossipAction.MembershipChange;
 import gossipkit.swim.GossipAction.ScheduleTimer;
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipMessage;
+import gossipkit.swim.GossipMessage.Ack;
 import gossipkit.swim.GossipMessage.Sync;
 import gossipkit.swim.GossipMessage.SyncRequest;
+import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberUpdate;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,18 +42,13 @@ public record Actions(List<GossipAction> all) {
 
     /** All that was sent. */
     public List<Send> sends() {
-        return sends(GossipMessage.class);
+        return only(Send.class);
     }
 
     /** What was sent of that kind of message. */
     public List<Send> sends(Class<? extends GossipMessage> kind) {
-        // No stream: this is asked after nearly every call.
-        List<Send> sends = new ArrayList<>();
-        for (GossipAction action : all) {
-            if (action instanceof Send send && kind.isInstance(send.message())) {
-                sends.add(send);
-            }
-        }
+        List<Send> sends = sends();
+        sends.removeIf(send -> !kind.isInstance(send.message()));
         return sends;
     }
 
@@ -77,7 +74,7 @@ public record Actions(List<GossipAction> all) {
 
     /** The messages to that peer. */
     public List<GossipMessage> to(Peer peer) {
-        return only(Send.class)
+        return sends().stream()
                 .filter(send -> send.to().equals(peer.address()))
                 .map(Send::message)
                 .toList();
@@ -85,42 +82,32 @@ public record Actions(List<GossipAction> all) {
 
     /** The reported changes of belief. */
     public List<MembershipChange> changes() {
-        List<MembershipChange> changes = new ArrayList<>();
-        for (GossipAction action : all) {
-            if (action instanceof MembershipChange change) {
-                changes.add(change);
-            }
-        }
-        return changes;
+        return only(MembershipChange.class);
     }
 
     /** The delays of the timers that were scheduled. */
     public List<Duration> timers() {
-        return only(ScheduleTimer.class).map(ScheduleTimer::delay).toList();
+        return only(ScheduleTimer.class).stream().map(ScheduleTimer::delay).toList();
     }
 
     /** The names of the timers that were scheduled. */
     public List<String> timerNames() {
-        return only(ScheduleTimer.class).map(ScheduleTimer::name).toList();
+        return only(ScheduleTimer.class).stream().map(ScheduleTimer::name).toList();
     }
 
     /** Every copy of a claim about that peer, in whatever message. */
     public List<MemberUpdate> claimsAbout(Peer peer) {
-        return claims(only(Send.class))
-                .filter(claim -> claim.id().equals(peer.id()))
-                .toList();
+        return claimsAbout(peer, sends().stream());
     }
 
     /** Every copy of a claim about that peer in Ping, Ack, PingReq or Gossip: those that count as transmissions. */
     public List<MemberUpdate> transmissionsAbout(Peer peer) {
-        return claims(only(Send.class).filter(send -> !isWholeView(send)))
-                .filter(claim -> claim.id().equals(peer.id()))
-                .toList();
+        return claimsAbout(peer, sends().stream().filter(send -> !isWholeView(send)));
     }
 
     /** Whether any message carries anything. */
     public boolean carryNews() {
-        return only(Send.class).anyMatch(send -> !send.message().updates().isEmpty());
+        return sends().stream().anyMatch(send -> !send.message().updates().isEmpty());
     }
 
     /** Whether a message carries a view, and not updates from the queue. */
@@ -128,12 +115,29 @@ public record Actions(List<GossipAction> all) {
         return send.message() instanceof Sync || send.message() instanceof SyncRequest;
     }
 
-    private static Stream<MemberUpdate> claims(Stream<Send> sends) {
-        return sends.flatMap(send -> send.message().updates().stream());
+    /** Whether those messages are a single Ack, with that seq and in the name of that member. */
+    public static boolean isOneAck(List<Send> sends, long seq, MemberId from) {
+        return sends.size() == 1
+                && sends.get(0).message() instanceof Ack ack
+                && ack.seq() == seq
+                && ack.from().equals(from);
     }
 
-    private <A extends GossipAction> Stream<A> only(Class<A> kind) {
-        return all.stream().filter(kind::isInstance).map(kind::cast);
+    private static List<MemberUpdate> claimsAbout(Peer peer, Stream<Send> sends) {
+        return sends.flatMap(send -> send.message().updates().stream())
+                .filter(claim -> claim.id().equals(peer.id()))
+                .toList();
+    }
+
+    /** No stream: this runs after nearly every call. */
+    private <A extends GossipAction> List<A> only(Class<A> kind) {
+        List<A> found = new ArrayList<>();
+        for (GossipAction action : all) {
+            if (kind.isInstance(action)) {
+                found.add(kind.cast(action));
+            }
+        }
+        return found;
     }
 
     @Override

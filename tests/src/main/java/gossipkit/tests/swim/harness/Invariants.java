@@ -206,11 +206,8 @@ public final class Invariants {
     }
 
     private static Optional<String> wrongAnswer(SwimStep step, long seq) {
-        List<Ack> acks = actions(step).messages(Ack.class);
-        boolean answered = acks.size() == 1
-                && acks.get(0).seq() == seq
-                && acks.get(0).from().equals(step.member());
-        return found(!answered, step, Wording.withSenders(actions(step).sends(Ack.class)));
+        List<Send> acks = actions(step).sends(Ack.class);
+        return found(!Actions.isOneAck(acks, seq, step.member()), step, Wording.withSenders(acks));
     }
 
     /** P7: a relay forwards the Ack of each target to whoever asked, once. */

@@ -64,11 +64,8 @@ final class RelayedAcks {
     }
 
     private static boolean isAnswer(List<Send> forwarded, Request request) {
-        return forwarded.size() == 1
-                && forwarded.get(0).to().equals(request.requester())
-                && forwarded.get(0).message() instanceof Ack ack
-                && ack.seq() == request.seq()
-                && ack.from().equals(request.target());
+        return Actions.isOneAck(forwarded, request.seq(), request.target())
+                && forwarded.get(0).to().equals(request.requester());
     }
 
     private static Optional<String> found(List<Send> forwarded) {

@@ -12,6 +12,7 @@ import gossipkit.swim.Member;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Referee;
+import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Wording;
 import java.util.List;
 import java.util.Optional;
@@ -52,11 +53,7 @@ final class Answers {
         if (from.equals(view.self().address())) {
             return;
         }
-        if (acks.size() == 1
-                && acks.get(0).to().equals(from)
-                && acks.get(0).message() instanceof Ack ack
-                && ack.seq() == seq
-                && view.isSelf(ack.from())) {
+        if (Actions.isOneAck(acks, seq, view.self().id()) && acks.get(0).to().equals(from)) {
             sends.demandAccusation(acks.get(0), asker, Clause.T7);
             if (view.hasLeft()) {
                 sends.demandOwnClaim(acks.get(0), Clause.L2_ACK_CARRIES_LEFT);

@@ -9,6 +9,7 @@ import gossipkit.swim.GossipMessage.PingReq;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberId;
 import gossipkit.tests.Referee;
+import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.ViewText;
 import gossipkit.tests.swim.harness.Wording;
 import java.time.Duration;
@@ -145,10 +146,7 @@ final class Relays {
     private void judgeForwarded(Relay relay, List<Send> forwarded, Sends sends) {
         PingReq request = relay.request();
         Address origin = relay.requester().get(0);
-        if (forwarded.size() == 1
-                && forwarded.get(0).message() instanceof Ack ack
-                && ack.seq() == request.seq()
-                && ack.from().equals(request.target())
+        if (Actions.isOneAck(forwarded, request.seq(), request.target())
                 && (relay.requester().contains(forwarded.get(0).to())
                         || addressOf(request, origin).equals(forwarded.get(0).to()))) {
             sends.demandAccusation(forwarded.get(0), request.from(), Clause.T7);
