@@ -70,11 +70,7 @@ public class AutoTuneChecks {
     void theSizeRulesFanoutAndInterval(@ForAll Around size) {
         AdvancedMember member = among(size.members, TUNED);
         member.autoTune();
-        demandEqual(
-                "U2",
-                "fanout among " + size.members + ":",
-                size.fanout,
-                member.config().fanout());
+        demandFanout("among " + size.members, size.fanout, member);
         demandEqual(
                 "U2",
                 "probeInterval among " + size.members + ":",
@@ -88,16 +84,12 @@ public class AutoTuneChecks {
     void onlyTheAliveCount(@ForAll @IntRange(min = 1, max = 5) int gone, @ForAll MemberState state) {
         AdvancedMember member = among(50, TUNED);
         member.autoTune();
-        demandEqual("U2", "fanout among 50:", 4, member.config().fanout());
+        demandFanout("among 50", 4, member);
         MemberUpdate[] changes = Peer.claims(Peer.numbers(2, gone + 1), state, 1);
         member.solo().receive(Peer.number(200), Peer.sync(changes));
         member.autoTune();
         int expected = state == MemberState.ALIVE ? 4 : 3;
-        demandEqual(
-                "U2",
-                "fanout when " + gone + " of the 50 are " + state + ":",
-                expected,
-                member.config().fanout());
+        demandFanout("when " + gone + " of the 50 are " + state, expected, member);
     }
 
     @Property(tries = 5)
@@ -194,7 +186,7 @@ public class AutoTuneChecks {
     }
 
     private static Actions misled(AdvancedMember member, Pinged ping, Misleading kind, ExpectedRoundTrip expected) {
-        Peer another = ping.target().equals(Peer.number(2)) ? Peer.number(3) : Peer.number(2);
+        Peer another = ping.target().another();
         member.solo().advance(Duration.ofMillis(41));
         return switch (kind) {
             case FORWARDED_BY_A_RELAY -> member.solo().receive(another, ping.ack());
@@ -399,6 +391,10 @@ public class AutoTuneChecks {
                 expected.minus(found).abs().compareTo(MILLISECOND) <= 0,
                 "a probeTimeout of about " + expected.toMillis() + " ms",
                 found.toNanos() / 1e6 + " ms");
+    }
+
+    private static void demandFanout(String when, int expected, AdvancedMember member) {
+        demandEqual("U2", "fanout " + when + ":", expected, member.config().fanout());
     }
 
     private static void demandClose(String rule, String what, double expected, double found) {

@@ -1,7 +1,6 @@
 package gossipkit.tests.swim;
 
 import static gossipkit.tests.swim.harness.Demands.demand;
-import static gossipkit.tests.swim.harness.Demands.demandEqual;
 
 import gossipkit.sim.ProtocolCrash;
 import gossipkit.sim.ScheduleSearch;
@@ -63,11 +62,8 @@ public class DeadTransitionChecks {
         SoloMember member = SoloMember.start();
         isSilentAndSuspected(member, suspect);
         member.advance(time);
-        demandEqual(
-                "T3.suspect-dies",
-                "the state of " + suspect + " after the time to refute",
-                Optional.of(MemberState.DEAD),
-                member.state(suspect));
+        member.demandState(
+                "T3.suspect-dies", "the state of " + suspect + " after the time to refute", suspect, MemberState.DEAD);
     }
 
     /** Pinged for a period and accused by others too: a suspect by either rule, whichever of them a member obeys. */

@@ -13,7 +13,6 @@ import gossipkit.tests.swim.harness.Pinged;
 import gossipkit.tests.swim.harness.SoloMember;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -34,7 +33,7 @@ public class DynamicSuspicionChecks {
     @Check(rules = {"C1", "C2"})
     void anUnconfirmedSuspicionLastsSixTimesAsLong(
             @ForAll @IntRange(min = 2, max = 40) int others, @ForAll @IntRange(min = 3, max = 9) int multiplier) {
-        SoloMember member = among(others, multiplier).solo();
+        SoloMember member = among(others, multiplier);
         hears(member, FIRST, 0);
         Duration min = Active.suspicionTime(member, others);
         demandDeath("C2", member, Duration.ZERO, min.multipliedBy(6));
@@ -47,7 +46,7 @@ public class DynamicSuspicionChecks {
             @ForAll @IntRange(min = 3, max = 12) int multiplier,
             @ForAll @IntRange(min = 1, max = 12) int voices,
             @ForAll @IntRange(max = 150) int gapMillis) {
-        SoloMember member = among(others, multiplier).solo();
+        SoloMember member = among(others, multiplier);
         Duration start = member.now();
         int confirmations = Math.min(voices, others - 2);
         hears(member, FIRST, 0);
@@ -62,7 +61,7 @@ public class DynamicSuspicionChecks {
     @Check(rules = "C2")
     void withNobodyToConfirmItIsShort(@ForAll @IntRange(min = 1, max = 10) int others, @ForAll boolean confirmed) {
         int multiplier = others == 1 ? 5 : 1 + others % 2;
-        SoloMember member = among(others, multiplier).solo();
+        SoloMember member = among(others, multiplier);
         hears(member, FIRST, 0);
         if (confirmed) {
             hears(member, Peer.number(FIRST_CONFIRMATION), 0);
@@ -75,7 +74,7 @@ public class DynamicSuspicionChecks {
     void oneAddressCountsOnce(
             @ForAll @IntRange(min = 1, max = 5) int repeats, @ForAll @IntRange(max = 2) int confirmations) {
         int others = 12;
-        SoloMember member = among(others, 8).solo();
+        SoloMember member = among(others, 8);
         for (int repeat = 0; repeat <= repeats; repeat++) {
             hearsConfirmed(member, confirmations, 0);
         }
@@ -86,7 +85,7 @@ public class DynamicSuspicionChecks {
     @Check(rules = "C4")
     void onlyTheSameSuspicionCounts(@ForAll @IntRange(min = 1, max = 6) int voices) {
         int others = 12;
-        SoloMember member = among(others, 8).solo();
+        SoloMember member = among(others, 8);
         hears(member, FIRST, 3);
         for (int voice = 0; voice < voices; voice++) {
             Peer peer = Peer.number(FIRST_CONFIRMATION + voice);
@@ -98,11 +97,10 @@ public class DynamicSuspicionChecks {
     @Example
     @Check(rules = {"C3", "C4"})
     void anotherVoiceConfirmsOnesOwn() {
-        AdvancedMember advanced = among(6, 8);
-        SoloMember member = advanced.solo();
+        SoloMember member = among(6, 8);
         Peer target = failedProbe(member);
         Duration start = member.now();
-        member.receive(otherThan(target, 2), Peer.gossip(target.suspect(0)));
+        member.receive(target.another(), Peer.gossip(target.suspect(0)));
         demandDeath("C4", member, target, start, expected(member, 6).after(1));
     }
 
@@ -110,7 +108,7 @@ public class DynamicSuspicionChecks {
     @Check(rules = "C4")
     void onesOwnFailedProbesConfirmOnce() {
         int others = 3;
-        SoloMember member = among(others, 60).solo();
+        SoloMember member = among(others, 60);
         hears(member, FIRST, 0);
         int failures = 0;
         for (int probe = 0; probe < PROBES_MAX && failures < 3; probe++) {
@@ -129,22 +127,20 @@ public class DynamicSuspicionChecks {
     @Check(rules = "C3")
     void aLateConfirmationEndsItAtOnce() {
         int others = 12;
-        SoloMember member = among(others, 3).solo();
+        SoloMember member = among(others, 3);
         hears(member, FIRST, 0);
         member.advance(expected(member, others).after(0).minus(Duration.ofSeconds(1)));
-        demandEqual(
-                "C3", "before the confirmation, " + SUSPECT, Optional.of(MemberState.SUSPECT), member.state(SUSPECT));
+        member.demandState("C3", "before the confirmation, " + SUSPECT, SUSPECT, MemberState.SUSPECT);
         hears(member, Peer.number(FIRST_CONFIRMATION), 0);
         member.advance(MILLISECOND);
-        demandEqual(
-                "C3", "just after the confirmation, " + SUSPECT, Optional.of(MemberState.DEAD), member.state(SUSPECT));
+        member.demandState("C3", "just after the confirmation, " + SUSPECT, SUSPECT, MemberState.DEAD);
     }
 
     @Property(tries = 10)
     @Check(rules = {"C2", "C3"})
     void aNewSuspicionBeginsAfresh(@ForAll @IntRange(max = 4) int confirmations, @ForAll boolean refuted) {
         int others = 12;
-        SoloMember member = among(others, 8).solo();
+        SoloMember member = among(others, 8);
         hearsConfirmed(member, 4, 0);
         member.advance(Duration.ofSeconds(2));
         if (refuted) {
@@ -179,12 +175,11 @@ public class DynamicSuspicionChecks {
     }
 
     /** It knows node2 to the last. */
-    private static AdvancedMember among(int others, int multiplier) {
+    private static SoloMember among(int others, int multiplier) {
         GossipConfig base = GossipConfig.defaults().withSuspicionMultiplier(multiplier);
         AdvancedMember member =
                 AdvancedMember.start(AdvancedMember.untuned().withBase(base), 31L * others + multiplier);
-        member.solo().learns(Peer.numbers(2, others + 1));
-        return member;
+        return member.solo().among(Peer.numbers(2, others + 1));
     }
 
     private static ExpectedSuspicion expected(SoloMember member, int others) {
@@ -210,12 +205,8 @@ public class DynamicSuspicionChecks {
         if (!next.target().equals(target)) {
             member.receive(next.target(), next.ack());
         }
-        demandEqual("C4", "after a failed probe, " + target, Optional.of(MemberState.SUSPECT), member.state(target));
+        member.demandState("C4", "after a failed probe, " + target, target, MemberState.SUSPECT);
         return target;
-    }
-
-    private static Peer otherThan(Peer peer, int number) {
-        return Peer.number(number).equals(peer) ? Peer.number(number + 1) : Peer.number(number);
     }
 
     private static void demandDeath(String rule, SoloMember member, Duration start, Duration length) {
@@ -227,8 +218,8 @@ public class DynamicSuspicionChecks {
         Duration rest = start.plus(length).minus(member.now());
         member.advance(rest.minus(MILLISECOND));
         String when = length.toMillis() + " ms after the suspicion began, " + suspect;
-        demandEqual(rule, "just before " + when, Optional.of(MemberState.SUSPECT), member.state(suspect));
+        member.demandState(rule, "just before " + when, suspect, MemberState.SUSPECT);
         member.advance(MILLISECOND.multipliedBy(2));
-        demandEqual(rule, "just after " + when, Optional.of(MemberState.DEAD), member.state(suspect));
+        member.demandState(rule, "just after " + when, suspect, MemberState.DEAD);
     }
 }

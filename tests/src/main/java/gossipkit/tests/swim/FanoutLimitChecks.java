@@ -84,8 +84,7 @@ public class FanoutLimitChecks {
     }
 
     private static int messagesOfATick(int others) {
-        SoloMember member = SoloMember.start(TERSE);
-        member.learns(Peer.numbers(2, others + 1));
+        SoloMember member = SoloMember.start(TERSE).among(Peer.numbers(2, others + 1));
         return member.tick().sends().size();
     }
 
@@ -117,8 +116,7 @@ public class FanoutLimitChecks {
                                 others.stream().map(Peer::toString).toList()))
                 .removeAll(actions.receivers(Gossip.class));
         for (int run = 0; run < 100; run++) {
-            SoloMember member = SoloMember.start(TERSE, run);
-            member.learns(others);
+            SoloMember member = SoloMember.start(TERSE, run).among(others);
             Actions tick = member.tick();
             pinged.addAll(tick.receivers(Ping.class));
             note.accept("a tick", tick);
@@ -155,8 +153,8 @@ public class FanoutLimitChecks {
 
     /** How many updates the fullest message has, of a tick, the PingReqs after it, and an Ack. */
     private static int largestMessage(int queued) {
-        SoloMember member = SoloMember.start(GossipConfig.defaults().withMaxPiggyback(3));
-        member.learns(Peer.numbers(2, queued + 1));
+        SoloMember member =
+                SoloMember.start(GossipConfig.defaults().withMaxPiggyback(3)).among(Peer.numbers(2, queued + 1));
         Actions actions = member.tick()
                 .and(member.advance(member.config().probeTimeout()))
                 .and(member.receive(Peer.number(2), Peer.number(2).ping(1)));

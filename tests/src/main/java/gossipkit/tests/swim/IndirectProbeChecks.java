@@ -53,8 +53,7 @@ public class IndirectProbeChecks {
     }
 
     private static void demandRequests(GossipConfig config) {
-        SoloMember member = SoloMember.start(config);
-        member.learns(Peer.numbers(2, 6));
+        SoloMember member = SoloMember.start(config).among(Peer.numbers(2, 6));
         Pinged ping = Pinged.in(member.tick(), "P1.one-ping-per-tick");
         List<PingReq> requests = member.advance(member.config().probeTimeout()).messages(PingReq.class);
         demandEqual("P4.number-of-relays", "PingReqs at probeTimeout", config.indirectProbes(), requests.size());
@@ -65,8 +64,7 @@ public class IndirectProbeChecks {
 
     /** Classic mistake A. Too few PingReqs, or late ones, are other mistakes. */
     private static void demandNoSuspicionWithoutRelays() {
-        SoloMember member = SoloMember.start();
-        member.learns(Peer.numbers(2, 6));
+        SoloMember member = SoloMember.start().among(Peer.numbers(2, 6));
         Actions actions = member.tick();
         Peer target = Pinged.in(actions, "P1.one-ping-per-tick").target();
         actions = actions.and(member.advance(member.config().probeTimeout()));
@@ -103,8 +101,8 @@ public class IndirectProbeChecks {
         List<String> pinged = new ArrayList<>();
         Set<String> asked = new HashSet<>();
         for (int run = 0; run < 150; run++) {
-            SoloMember member = SoloMember.start(GossipConfig.defaults().withIndirectProbes(1), run);
-            member.learns(Peer.numbers(2, 6));
+            SoloMember member = SoloMember.start(GossipConfig.defaults().withIndirectProbes(1), run)
+                    .among(Peer.numbers(2, 6));
             pinged.addAll(member.tick().receivers(Ping.class));
             asked.addAll(member.advance(member.config().probeTimeout()).receivers(PingReq.class));
         }
@@ -125,7 +123,7 @@ public class IndirectProbeChecks {
         Scene scene = Scene.judging(TASK, "P4", "P6").learns(Peer.numbers(2, 4));
         Pinged ping = scene.probe();
         scene.pass(scene.config().probeTimeout().plusMillis(laterMillis));
-        scene.receive(anotherThan(ping.target()), ping.ack());
+        scene.receive(ping.target().another(), ping.ack());
         scene.ticks(1);
     }
 
@@ -134,15 +132,11 @@ public class IndirectProbeChecks {
     void anAckThatDoesNotFitIsIgnored(@ForAll boolean fromAnother, @ForAll @IntRange(min = 1, max = 1000) int apart) {
         Scene scene = Scene.judging(TASK, "P6").learns(Peer.numbers(2, 5));
         Pinged ping = scene.probe();
-        Peer sender = fromAnother ? anotherThan(ping.target()) : ping.target();
+        Peer sender = fromAnother ? ping.target().another() : ping.target();
         for (long wrong : fromAnother ? List.of(0L) : List.of(-(long) apart, (long) apart)) {
             scene.receive(sender, sender.ack(ping.seq() + wrong));
         }
         scene.ticks(1);
-    }
-
-    private static Peer anotherThan(Peer peer) {
-        return Peer.number(peer.equals(Peer.number(2)) ? 3 : 2);
     }
 
     @Property(tries = 2)

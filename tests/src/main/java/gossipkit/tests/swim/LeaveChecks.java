@@ -44,8 +44,7 @@ public class LeaveChecks {
     }
 
     private static void demandGoodbye(int other) {
-        SoloMember member = SoloMember.start();
-        member.learns(List.of(Peer.number(other)));
+        SoloMember member = SoloMember.start().among(List.of(Peer.number(other)));
         Actions actions = member.leave();
         demandEqual(
                 "L1.is-announced",

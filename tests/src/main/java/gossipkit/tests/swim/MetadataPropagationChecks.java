@@ -46,8 +46,7 @@ public class MetadataPropagationChecks {
     }
 
     private static void demandArrival(String value) {
-        SoloMember member = SoloMember.start();
-        member.learns(Peer.numbers(2, 2));
+        SoloMember member = SoloMember.start().among(Peer.numbers(2, 2));
         Actions actions = member.updateMetadata("role", value);
         demandEqual(
                 "K1.is-announced",

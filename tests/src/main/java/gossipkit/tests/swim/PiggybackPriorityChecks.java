@@ -15,6 +15,7 @@ import gossipkit.tests.swim.harness.AdvancedMember;
 import gossipkit.tests.swim.harness.Cluster;
 import gossipkit.tests.swim.harness.ExpectedQueue;
 import gossipkit.tests.swim.harness.Peer;
+import gossipkit.tests.swim.harness.SoloMember;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -37,14 +38,14 @@ public class PiggybackPriorityChecks {
     @Property(tries = 5)
     @Check(rules = "Q1")
     void theLatestNewsGoesFirst(@ForAll @IntRange(min = 2, max = 30) int older) {
-        AdvancedMember member = settled(queueOf(1_000), 1, older + 3);
+        SoloMember member = settled(queueOf(1_000), 1, older + 3);
         for (Peer peer : Peer.numbers(3, older + 2)) {
             hears(member, peer.alive(1));
         }
         Peer latest = Peer.number(older + 3);
-        member.solo().answeredTick();
+        member.answeredTick();
         hears(member, latest.alive(1));
-        Actions actions = member.solo().answeredTick();
+        Actions actions = member.answeredTick();
         demand(
                 "Q1",
                 !actions.transmissionsAbout(latest).isEmpty(),
@@ -84,7 +85,7 @@ public class PiggybackPriorityChecks {
             @ForAll @IntRange(min = 1, max = 8) int queueSize,
             @ForAll @Size(min = 10, max = 60) List<Happening> happenings) {
         int others = 12;
-        AdvancedMember member = settled(queueOf(queueSize), maxPiggyback, others + 1);
+        SoloMember member = settled(queueOf(queueSize), maxPiggyback, others + 1);
         ExpectedQueue queue = new ExpectedQueue(queueSize, 3 * Active.sizeFactor(others));
         int turn = 0;
         for (Happening happening : happenings) {
@@ -95,8 +96,8 @@ public class PiggybackPriorityChecks {
                     hears(member, peer.alive(turn));
                     queue.add(peer.alive(turn));
                 }
-                case TICK -> demandInOrder(queue, member.solo().answeredTick());
-                case PING -> demandInOrder(queue, member.solo().receive(peer, peer.ping(turn)));
+                case TICK -> demandInOrder(queue, member.answeredTick());
+                case PING -> demandInOrder(queue, member.receive(peer, peer.ping(turn)));
             }
         }
     }
@@ -104,13 +105,13 @@ public class PiggybackPriorityChecks {
     @Property(tries = 10)
     @Check(rules = "Q1")
     void compulsoryCopiesComeBeforeTheNews(@ForAll @IntRange(min = 1, max = 10) int news) {
-        AdvancedMember member = settled(queueOf(1_000), 1, 12);
+        SoloMember member = settled(queueOf(1_000), 1, 12);
         Peer suspect = Peer.number(12);
         hears(member, suspect.suspect(0));
         for (int peer = 3; peer < 3 + news; peer++) {
             hears(member, Peer.number(peer % 9 + 2).alive(peer));
         }
-        Actions actions = member.solo().receive(suspect, suspect.ping(1));
+        Actions actions = member.receive(suspect, suspect.ping(1));
         demandEqual("Q1", "an Ack to", List.of(suspect.toString()), actions.receivers(Ack.class));
         demandEqual(
                 "Q1",
@@ -125,10 +126,10 @@ public class PiggybackPriorityChecks {
             @ForAll @IntRange(min = 1, max = 8) int queueSize,
             @ForAll @IntRange(min = 10, max = 60) int joins,
             @ForAll boolean atOnce) {
-        AdvancedMember member = settled(queueOf(queueSize), 3, 3);
+        SoloMember member = settled(queueOf(queueSize), 3, 3);
         List<Peer> joining = Peer.numbers(4, joins + 3);
         if (atOnce) {
-            member.solo().learns(joining);
+            member.learns(joining);
         } else {
             joining.forEach(peer -> hears(member, peer.alive(0)));
         }
@@ -145,15 +146,15 @@ public class PiggybackPriorityChecks {
     void nothingAboutOneselfIsDropped(
             @ForAll @IntRange(min = 1, max = 5) int queueSize, @ForAll @IntRange(min = 6, max = 30) int flood) {
         int others = 30;
-        AdvancedMember member = settled(queueOf(queueSize), 2, others + 1);
-        Actions actions = member.solo().updateMetadata("role", "leader");
+        SoloMember member = settled(queueOf(queueSize), 2, others + 1);
+        Actions actions = member.updateMetadata("role", "leader");
         for (int news = 0; news < flood; news++) {
             hears(member, Peer.number(2 + news % others).alive(1));
-            actions = actions.and(member.solo().answeredTick());
+            actions = actions.and(member.answeredTick());
         }
-        actions = actions.and(quietened(member));
+        actions = actions.and(member.quieten(FLOOD_TICKS));
         int limit = 3 * Active.sizeFactor(others);
-        int sent = actions.transmissionsAbout(member.solo().self()).size();
+        int sent = actions.transmissionsAbout(member.self()).size();
         demandEqual("Q2", "messages that carry its own news:", limit, sent);
     }
 
@@ -162,15 +163,16 @@ public class PiggybackPriorityChecks {
     void theMultiplierSaysHowOftenNewsIsSent(
             @ForAll @IntRange(min = 1, max = 8) int multiplier, @ForAll @IntRange(min = 2, max = 20) int others) {
         AdvancedGossipConfig config = AdvancedMember.untuned().withRetransmitMultiplier(multiplier);
-        AdvancedMember member = AdvancedMember.start(config);
-        member.solo().settledAmong(Peer.numbers(2, others + 1));
+        SoloMember member = AdvancedMember.start(config).solo().settledAmong(Peer.numbers(2, others + 1));
         Peer subject = Peer.number(2);
         hears(member, subject.alive(7));
-        Actions first = member.solo().answeredTick();
+        Actions first = member.answeredTick();
         demand("Q3", !first.sends(Gossip.class).isEmpty(), "Gossip in the tick after the news", first);
-        int sent = first.and(quietened(member)).transmissionsAbout(subject).size();
+        int sent = first.and(member.quieten(FLOOD_TICKS))
+                .transmissionsAbout(subject)
+                .size();
         demandEqual("Q3", "messages that carry the news:", multiplier * Active.sizeFactor(others), sent);
-        Actions quiet = member.solo().answeredTick();
+        Actions quiet = member.answeredTick();
         demandEqual("Q3", "Gossip in a tick after that:", 0, quiet.count(Gossip.class));
     }
 
@@ -181,18 +183,18 @@ public class PiggybackPriorityChecks {
             @ForAll @IntRange(min = 14, max = 15) int others, @ForAll @IntRange(min = 1, max = 7) int sends) {
         int multiplier = 2;
         int survivors = 2;
-        AdvancedMember member = settled(queueOf(1_000).withRetransmitMultiplier(multiplier), 1, others + 1);
+        SoloMember member = settled(queueOf(1_000).withRetransmitMultiplier(multiplier), 1, others + 1);
         Peer subject = Peer.number(2);
         hears(member, subject.alive(7));
         int before = 0;
         for (int tick = 0; tick < FLOOD_TICKS && before < sends; tick++) {
-            before += member.solo().answeredTick().transmissionsAbout(subject).size();
+            before += member.answeredTick().transmissionsAbout(subject).size();
         }
         for (Peer dead : Peer.numbers(2 + survivors, others + 1)) {
             hears(member, dead.dead(0));
         }
         int limit = multiplier * Active.sizeFactor(survivors);
-        int after = quietened(member).transmissionsAbout(subject).size();
+        int after = member.quieten(FLOOD_TICKS).transmissionsAbout(subject).size();
         String what = "after " + before + " of " + limit + " sends, messages that carry the news:";
         demandEqual("Q3", what, Math.max(0, limit - before), after);
     }
@@ -206,32 +208,21 @@ public class PiggybackPriorityChecks {
     }
 
     /** It knows node2 to that one, and has nothing left to tell. */
-    private static AdvancedMember settled(AdvancedGossipConfig config, int maxPiggyback, int last) {
-        AdvancedMember member =
-                AdvancedMember.start(config.withBase(config.base().withFanout(1).withMaxPiggyback(maxPiggyback)));
-        member.solo().learns(Peer.numbers(2, last));
-        quietened(member);
+    private static SoloMember settled(AdvancedGossipConfig config, int maxPiggyback, int last) {
+        SoloMember member = AdvancedMember.start(
+                        config.withBase(config.base().withFanout(1).withMaxPiggyback(maxPiggyback)))
+                .solo();
+        member.learns(Peer.numbers(2, last));
+        member.quieten(FLOOD_TICKS);
         return member;
     }
 
-    private static void hears(AdvancedMember member, MemberUpdate news) {
-        member.solo().receive(Peer.number(2), Peer.gossip(news));
+    private static void hears(SoloMember member, MemberUpdate news) {
+        member.receive(Peer.number(2), Peer.gossip(news));
     }
 
-    private static Actions quietened(AdvancedMember member) {
-        Actions actions = Actions.NONE;
-        for (int tick = 0; tick < FLOOD_TICKS; tick++) {
-            Actions more = member.solo().answeredTick();
-            actions = actions.and(more);
-            if (!more.carryNews()) {
-                return actions;
-            }
-        }
-        return actions;
-    }
-
-    private static Set<Peer> told(AdvancedMember member, List<Peer> peers) {
-        Actions actions = quietened(member);
+    private static Set<Peer> told(SoloMember member, List<Peer> peers) {
+        Actions actions = member.quieten(FLOOD_TICKS);
         return sorted(peers.stream()
                 .filter(peer -> !actions.transmissionsAbout(peer).isEmpty())
                 .toList());

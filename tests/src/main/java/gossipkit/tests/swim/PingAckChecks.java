@@ -170,8 +170,8 @@ public class PingAckChecks {
     @Check(rules = "R1")
     void aForgottenTargetBreaksNothing() {
         SoloMember member = SoloMember.start(GossipConfig.defaults().withDeadRetention(MILLISECOND))
-                .forTask(TASK);
-        member.learns(Peer.numbers(2, 5));
+                .forTask(TASK)
+                .among(Peer.numbers(2, 5));
         Peer target = Pinged.in(member.tick(), "P1.one-ping-per-tick").target();
         member.receive(Peer.number(9), Peer.gossip(target.dead(0)));
         member.advance(MILLISECOND.multipliedBy(2));

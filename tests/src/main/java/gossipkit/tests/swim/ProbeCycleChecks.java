@@ -38,8 +38,7 @@ public class ProbeCycleChecks {
     @Property(tries = 10)
     @Check(rules = "P1")
     void tickPingsAMember(@ForAll @IntRange(min = 2, max = 9) int other) {
-        SoloMember member = SoloMember.start();
-        member.learns(List.of(Peer.number(other)));
+        SoloMember member = SoloMember.start().among(List.of(Peer.number(other)));
         demandEqual(
                 "P1.one-ping-per-tick",
                 "the receivers of a Ping from tick()",
@@ -111,8 +110,7 @@ public class ProbeCycleChecks {
     }
 
     private static List<String> pingedIn(int others, int ticks) {
-        SoloMember member = SoloMember.start(PATIENT).forTask(TASK);
-        member.learns(Peer.numbers(2, others + 1));
+        SoloMember member = SoloMember.start(PATIENT).forTask(TASK).among(Peer.numbers(2, others + 1));
         return IntStream.range(0, ticks)
                 .mapToObj(tick -> member.nextTick())
                 .flatMap(actions -> actions.sends(Ping.class).stream())

@@ -1,7 +1,6 @@
 package gossipkit.tests.swim;
 
 import static gossipkit.tests.swim.harness.Demands.demand;
-import static gossipkit.tests.swim.harness.Demands.demandEqual;
 import static gossipkit.tests.swim.harness.Demands.demandNoSymptom;
 
 import gossipkit.swim.GossipConfig;
@@ -46,15 +45,14 @@ public class SuspicionTimeoutChecks {
     }
 
     private static void demandSuspicion(List<Peer> others) {
-        SoloMember member = SoloMember.start();
-        member.learns(others);
+        SoloMember member = SoloMember.start().among(others);
         Peer silent = Pinged.in(member.tick(), "P1.one-ping-per-tick").target();
         member.nextTick();
-        demandEqual(
+        member.demandState(
                 "P5.silence-makes-suspect",
                 "the state of " + silent + " a period after the Ping",
-                Optional.of(MemberState.SUSPECT),
-                member.state(silent));
+                silent,
+                MemberState.SUSPECT);
     }
 
     @Property(tries = 20)
@@ -87,8 +85,7 @@ public class SuspicionTimeoutChecks {
     @Check(rules = "T4")
     void hearingASuspicionAgainChangesNothing(
             @ForAll @IntRange(min = 1, max = 4) int repeats, @ForAll boolean silentToo) {
-        SoloMember member = SoloMember.start();
-        member.learns(Peer.numbers(2, 5));
+        SoloMember member = SoloMember.start().among(Peer.numbers(2, 5));
         Peer suspect = Peer.number(5);
         Duration time = Active.suspicionTime(member, 4);
         Actions first = member.receive(Peer.number(2), Peer.gossip(suspect.suspect(0)));
@@ -138,7 +135,7 @@ public class SuspicionTimeoutChecks {
             @ForAll Accusation accusation, @ForAll boolean stranger, @ForAll Answer answer, @ForAll boolean crowded) {
         Scene scene = Scene.judging(PATIENT.withMaxPiggyback(1), TASK, "T7").learns(Peer.numbers(2, stranger ? 4 : 5));
         Peer accused = Peer.number(5);
-        scene.hears(accused.claim(accusation.state, 1));
+        scene.hears(accused.claim(MemberState.valueOf(accusation.name()), 1));
         if (crowded) {
             scene.learns(Peer.numbers(10, 12));
         }
@@ -147,15 +144,9 @@ public class SuspicionTimeoutChecks {
 
     /** What a member may be accused of. */
     public enum Accusation {
-        SUSPECT(MemberState.SUSPECT),
-        DEAD(MemberState.DEAD),
-        LEFT(MemberState.LEFT);
-
-        private final MemberState state;
-
-        Accusation(MemberState state) {
-            this.state = state;
-        }
+        SUSPECT,
+        DEAD,
+        LEFT
     }
 
     /** The messages that answer a member. */

@@ -77,6 +77,11 @@ public record Peer(MemberId id, Address address) {
         return Optional.ofNullable(Directory.BY_ADDRESS.get(address));
     }
 
+    /** A peer that is not this one: {@code node2}, or else {@code node3}. */
+    public Peer another() {
+        return number(equals(number(2)) ? 3 : 2);
+    }
+
     /** The same peer at its other address. Each has two; the second is on the host of {@code node1}. */
     public Peer moved() {
         Peer second = Directory.MOVED.get(id);

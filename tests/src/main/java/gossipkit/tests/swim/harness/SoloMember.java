@@ -234,6 +234,12 @@ public final class SoloMember {
         return receive(peers.get(0), Peer.sync(Peer.claims(peers, MemberState.ALIVE, incarnation)));
     }
 
+    /** This member, after it has heard that those peers are ALIVE. */
+    public SoloMember among(List<Peer> peers) {
+        learns(peers);
+        return this;
+    }
+
     /** Hears that those peers are ALIVE, and then has periods until all news has been passed on. */
     public SoloMember settledAmong(List<Peer> peers) {
         learns(peers);
@@ -243,9 +249,14 @@ public final class SoloMember {
 
     /** Periods in which everybody answers, until no news is left. */
     public Actions quieten() {
+        return quieten(QUIETEN_PERIODS_MAX);
+    }
+
+    /** Periods in which everybody answers, until no news is left, but at most so many. */
+    public Actions quieten(int periodsMax) {
         Actions all = Actions.NONE;
         boolean news = true;
-        for (int period = 0; period < QUIETEN_PERIODS_MAX && news; period++) {
+        for (int period = 0; period < periodsMax && news; period++) {
             Actions actions = answeredTick();
             news = actions.carryNews();
             all = all.and(actions);
@@ -298,6 +309,11 @@ public final class SoloMember {
     /** In which state it holds a peer. */
     public Optional<MemberState> state(Peer peer) {
         return belief(peer).map(Member::state);
+    }
+
+    /** Demands that it holds a peer in that state; {@code what} is put before both values. */
+    public void demandState(String rule, String what, Peer peer, MemberState expected) {
+        Demands.demandEqual(rule, what, Optional.of(expected), state(peer));
     }
 
     /** What it claims about itself, or nothing if its view lacks it. */
