@@ -9,6 +9,7 @@ import gossipkit.tests.Referee;
 import gossipkit.tests.swim.Active;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Wording;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,10 +92,17 @@ final class Beliefs {
         queue.add(claim);
     }
 
-    /** M6. */
-    void forget(MemberId id) {
-        view.forget(id);
-        queue.drop(id);
+    /** M6: forgets what a tick has to forget. Returns the claims that are gone. */
+    List<MemberUpdate> forget(Duration retention, Call tick) {
+        List<MemberUpdate> forgotten = view.all().stream()
+                .filter(member -> !View.isActive(member) && tick.isMoreThan(retention, member.lastUpdate()))
+                .map(Member::toUpdate)
+                .toList();
+        for (MemberUpdate claim : forgotten) {
+            view.forget(claim.id());
+            queue.drop(claim.id());
+        }
+        return forgotten;
     }
 
     /** M4: the call must report the changes since the last one, in any order. */

@@ -67,8 +67,7 @@ public final class Model {
         relays = new Relays(config, view, referee);
         probes = new Probes(config, view, referee);
         pings = new Pings(view, order, probes, referee);
-        timeouts = new Timeouts(
-                config, view, beliefs, new TimeoutBlame(config, view, probes, suspicions), suspicions, referee);
+        timeouts = new Timeouts(view, beliefs, new TimeoutBlame(config, view, probes, suspicions), suspicions, referee);
         answers = new Answers(view, referee);
         fanout = new Fanout(config, view, queue, referee);
         judgeView(birth, difference -> Clause.V2_KNOWS_ONLY_ITSELF.since("the member has just been made"));
@@ -106,7 +105,7 @@ public final class Model {
         List<Member> candidates = view.activeOthers();
         Sends sends = sends(call, false);
         probes.ticked(call);
-        List<MemberUpdate> replaced = new ArrayList<>(timeouts.forget(call));
+        List<MemberUpdate> replaced = new ArrayList<>(beliefs.forget(config.deadRetention(), call));
         replaced.addAll(timeouts.follow(call, false, relays.unanswered(call)));
         pings.judgeNumbers(call, false);
         pings.judgeTick(candidates, sends, call);

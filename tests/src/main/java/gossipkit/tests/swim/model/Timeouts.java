@@ -1,7 +1,5 @@
 package gossipkit.tests.swim.model;
 
-import gossipkit.swim.GossipConfig;
-import gossipkit.swim.Member;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
@@ -12,42 +10,22 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
-/** What a tick or a timer changes in the view: it may suspect (P5), declare dead (T3) and, if it is a tick, forget (M6). */
+/** What a tick or a timer changes in the view: it may suspect (P5) and declare dead (T3). */
 final class Timeouts {
 
     private static final Reason STALE = Clause.T5.since("the member does not wait for a timer of this name");
-
-    private final GossipConfig config;
     private final View view;
     private final Beliefs beliefs;
     private final TimeoutBlame blame;
     private final SuspicionTimers suspicions;
     private final Referee referee;
 
-    Timeouts(
-            GossipConfig config,
-            View view,
-            Beliefs beliefs,
-            TimeoutBlame blame,
-            SuspicionTimers suspicions,
-            Referee referee) {
-        this.config = config;
+    Timeouts(View view, Beliefs beliefs, TimeoutBlame blame, SuspicionTimers suspicions, Referee referee) {
         this.view = view;
         this.beliefs = beliefs;
         this.blame = blame;
         this.suspicions = suspicions;
         this.referee = referee;
-    }
-
-    /** M6: forgets what a tick has to forget. Returns the claims that are gone. */
-    List<MemberUpdate> forget(Call call) {
-        List<MemberUpdate> forgotten = view.all().stream()
-                .filter(member ->
-                        !View.isActive(member) && call.isMoreThan(config.deadRetention(), member.lastUpdate()))
-                .map(Member::toUpdate)
-                .toList();
-        forgotten.forEach(claim -> beliefs.forget(claim.id()));
-        return forgotten;
     }
 
     /**
