@@ -1,6 +1,5 @@
 package gossipkit.sim;
 
-import java.time.Duration;
 import java.util.List;
 
 /**
@@ -12,22 +11,13 @@ final class Recurring extends MemberEvent {
     private final Life life;
 
     private final Turn turn;
-    private Duration interval;
     private long intervalMillis;
 
     Recurring(Life life, Turn turn) {
         this.life = life;
 
         this.turn = turn;
-        askForInterval();
-    }
-
-    private void askForInterval() {
-        Duration now = turn.interval();
-        if (now != interval) {
-            interval = now;
-            intervalMillis = Millis.roundedUp(now);
-        }
+        intervalMillis = Millis.roundedUp(turn.interval());
     }
 
     long intervalMillis() {
@@ -47,7 +37,7 @@ final class Recurring extends MemberEvent {
     @Override
     List<?> call() {
         List<?> actions = turn.call();
-        askForInterval();
+        intervalMillis = Millis.roundedUp(turn.interval());
         return actions;
     }
 
