@@ -271,25 +271,21 @@ public class AutoTuneChecks {
         };
     }
 
-    /** What may become of a suspicion, and whether it was a false alarm. */
+    /** What may become of a suspicion. It was a false alarm if the suspect has raised its incarnation. */
     public enum Outcome {
-        REFUTED(MemberState.ALIVE, 1, 1, 1),
-        DIED(MemberState.DEAD, 0, 1, 0),
-        LEFT(MemberState.LEFT, 1, 1, 1),
-        SUSPECTED_IN_A_NEWER_LIFE(MemberState.SUSPECT, 1, 1, 1),
-        DIED_IN_A_NEWER_LIFE(MemberState.DEAD, 1, 1, 1),
-        STILL_OPEN(MemberState.SUSPECT, 0, 0, 0);
+        REFUTED(MemberState.ALIVE, 1),
+        DIED(MemberState.DEAD, 0),
+        LEFT(MemberState.LEFT, 1),
+        SUSPECTED_IN_A_NEWER_LIFE(MemberState.SUSPECT, 1),
+        DIED_IN_A_NEWER_LIFE(MemberState.DEAD, 1),
+        STILL_OPEN(MemberState.SUSPECT, 0);
 
         private final MemberState state;
         private final long incarnations;
-        private final int resolved;
-        private final int refuted;
 
-        Outcome(MemberState state, long incarnations, int resolved, int refuted) {
+        Outcome(MemberState state, long incarnations) {
             this.state = state;
             this.incarnations = incarnations;
-            this.resolved = resolved;
-            this.refuted = refuted;
         }
     }
 
@@ -310,8 +306,8 @@ public class AutoTuneChecks {
             Peer suspect = failedProbe(member);
             long incarnation = suspectedAt(member, suspect) + outcome.incarnations;
             member.solo().receive(Peer.number(100), Peer.gossip(suspect.claim(outcome.state, incarnation)));
-            resolved += outcome.resolved;
-            refuted += outcome.refuted;
+            resolved += outcome == Outcome.STILL_OPEN ? 0 : 1;
+            refuted += outcome.incarnations > 0 ? 1 : 0;
             double expected = resolved == 0 ? 0 : (double) refuted / resolved;
             demandClose(
                     "U7",

@@ -117,8 +117,7 @@ public final class SoloMember {
     /** A message from that address arrives, now. */
     public Actions receive(Address from, GossipMessage message) {
         trace.arrives(now, from, message);
-        return call(
-                "handleMessage(" + Wording.nameOf(message) + ")", false, () -> protocol.handleMessage(from, message));
+        return carryOut("handleMessage(" + Wording.nameOf(message) + ")", () -> protocol.handleMessage(from, message));
     }
 
     /** The host calls handleTimer with any name, now. */
@@ -355,13 +354,11 @@ public final class SoloMember {
     }
 
     Actions call(String text, Supplier<List<GossipAction>> call) {
-        return call(text, true, call);
+        trace.called(now, text);
+        return carryOut(text, call);
     }
 
-    private Actions call(String text, boolean traced, Supplier<List<GossipAction>> call) {
-        if (traced) {
-            trace.called(now, text);
-        }
+    private Actions carryOut(String text, Supplier<List<GossipAction>> call) {
         Actions actions = guarded(text, () -> new Actions(present(call.get())));
         timers.add(now, actions.all());
         trace.returned(now, actions.all());

@@ -68,9 +68,6 @@ final class Relays {
 
     /** Reports the PingReqs that repeat a relayed Ping, and returns the others. */
     List<Send> withoutOwn(List<Send> requests) {
-        if (requests.isEmpty()) {
-            return requests;
-        }
         List<Send> own = new ArrayList<>(requests);
         own.removeIf(send -> !(send.message() instanceof PingReq request
                 && open.containsKey(request.seq())
