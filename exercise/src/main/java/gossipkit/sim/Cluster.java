@@ -165,7 +165,7 @@ public class Cluster<P> {
         Life life = running(node);
         note(life.node(), "pause " + millis + " ms");
         life.pauseUntil(Millis.sum(nowMillis(), millis));
-        timeline.schedule(new PauseEnd(life), millis);
+        timeline.schedule(new PlannedVerb(() -> life.resume(nowMillis(), host)), millis);
     }
 
     /**
@@ -287,6 +287,6 @@ public class Cluster<P> {
     }
 
     private void note(Node about, String what) {
-        trace.add(new TraceEvent.Noted(nowMillis(), about.someName(), what));
+        trace.add(new TraceEvent.Noted(nowMillis(), Optional.of(about.name()), what));
     }
 }

@@ -70,11 +70,7 @@ public class AutoTuneChecks {
     void theSizeRulesFanoutAndInterval(@ForAll Around size) {
         AdvancedMember member = among(size.members, TUNED);
         member.autoTune();
-        demandEqual(
-                "U2",
-                "fanout among " + size.members + ":",
-                size.fanout,
-                member.config().fanout());
+        demandFanout("among " + size.members, size.fanout, member);
         demandEqual(
                 "U2",
                 "probeInterval among " + size.members + ":",
@@ -88,16 +84,12 @@ public class AutoTuneChecks {
     void onlyTheAliveCount(@ForAll @IntRange(min = 1, max = 5) int gone, @ForAll MemberState state) {
         AdvancedMember member = among(50, TUNED);
         member.autoTune();
-        demandEqual("U2", "fanout among 50:", 4, member.config().fanout());
+        demandFanout("among 50", 4, member);
         MemberUpdate[] changes = Peer.claims(Peer.numbers(2, gone + 1), state, 1);
         member.solo().receive(Peer.number(200), Peer.sync(changes));
         member.autoTune();
         int expected = state == MemberState.ALIVE ? 4 : 3;
-        demandEqual(
-                "U2",
-                "fanout when " + gone + " of the 50 are " + state + ":",
-                expected,
-                member.config().fanout());
+        demandFanout("when " + gone + " of the 50 are " + state, expected, member);
     }
 
     @Property(tries = 5)
@@ -194,7 +186,7 @@ public class AutoTuneChecks {
     }
 
     private static Actions misled(AdvancedMember member, Pinged ping, Misleading kind, ExpectedRoundTrip expected) {
-        Peer another = ping.target().equals(Peer.number(2)) ? Peer.number(3) : Peer.number(2);
+        Peer another = ping.target().another();
         member.solo().advance(Duration.ofMillis(41));
         return switch (kind) {
             case FORWARDED_BY_A_RELAY -> member.solo().receive(another, ping.ack());
@@ -279,25 +271,21 @@ public class AutoTuneChecks {
         };
     }
 
-    /** What may become of a suspicion, and whether it was a false alarm. */
+    /** What may become of a suspicion. It was a false alarm if the suspect has raised its incarnation. */
     public enum Outcome {
-        REFUTED(MemberState.ALIVE, 1, 1, 1),
-        DIED(MemberState.DEAD, 0, 1, 0),
-        LEFT(MemberState.LEFT, 1, 1, 1),
-        SUSPECTED_IN_A_NEWER_LIFE(MemberState.SUSPECT, 1, 1, 1),
-        DIED_IN_A_NEWER_LIFE(MemberState.DEAD, 1, 1, 1),
-        STILL_OPEN(MemberState.SUSPECT, 0, 0, 0);
+        REFUTED(MemberState.ALIVE, 1),
+        DIED(MemberState.DEAD, 0),
+        LEFT(MemberState.LEFT, 1),
+        SUSPECTED_IN_A_NEWER_LIFE(MemberState.SUSPECT, 1),
+        DIED_IN_A_NEWER_LIFE(MemberState.DEAD, 1),
+        STILL_OPEN(MemberState.SUSPECT, 0);
 
         private final MemberState state;
         private final long incarnations;
-        private final int resolved;
-        private final int refuted;
 
-        Outcome(MemberState state, long incarnations, int resolved, int refuted) {
+        Outcome(MemberState state, long incarnations) {
             this.state = state;
             this.incarnations = incarnations;
-            this.resolved = resolved;
-            this.refuted = refuted;
         }
     }
 
@@ -318,8 +306,8 @@ public class AutoTuneChecks {
             Peer suspect = failedProbe(member);
             long incarnation = suspectedAt(member, suspect) + outcome.incarnations;
             member.solo().receive(Peer.number(100), Peer.gossip(suspect.claim(outcome.state, incarnation)));
-            resolved += outcome.resolved;
-            refuted += outcome.refuted;
+            resolved += outcome == Outcome.STILL_OPEN ? 0 : 1;
+            refuted += outcome.incarnations > 0 ? 1 : 0;
             double expected = resolved == 0 ? 0 : (double) refuted / resolved;
             demandClose(
                     "U7",
@@ -399,6 +387,10 @@ public class AutoTuneChecks {
                 expected.minus(found).abs().compareTo(MILLISECOND) <= 0,
                 "a probeTimeout of about " + expected.toMillis() + " ms",
                 found.toNanos() / 1e6 + " ms");
+    }
+
+    private static void demandFanout(String when, int expected, AdvancedMember member) {
+        demandEqual("U2", "fanout " + when + ":", expected, member.config().fanout());
     }
 
     private static void demandClose(String rule, String what, double expected, double found) {

@@ -117,8 +117,7 @@ public final class SoloMember {
     /** A message from that address arrives, now. */
     public Actions receive(Address from, GossipMessage message) {
         trace.arrives(now, from, message);
-        return call(
-                "handleMessage(" + Wording.nameOf(message) + ")", false, () -> protocol.handleMessage(from, message));
+        return carryOut("handleMessage(" + Wording.nameOf(message) + ")", () -> protocol.handleMessage(from, message));
     }
 
     /** The host calls handleTimer with any name, now. */
@@ -234,6 +233,12 @@ public final class SoloMember {
         return receive(peers.get(0), Peer.sync(Peer.claims(peers, MemberState.ALIVE, incarnation)));
     }
 
+    /** This member, after it has heard that those peers are ALIVE. */
+    public SoloMember among(List<Peer> peers) {
+        learns(peers);
+        return this;
+    }
+
     /** Hears that those peers are ALIVE, and then has periods until all news has been passed on. */
     public SoloMember settledAmong(List<Peer> peers) {
         learns(peers);
@@ -243,9 +248,14 @@ public final class SoloMember {
 
     /** Periods in which everybody answers, until no news is left. */
     public Actions quieten() {
+        return quieten(QUIETEN_PERIODS_MAX);
+    }
+
+    /** Periods in which everybody answers, until no news is left, but at most so many. */
+    public Actions quieten(int periodsMax) {
         Actions all = Actions.NONE;
         boolean news = true;
-        for (int period = 0; period < QUIETEN_PERIODS_MAX && news; period++) {
+        for (int period = 0; period < periodsMax && news; period++) {
             Actions actions = answeredTick();
             news = actions.carryNews();
             all = all.and(actions);
@@ -300,6 +310,11 @@ public final class SoloMember {
         return belief(peer).map(Member::state);
     }
 
+    /** Demands that it holds a peer in that state; {@code what} is put before both values. */
+    public void demandState(String rule, String what, Peer peer, MemberState expected) {
+        Demands.demandEqual(rule, what, Optional.of(expected), state(peer));
+    }
+
     /** What it claims about itself, or nothing if its view lacks it. */
     public Optional<MemberUpdate> ownClaim() {
         return belief(self).map(Member::toUpdate);
@@ -339,13 +354,11 @@ public final class SoloMember {
     }
 
     Actions call(String text, Supplier<List<GossipAction>> call) {
-        return call(text, true, call);
+        trace.called(now, text);
+        return carryOut(text, call);
     }
 
-    private Actions call(String text, boolean traced, Supplier<List<GossipAction>> call) {
-        if (traced) {
-            trace.called(now, text);
-        }
+    private Actions carryOut(String text, Supplier<List<GossipAction>> call) {
         Actions actions = guarded(text, () -> new Actions(present(call.get())));
         timers.add(now, actions.all());
         trace.returned(now, actions.all());
