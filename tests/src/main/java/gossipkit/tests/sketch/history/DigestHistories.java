@@ -29,33 +29,31 @@ public final class DigestHistories {
 
     /** Digests of sets that grow, shrink, change or stay, while the sketch is used for other things. */
     public static Arbitrary<List<Step>> digests() {
-        return Script.all("digests", script -> {
-            Draw draw = script.draw();
-            Choices choices = script.choices();
-            SketchSettings drawn = choices.settings();
+        return Script.all("digests", (script, draw) -> {
+            SketchSettings drawn = script.nextSettings();
             SketchSettings settings = script.begin(
-                    script.number() % 4 == 3 ? drawn.withShape(OF_THREE).withSalt(script.number() / 4) : drawn);
-            script.then(Step.add(choices.plain()), Step.digest(choices.some(3, choices::plain), 0.1));
-            script.then(Step.digest(choices.oddPair(script.number()), 0.001));
+                    draw.number() % 4 == 3 ? drawn.withShape(OF_THREE).withSalt(draw.number() / 4) : drawn);
+            script.then(Step.add(script.plainItem()), Step.digest(script.some(3, script::plainItem), 0.1));
+            script.then(Step.digest(script.oddPair(draw.number()), 0.001));
             // What a peer has shown before must not lead back to an earlier salt.
             Step shown = Step.lacking(settings, List.of(), List.of());
             Step own = Step.digest(List.of(), 0.1);
             script.then(shown, own, shown, own);
             script.fillTo(19, () -> {
-                List<Item> items = choices.some(draw.of(0, 1, 2, 3, 3, 8), () -> anyItem(script, settings));
+                List<Item> items = script.some(draw.of(0, 1, 2, 3, 3, 8), () -> anyItem(script, draw, settings));
                 double rate = draw.oneIn(3)
-                        ? choices.anyMagnitude(SizeHistories.LEAST_RATE, SizeHistories.MOST_RATE)
+                        ? script.anyMagnitude(SizeHistories.LEAST_RATE, SizeHistories.MOST_RATE)
                         : draw.of(SizeHistories.RATES);
                 script.then(Step.digest(items, rate));
                 switch (draw.below(6)) {
                     case 0 -> script.then(Step.digest(items, rate));
                     case 1 -> script.then(Step.digest(items, draw.of(SizeHistories.RATES)));
-                    case 2 -> script.then(Step.digest(choices.some(items.size(), choices::plain), rate));
-                    case 3 -> script.then(Step.lackingOwn(with(items, choices.plain(), choices.known())));
+                    case 2 -> script.then(Step.digest(script.some(items.size(), script::plainItem), rate));
+                    case 3 -> script.then(Step.lackingOwn(with(items, script.plainItem(), script.knownItem())));
                     case 4 ->
                         script.then(
                                 Step.lacking(settings.withSalt(settings.salt() + draw.between(-1, 2)), items, items));
-                    default -> otherCall(script, settings);
+                    default -> otherCall(script, draw, settings);
                 }
             });
         });
@@ -63,15 +61,13 @@ public final class DigestHistories {
 
     /** Digests from other members, each of which shares something with the one before, or with the sketch. */
     public static Arbitrary<List<Step>> answers() {
-        return Script.all("answers", script -> {
-            Draw draw = script.draw();
-            Choices choices = script.choices();
-            SketchSettings settings = script.begin(choices.settings());
-            List<Item> pair = choices.oddPair(script.number());
+        return Script.all("answers", (script, draw) -> {
+            SketchSettings settings = script.begin(script.nextSettings());
+            List<Item> pair = script.oddPair(draw.number());
             SketchSettings roomy = settings.withShape(new Shape(200, 5));
             script.then(Step.lacking(roomy, pair.subList(0, 1), pair), Step.lacking(roomy, List.of(), pair));
-            Item own = choices.plain();
-            script.then(Step.add(own), Step.lacking(settings, List.of(own), List.of(own, choices.plain())));
+            Item own = script.plainItem();
+            script.then(Step.add(own), Step.lacking(settings, List.of(own), List.of(own, script.plainItem())));
             script.then(Step.lacking(roomy, pair, List.of(own)));
             List<SketchSettings> kinds = new ArrayList<>(List.of(settings));
             script.fillTo(16, () -> {
@@ -79,21 +75,21 @@ public final class DigestHistories {
                 SketchSettings kind = draw.of(List.of(
                         settings,
                         last,
-                        last.withSalt(choices.anySalt()),
-                        last.withShape(choices.anyShape()),
-                        last.withShape(new Shape(
-                                last.shape().bits(), choices.anyShape().hashes()))));
+                        last.withSalt(script.anySalt()),
+                        last.withShape(script.anyShape()),
+                        last.withShape(
+                                new Shape(last.shape().bits(), script.anyShape().hashes()))));
                 kinds.add(kind);
-                List<Item> held = choices.some(draw.of(0, 1, 1, 3, 3, 9), () -> anyItem(script, kind));
-                List<Item> asked = new ArrayList<>(choices.some(draw.of(0, 1, 4, 4), () -> anyItem(script, kind)));
+                List<Item> held = script.some(draw.of(0, 1, 1, 3, 3, 9), () -> anyItem(script, draw, kind));
+                List<Item> asked = new ArrayList<>(script.some(draw.of(0, 1, 4, 4), () -> anyItem(script, draw, kind)));
                 held.stream()
                         .limit(draw.below(3))
-                        .forEach(item -> asked.addAll(List.of(item, choices.nearMiss(item, kind))));
+                        .forEach(item -> asked.addAll(List.of(item, script.nearMiss(item, kind))));
                 script.then(Step.lacking(kind, held, asked));
                 if (draw.oneIn(3)) {
-                    script.then(Step.lacking(kind, held, with(held, choices.known(), choices.plain())));
+                    script.then(Step.lacking(kind, held, with(held, script.knownItem(), script.plainItem())));
                 } else if (draw.oneIn(2)) {
-                    otherCall(script, settings);
+                    otherCall(script, draw, settings);
                 }
             });
         });
@@ -104,37 +100,34 @@ public final class DigestHistories {
      * two are separate calls, since a correct class may copy the digest's bytes for each position.
      */
     public static Arbitrary<List<Step>> large() {
-        return Script.all("large digest", script -> {
-            if (script.number() == 0) {
+        return Script.all("large digest", (script, draw) -> {
+            if (draw.number() == 0) {
                 script.then(Step.digestOfMany(1_600, SizeHistories.LEAST_RATE));
             } else {
-                SketchSettings kind = Step.SMALL
-                        .withShape(new Shape(1 << 20, 3))
-                        .withSalt(script.choices().anyLong());
+                SketchSettings kind =
+                        Step.SMALL.withShape(new Shape(1 << 20, 3)).withSalt(script.anyLong());
                 script.then(Step.lackingOfMany(kind, Awkward.SIZES.get(0)));
                 script.then(Step.lackingOfMany(kind.withShape(new Shape(2_000, 2)), 10_500));
             }
             // More than a dozen steps are played only once.
-            script.fillTo(13, () -> script.then(Step.add(script.choices().plain())));
+            script.fillTo(13, () -> script.then(Step.add(script.plainItem())));
         });
     }
 
-    private static Item anyItem(Script script, SketchSettings kind) {
-        Choices choices = script.choices();
-        return switch (script.draw().below(7)) {
-            case 0, 1, 2 -> choices.plain();
-            case 3, 4 -> choices.known();
-            case 5 -> choices.awkward(kind.shape());
-            default -> choices.twinOf(choices.known());
+    private static Item anyItem(Script script, Draw draw, SketchSettings kind) {
+        return switch (draw.below(7)) {
+            case 0, 1, 2 -> script.plainItem();
+            case 3, 4 -> script.knownItem();
+            case 5 -> script.awkward(kind.shape());
+            default -> script.twinOf(script.knownItem());
         };
     }
 
     /** Only every other history needs the tasks 4 and 5: one that meets an unwritten method ends there. */
-    private static void otherCall(Script script, SketchSettings settings) {
-        Item item = script.choices().plain();
-        if (script.number() % 2 == 0) {
-            script.then(
-                    Step.add(item), Step.ask(item), Step.ask(script.choices().known()));
+    private static void otherCall(Script script, Draw draw, SketchSettings settings) {
+        Item item = script.plainItem();
+        if (draw.number() % 2 == 0) {
+            script.then(Step.add(item), Step.ask(item), Step.ask(script.knownItem()));
         } else {
             script.then(Step.estimate(), Step.merge(settings, List.of(item)));
         }

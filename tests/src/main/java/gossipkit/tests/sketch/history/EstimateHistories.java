@@ -19,31 +19,22 @@ public final class EstimateHistories {
 
     /** Estimates between all calls that change the registers, and some that do not. */
     public static Arbitrary<List<Step>> ordinary() {
-        return Script.all("estimate", script -> {
-            Draw draw = script.draw();
-            Choices choices = script.choices();
-            SketchSettings settings = script.begin(choices.settings());
+        return Script.all("estimate", (script, draw) -> {
+            SketchSettings settings = script.begin(script.nextSettings());
             int precision = settings.precision();
-            if (script.number() % 2 == 1) {
-                script.then(Step.mergeLoad(settings, choices.anyLong(), choices.anyMagnitude(1, 50)));
+            if (draw.number() % 2 == 1) {
+                script.then(script.anyLoad(1, 50));
             }
             script.fillTo(20, () -> {
                 script.then(
                         switch (draw.below(8)) {
-                            case 0 -> Step.add(choices.plain());
-                            case 1 -> Step.add(choices.known());
-                            case 2, 3 ->
-                                Step.add(choices.ranked(
-                                        precision, draw.below(1 << precision), draw.of(2, 5, 8, 32, 40)));
-                            case 4 -> Step.merge(settings, choices.some(draw.between(0, 5), choices::plain));
+                            case 0 -> Step.add(script.plainItem());
+                            case 1 -> Step.add(script.knownItem());
+                            case 2, 3 -> Step.add(script.ranked(draw.below(1 << precision), draw.of(2, 5, 8, 32, 40)));
+                            case 4 -> Step.merge(settings, script.some(draw.between(0, 5), script::plainItem));
                             case 5 ->
-                                Step.merge(MergeHistories.misfit(draw, settings), choices.some(5, choices::plain));
-                            default ->
-                                Step.mergeLoad(
-                                        settings,
-                                        choices.anyLong(),
-                                        choices.anyMagnitude(
-                                                0.05, script.steps().size()));
+                                Step.merge(MergeHistories.misfit(draw, settings), script.some(5, script::plainItem));
+                            default -> script.anyLoad(0.05, script.steps().size());
                         });
                 script.then(draw.steps(draw.of(0, 1, 1, 1, 2), Step::estimate).toArray(Step[]::new));
             });
@@ -52,23 +43,22 @@ public final class EstimateHistories {
 
     /** For each precision: an empty sketch, a small count, and a count so large that every digit of alpha matters. */
     public static Arbitrary<List<Step>> everyPrecision() {
-        return Script.all("alphas", script -> {
-            Choices choices = script.choices();
-            int precision = 4 + script.number() % RegisterHistories.PRECISIONS;
+        return Script.all("alphas", (script, draw) -> {
+            int precision = 4 + draw.number() % RegisterHistories.PRECISIONS;
             SketchSettings settings = script.begin(Step.SMALL.withPrecision(precision));
             script.then(Step.estimate());
-            for (double load : List.of(choices.anyMagnitude(0.1, 2), Math.scalb(1.0, 26 - precision))) {
-                script.then(Step.mergeLoad(settings, choices.anyLong(), load), Step.estimate());
+            for (double load : List.of(script.anyMagnitude(0.1, 2), Math.scalb(1.0, 26 - precision))) {
+                script.then(Step.mergeLoad(settings, script.anyLong(), load), Step.estimate());
             }
         });
     }
 
     /** Both sides of 2.5 r, with no, one or many registers that hold 0; then the range in which others correct a bias. */
     public static Arbitrary<List<Step>> smallRange() {
-        return Script.all("small range", script -> {
-            int precision = 4 + script.number() / 4 % 4 * 2;
+        return Script.all("small range", (script, draw) -> {
+            int precision = 4 + draw.number() / 4 % 4 * 2;
             SketchSettings settings = script.begin(Step.SMALL.withPrecision(precision));
-            int zeros = List.of(1, 0, 2, (1 << precision) / 8).get(script.number() % 4);
+            int zeros = List.of(1, 0, 2, (1 << precision) / 8).get(draw.number() % 4);
             if (zeros == 0) {
                 script.then(Step.mergeEqual(settings, 1), Step.estimate());
             }
@@ -77,39 +67,34 @@ public final class EstimateHistories {
                     Step.estimate(),
                     Step.mergeBorder(settings, zeros, true),
                     Step.estimate(),
-                    Step.mergeLoad(
-                            settings,
-                            script.choices().anyLong(),
-                            script.choices().anyMagnitude(0.3, 3)),
+                    script.anyLoad(0.3, 3),
                     Step.estimate());
         });
     }
 
     /** Ranks up to the highest, reached in small steps or in leaps. */
     public static Arbitrary<List<Step>> highRanks() {
-        return Script.all("high ranks", script -> {
-            int precision = List.of(4, 7, 10).get(script.number() % 3);
+        return Script.all("high ranks", (script, draw) -> {
+            int precision = List.of(4, 7, 10).get(draw.number() % 3);
             SketchSettings settings = script.begin(Step.SMALL.withPrecision(precision));
-            if (script.number() < 3) {
+            if (draw.number() < 3) {
                 climb(script, settings);
             } else {
-                leap(script, settings);
+                leap(script, draw, settings);
             }
         });
     }
 
     /** From low ranks straight to high ones: a sum that is updated, and not computed anew, loses its digits. */
-    private static void leap(Script script, SketchSettings settings) {
-        Choices choices = script.choices();
+    private static void leap(Script script, Draw draw, SketchSettings settings) {
         int precision = settings.precision();
-        script.then(Step.add(choices.plain()), Step.estimate());
-        if (script.number() == 3) {
-            for (int register : script.draw().shuffled(1 << precision)) {
-                script.then(Step.add(
-                        choices.ranked(precision, register, script.draw().between(53, 58))));
+        script.then(Step.add(script.plainItem()), Step.estimate());
+        if (draw.number() == 3) {
+            for (int register : draw.shuffled(1 << precision)) {
+                script.then(Step.add(script.ranked(register, draw.between(53, 58))));
             }
         } else {
-            script.then(Step.mergeLoad(settings, choices.anyLong(), Math.scalb(1.0, 58 - precision)));
+            script.then(Step.mergeLoad(settings, script.anyLong(), Math.scalb(1.0, 58 - precision)));
         }
         script.then(Step.estimate());
     }
@@ -121,8 +106,7 @@ public final class EstimateHistories {
             int rank = magnitude - precision;
             script.then(Step.mergeEqual(settings, rank), Step.estimate());
             if (rank % 2 == 0 && magnitude > 33) {
-                script.then(
-                        Step.mergeLoad(settings, script.choices().anyLong(), Math.scalb(0.3, rank)), Step.estimate());
+                script.then(Step.mergeLoad(settings, script.anyLong(), Math.scalb(0.3, rank)), Step.estimate());
             }
         }
     }

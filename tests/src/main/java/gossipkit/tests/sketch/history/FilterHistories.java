@@ -3,6 +3,7 @@ package gossipkit.tests.sketch.history;
 import gossipkit.sketch.Shape;
 import gossipkit.sketch.SketchSettings;
 import gossipkit.tests.Awkward;
+import gossipkit.tests.Draw;
 import gossipkit.tests.sketch.model.Item;
 import gossipkit.tests.sketch.model.Step;
 import java.util.List;
@@ -28,64 +29,62 @@ public final class FilterHistories {
 
     /** Small filters, some of which fill up. */
     public static Arbitrary<List<Step>> ordinary() {
-        return Script.all("filter", script -> {
-            SketchSettings drawn = script.choices().settings();
-            if (script.number() >= ORDINARY - CROWDED.size()) {
-                crowded(script, drawn.withShape(CROWDED.get(script.number() % CROWDED.size())));
+        return Script.all("filter", (script, draw) -> {
+            SketchSettings drawn = script.nextSettings();
+            if (draw.number() >= ORDINARY - CROWDED.size()) {
+                crowded(script, draw, drawn.withShape(CROWDED.get(draw.number() % CROWDED.size())));
                 return;
             }
-            boolean odd = script.number() >= ORDINARY - CROWDED.size() - Choices.ODD_PAIRS;
+            boolean odd = draw.number() >= ORDINARY - CROWDED.size() - Script.ODD_PAIRS;
             // In a full filter, two items that are taken for one would go unnoticed.
-            Shape roomy = new Shape(500 + script.number(), drawn.shape().hashes());
+            Shape roomy = new Shape(500 + draw.number(), drawn.shape().hashes());
             SketchSettings settings = script.begin(odd ? drawn.withShape(roomy) : drawn);
             if (odd) {
-                List<Item> pair = script.choices().oddPair(script.number());
+                List<Item> pair = script.oddPair(draw.number());
                 script.then(Step.add(pair.get(0)), Step.ask(pair.get(1)), Step.add(pair.get(1)), Step.ask(pair.get(1)));
             }
-            script.fillTo(15, () -> episode(script, settings));
+            script.fillTo(15, () -> episode(script, draw, settings));
         });
     }
 
     /** One long life, and filters of up to 2^20 bits. */
     public static Arbitrary<List<Step>> large() {
-        return Script.all("large filter", script -> {
-            Shape shape = LARGE_SHAPES.get(script.number() % LARGE);
-            SketchSettings settings = script.begin(
-                    Step.SMALL.withShape(shape).withSalt(script.choices().anySalt()));
-            if (script.number() == 0) {
+        return Script.all("large filter", (script, draw) -> {
+            Shape shape = LARGE_SHAPES.get(draw.number() % LARGE);
+            SketchSettings settings = script.begin(Step.SMALL.withShape(shape).withSalt(script.anySalt()));
+            if (draw.number() == 0) {
                 List<Item> items = Item.numbered("item", Awkward.SIZES.get(Awkward.SIZES.size() - 1));
                 items.forEach(item -> script.then(Step.add(item)));
                 script.then(Step.ask(items.get(0)), Step.ask(items.get(items.size() - 1)));
             }
             Item last = Item.chosen("last", shape.bits() - 1, shape.bits() - 2);
             script.then(Step.ask(last), Step.add(last), Step.ask(last));
-            script.fillTo(script.steps().size() + 5, () -> episode(script, settings));
+            script.fillTo(script.steps().size() + 5, () -> episode(script, draw, settings));
         });
     }
 
-    private static void crowded(Script script, SketchSettings settings) {
+    private static void crowded(Script script, Draw draw, SketchSettings settings) {
         script.begin(settings);
         Item even = Item.chosen("even", 0, 1);
         Item odd = Item.chosen("odd", 1, 1);
         script.then(Step.add(even), Step.ask(odd));
-        script.fillTo(8, () -> episode(script, settings));
+        script.fillTo(8, () -> episode(script, draw, settings));
     }
 
-    private static void episode(Script script, SketchSettings settings) {
-        Choices choices = script.choices();
-        Item item = switch (script.draw().below(6)) {
-            case 0, 1 -> choices.plain();
-            case 2, 3 -> choices.awkward(settings.shape());
-            case 4 -> choices.twinOf(choices.known());
-            default -> choices.known();
+    private static void episode(Script script, Draw draw, SketchSettings settings) {
+        Item item = switch (draw.below(6)) {
+            case 0, 1 -> script.plainItem();
+            case 2, 3 -> script.awkward(settings.shape());
+            case 4 -> script.twinOf(script.knownItem());
+            default -> script.knownItem();
         };
-        switch (script.draw().below(5)) {
+        switch (draw.below(5)) {
             case 0 -> script.then(Step.add(item));
             case 1 -> script.then(Step.ask(item));
             case 2 -> script.then(Step.ask(item), Step.add(item), Step.ask(item));
-            case 3 -> script.then(Step.add(item), Step.ask(choices.nearMiss(item, settings)));
+            case 3 -> script.then(Step.add(item), Step.ask(script.nearMiss(item, settings)));
             default -> {
-                Item neighbour = choices.nearMiss(item, settings);
+                Item neighbour = script.nearMiss(item, settings);
                 script.then(Step.ask(neighbour), Step.add(item), Step.add(neighbour), Step.ask(neighbour));
             }
         }

@@ -56,20 +56,18 @@ public final class MergeHistories {
 
     /** Merges of sketches that share items with this one, among other calls. */
     public static Arbitrary<List<Step>> ordinary() {
-        return Script.all("merge", script -> {
-            Draw draw = script.draw();
-            Choices choices = script.choices();
-            SketchSettings settings = script.begin(choices.settings());
+        return Script.all("merge", (script, draw) -> {
+            SketchSettings settings = script.begin(script.nextSettings());
             script.fillTo(14, () -> {
-                Item item = choices.plain();
+                Item item = script.plainItem();
                 List<Item> items =
-                        choices.some(draw.between(1, 6), () -> draw.oneIn(2) ? choices.known() : choices.plain());
+                        script.some(draw.between(1, 6), () -> draw.oneIn(2) ? script.knownItem() : script.plainItem());
                 Step merge = Step.merge(settings, items);
                 switch (draw.below(7)) {
                     case 0 -> script.then(Step.add(item), Step.merge(settings, List.of(item)));
                     case 1 -> script.then(Step.add(item), merge, Step.ask(item));
                     case 2 -> script.then(Step.ask(items.get(0)), merge, Step.ask(items.get(0)));
-                    case 3 -> script.then(merge, Step.add(item), Step.ask(choices.plain()));
+                    case 3 -> script.then(merge, Step.add(item), Step.ask(script.plainItem()));
                     case 4 -> script.then(Step.merge(misfit(draw, settings), items), Step.ask(items.get(0)));
                     case 5 -> script.then(Step.merge(settings, List.of()));
                     default -> script.then(draw.of(script.steps()), merge, merge);
@@ -80,57 +78,54 @@ public final class MergeHistories {
 
     /** Random bits and ranks, also news in only the filter or only the registers. */
     public static Arbitrary<List<Step>> noise() {
-        return Script.all("noise", script -> {
-            Draw draw = script.draw();
-            Choices choices = script.choices();
-            SketchSettings settings = script.begin(choices.settings());
-            Step bits = Step.mergeBits(settings, choices.anyLong(), 0.1);
+        return Script.all("noise", (script, draw) -> {
+            SketchSettings settings = script.begin(script.nextSettings());
+            Step bits = Step.mergeBits(settings, script.anyLong(), 0.1);
             script.then(
-                    draw.oneIn(2) ? Step.add(choices.plain()) : Step.mergeBits(settings, choices.anyLong(), 0.1), bits);
+                    draw.oneIn(2) ? Step.add(script.plainItem()) : Step.mergeBits(settings, script.anyLong(), 0.1),
+                    bits);
             script.then(
                     draw.oneIn(2)
-                            ? Step.mergeLoad(settings, choices.anyLong(), 3)
+                            ? Step.mergeLoad(settings, script.anyLong(), 3)
                             : Step.mergeEqual(settings, draw.of(1, 12, 24)));
             for (double share : List.of(0.1, 0.5, 0.5, 1.0, 1.0)) {
-                script.then(Step.mergeNoise(settings, choices.anyLong(), share));
+                script.then(Step.mergeNoise(settings, script.anyLong(), share));
             }
         });
     }
 
     /** Every kind of misfit: for a new sketch or a used one, with items or without. After them, a merge that fits. */
     public static Arbitrary<List<Step>> misfits() {
-        return Script.all("misfits", script -> {
-            Choices choices = script.choices();
-            SketchSettings settings = script.begin(TO_BE_MISSED.get(script.number() % MISFIT_TRIES));
+        return Script.all("misfits", (script, draw) -> {
+            SketchSettings settings = script.begin(TO_BE_MISSED.get(draw.number() % MISFIT_TRIES));
             for (int round = 0; round < 2; round++) {
                 for (UnaryOperator<SketchSettings> misfit : MISFITS) {
-                    int items = (script.number() + round) % MISFIT_TRIES == 2 ? 0 : 3;
+                    int items = (draw.number() + round) % MISFIT_TRIES == 2 ? 0 : 3;
                     SketchSettings other = misfit.apply(settings);
                     if (!other.equals(settings)) {
-                        script.then(Step.merge(other, choices.some(items, choices::plain)));
+                        script.then(Step.merge(other, script.some(items, script::plainItem)));
                     }
                 }
-                script.then(Step.add(choices.plain()), Step.merge(settings, List.of(choices.plain())));
+                script.then(Step.add(script.plainItem()), Step.merge(settings, List.of(script.plainItem())));
             }
         });
     }
 
     /** Many merges, many registers, and many bits. */
     public static Arbitrary<List<Step>> large() {
-        return Script.all("large merge", script -> {
-            Choices choices = script.choices();
-            if (script.number() == 0) {
+        return Script.all("large merge", (script, draw) -> {
+            if (draw.number() == 0) {
                 SketchSettings settings = script.begin(new SketchSettings(new Shape(2000, 2), 7, 9));
-                script.fillTo(Awkward.MANY, () -> script.then(Step.merge(settings, List.of(choices.plain()))));
+                script.fillTo(Awkward.MANY, () -> script.then(Step.merge(settings, List.of(script.plainItem()))));
             } else {
                 SketchSettings settings = script.begin(
-                        script.number() == 1
+                        draw.number() == 1
                                 ? Step.SMALL.withPrecision(16)
                                 : Step.SMALL.withShape(new Shape(270_001, 3)));
                 script.then(
-                        Step.add(choices.plain()),
-                        Step.mergeNoise(settings, choices.anyLong(), 0.5),
-                        Step.merge(settings, choices.some(20, choices::plain)));
+                        Step.add(script.plainItem()),
+                        Step.mergeNoise(settings, script.anyLong(), 0.5),
+                        Step.merge(settings, script.some(20, script::plainItem)));
             }
         });
     }

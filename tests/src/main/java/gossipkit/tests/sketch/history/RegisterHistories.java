@@ -25,55 +25,50 @@ public final class RegisterHistories {
 
     /** Few registers, which are hit again and again. Small filters fill up, and then take every item for an old one. */
     public static Arbitrary<List<Step>> ordinary() {
-        return Script.all("registers", script -> {
-            Draw draw = script.draw();
-            Choices choices = script.choices();
-            SketchSettings settings = script.begin(choices.settings());
+        return Script.all("registers", (script, draw) -> {
+            SketchSettings settings = script.begin(script.nextSettings());
             int precision = settings.precision();
             List<Integer> registers = draw.steps(3, () -> draw.below(1 << precision));
-            choices.oddPair(script.number()).forEach(item -> script.then(Step.add(item)));
+            script.oddPair(draw.number()).forEach(item -> script.then(Step.add(item)));
             script.fillTo(
                     14,
                     () -> script.then(
                             switch (draw.below(8)) {
-                                case 0 -> Step.ask(choices.plain());
-                                case 1 -> Step.add(choices.known());
-                                case 2, 3 -> Step.add(choices.plain());
-                                case 4 ->
-                                    Step.add(choices.ranked(
-                                            precision, draw.of(registers), awkwardRank(draw, precision)));
-                                default -> Step.add(choices.ranked(precision, draw.of(registers), draw.between(1, 9)));
+                                case 0 -> Step.ask(script.plainItem());
+                                case 1 -> Step.add(script.knownItem());
+                                case 2, 3 -> Step.add(script.plainItem());
+                                case 4 -> Step.add(script.ranked(draw.of(registers), awkwardRank(draw, precision)));
+                                default -> Step.add(script.ranked(draw.of(registers), draw.between(1, 9)));
                             }));
         });
     }
 
     /** For each precision: the registers at both ends and in the middle, and low and high ranks. */
     public static Arbitrary<List<Step>> everyPrecision() {
-        return Script.all("precisions", script -> {
-            Choices choices = script.choices();
-            int precision = 4 + script.number() % PRECISIONS;
-            script.begin(choices.settings().withPrecision(precision));
+        return Script.all("precisions", (script, draw) -> {
+            int precision = 4 + draw.number() % PRECISIONS;
+            script.begin(script.nextSettings().withPrecision(precision));
             int count = 1 << precision;
             int highest = Long.SIZE - precision;
             script.then(
-                    Step.add(choices.ranked(precision, 1, 1)),
-                    Step.add(choices.ranked(precision, count / 2 - 1, highest - 1)),
-                    Step.add(choices.ranked(precision, count / 2, highest)),
-                    Step.add(choices.ranked(precision, count - 1, script.draw().of(1, highest))),
-                    Step.add(choices.ranked(precision, 0, script.draw().of(2, highest))));
-            script.fillTo(9, () -> script.then(Step.add(choices.plain())));
+                    Step.add(script.ranked(1, 1)),
+                    Step.add(script.ranked(count / 2 - 1, highest - 1)),
+                    Step.add(script.ranked(count / 2, highest)),
+                    Step.add(script.ranked(count - 1, draw.of(1, highest))),
+                    Step.add(script.ranked(0, draw.of(2, highest))));
+            script.fillTo(9, () -> script.then(Step.add(script.plainItem())));
         });
     }
 
     /** Every rank in a register of its own, twice over; and a long life. */
     public static Arbitrary<List<Step>> everyRank() {
-        return Script.all("ranks", script -> {
-            int precision = script.number() == 0 ? 7 : 11;
-            script.begin(new SketchSettings(new Shape(300, 2), script.choices().anySalt(), precision));
-            if (script.number() == 0) {
+        return Script.all("ranks", (script, draw) -> {
+            int precision = draw.number() == 0 ? 7 : 11;
+            script.begin(new SketchSettings(new Shape(300, 2), script.anySalt(), precision));
+            if (draw.number() == 0) {
                 for (int register = 0; register < 1 << precision; register++) {
                     int rank = 1 + register % (Long.SIZE - precision);
-                    script.then(Step.add(script.choices().ranked(precision, register, rank)));
+                    script.then(Step.add(script.ranked(register, rank)));
                 }
             } else {
                 Item.numbered("item", Awkward.SIZES.get(Awkward.SIZES.size() - 1))

@@ -4,7 +4,6 @@ import static gossipkit.tests.sketch.model.Sizing.LN2;
 
 import gossipkit.sketch.Shape;
 import gossipkit.tests.Awkward;
-import gossipkit.tests.Draw;
 import gossipkit.tests.sketch.model.Step;
 import java.util.List;
 import net.jqwik.api.Arbitrary;
@@ -29,18 +28,16 @@ public final class SizeHistories {
 
     /** Any numbers, in sketches with any settings. In the last two, the sketch has items, and must keep them. */
     public static Arbitrary<List<Step>> ordinary() {
-        return Script.all("size", script -> {
-            Draw draw = script.draw();
-            Choices choices = script.choices();
-            script.begin(choices.settings());
-            double rate = RATES.get(script.number() % RATES.size());
+        return Script.all("size", (script, draw) -> {
+            script.begin(script.nextSettings());
+            double rate = RATES.get(draw.number() % RATES.size());
             script.then(Step.size(1, rate), Step.size(2, rate), Step.size(0, rate));
             script.fillTo(30, () -> {
-                long items = draw.oneIn(2) ? draw.between(1, 20) : (long) choices.anyMagnitude(1, 2e7);
-                double other = choices.anyMagnitude(LEAST_RATE, MOST_RATE);
+                long items = draw.oneIn(2) ? draw.between(1, 20) : (long) script.anyMagnitude(1, 2e7);
+                double other = script.anyMagnitude(LEAST_RATE, MOST_RATE);
                 script.then(Step.size(items, rate), Step.size(items, other), Step.size(items + 1, other));
-                if (script.number() >= TRIES - 2) {
-                    script.then(Step.add(choices.plain()), Step.ask(choices.known()));
+                if (draw.number() >= TRIES - 2) {
+                    script.then(Step.add(script.plainItem()), Step.ask(script.knownItem()));
                 }
             });
         });
@@ -48,9 +45,8 @@ public final class SizeHistories {
 
     /** Sizes next to the borders of rounding, next to the limit, and far beyond it. */
     public static Arbitrary<List<Step>> borders() {
-        return Script.all("borders of size", script -> {
-            Draw draw = script.draw();
-            long items = (long) script.choices().anyMagnitude(10, 500_000);
+        return Script.all("borders of size", (script, draw) -> {
+            long items = (long) script.anyMagnitude(10, 500_000);
             long bits = items * draw.between(2, 30) + draw.below(10);
             script.then(wanting(items, bits - NEAR), wanting(items, bits + NEAR));
             // With these bits, S2 gives a whole number and a half, as nearly as it can.
@@ -60,7 +56,7 @@ public final class SizeHistories {
             for (int beyond = -1; beyond <= 1; beyond++) {
                 script.then(wanting(many, Shape.MAX_BITS + beyond - 0.5));
             }
-            double rate = RATES.get(script.number() % RATES.size());
+            double rate = RATES.get(draw.number() % RATES.size());
             Awkward.NUMBERS.forEach(number -> script.then(Step.size(number, rate)));
             script.then(Step.size(3_000_000, rate), Step.size(30_000_000, rate), Step.size(Long.MAX_VALUE, rate));
             for (int beyond = -1; beyond <= 1; beyond++) {
