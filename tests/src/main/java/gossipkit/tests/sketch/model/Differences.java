@@ -16,28 +16,23 @@ public final class Differences {
     /** @throws RuleBroken if the two filters are not equal */
     public static void demandEqual(String rule, String what, Filter expected, Filter found) {
         if (expected == null || !expected.equals(found)) {
-            throw between(rule, what, expected, found, List.of(), "");
+            throw between(rule, what, expected, found, Map.of(), "");
         }
     }
 
     /** @throws RuleBroken if the two are not equal */
     public static void demandEqual(String rule, String what, Registers expected, Registers found) {
         if (expected == null || !expected.equals(found)) {
-            throw between(rule, what, expected, found, List.of(), "");
+            throw between(rule, what, expected, found, Map.of(), "");
         }
     }
 
     /**
-     * @param context further rows of the drawing, each with its label
+     * @param rows further rows of the drawing, each with its label
      * @param notes lines between the message and the drawing, each after a line break
      */
     static RuleBroken between(
-            String rule,
-            String what,
-            Filter expected,
-            Filter found,
-            List<Map.Entry<String, Contents>> context,
-            String notes) {
+            String rule, String what, Filter expected, Filter found, Map<String, Contents> rows, String notes) {
         if (expected == null) {
             return new RuleBroken(rule, "a filter", "null");
         }
@@ -47,7 +42,7 @@ public final class Differences {
         BitSet right = Contents.bitsOf(expected);
         BitSet actual = Contents.bitsOf(found);
         Drawing drawing = Drawing.ofBits(expected.shape().bits());
-        context.forEach(row -> drawing.row(row.getKey(), row.getValue().bits()));
+        rows.forEach((label, row) -> drawing.row(label, row.bits()));
         String picture =
                 drawing.row("expected", right).row("found", actual).marking(bit -> right.get(bit) != actual.get(bit));
         String summary = Texts.bits(actual) + " (missing: " + onlyIn(right, actual) + "; wrongly set: "
@@ -57,12 +52,7 @@ public final class Differences {
 
     /** Compares the registers that were found with the expected ones. */
     static RuleBroken between(
-            String rule,
-            String what,
-            Registers expected,
-            Registers found,
-            List<Map.Entry<String, Contents>> context,
-            String notes) {
+            String rule, String what, Registers expected, Registers found, Map<String, Contents> rows, String notes) {
         if (expected == null || found == null) {
             return new RuleBroken(rule, "registers", "null");
         }
@@ -72,7 +62,7 @@ public final class Differences {
         byte[] right = expected.ranks().toArray();
         byte[] actual = found.ranks().toArray();
         Drawing drawing = Drawing.ofRegisters(right.length);
-        context.forEach(row -> drawing.row(row.getKey(), row.getValue().ranks()));
+        rows.forEach((label, row) -> drawing.row(label, row.ranks()));
         String picture = drawing.row("expected", right)
                 .row("found", actual)
                 .marking(register -> right[register] != actual[register]);

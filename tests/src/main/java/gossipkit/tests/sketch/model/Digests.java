@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -84,7 +85,7 @@ public final class Digests {
         Contents right = Contents.of(settingsOf(last), hasher, items);
         if (!right.matches(last) && arePositionsRight(last, items)) {
             String what = "the digest of " + Texts.items(items) + " with " + Texts.kind(last);
-            stop(Differences.between("D1.positions", what, right.filter(), last, List.of(), ""));
+            stop(Differences.between("D1.positions", what, right.filter(), last, Map.of(), ""));
         }
     }
 
@@ -136,7 +137,7 @@ public final class Digests {
         }
         referee.note(
                 Task.FILTER.number(),
-                Differences.between("F2.add-sets-the-positions", "filter()", right, found, List.of(), ""));
+                Differences.between("F2.add-sets-the-positions", "filter()", right, found, Map.of(), ""));
         return false;
     }
 

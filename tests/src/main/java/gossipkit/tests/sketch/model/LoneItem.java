@@ -11,6 +11,7 @@ import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Subject;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -29,7 +30,7 @@ record LoneItem(SketchSettings settings, Hasher hasher, Bytes item) {
         }
         String rule = right.fits(found) ? clauseForBits(right.bits(), Contents.bitsOf(found)) : "F2.shape-and-salt";
         String notes = Texts.positions(settings.shape(), hash());
-        return Optional.of(Differences.between(rule, what("filter"), right.filter(), found, List.of(), notes));
+        return Optional.of(Differences.between(rule, what("filter"), right.filter(), found, Map.of(), notes));
     }
 
     /** H1, H2 or H3, if the item alone gives wrong registers. */
@@ -41,7 +42,7 @@ record LoneItem(SketchSettings settings, Hasher hasher, Bytes item) {
         }
         String rule = right.fits(found) ? clauseForRanks(found.ranks().toArray()) : "H3.zero-at-first";
         String notes = Texts.rank(settings.precision(), hash());
-        return Optional.of(Differences.between(rule, what("registers"), right.registers(), found, List.of(), notes));
+        return Optional.of(Differences.between(rule, what("registers"), right.registers(), found, Map.of(), notes));
     }
 
     /** Whether all its positions are among those bits (F3, D3). */

@@ -8,6 +8,7 @@ import gossipkit.sketch.Sketch;
 import gossipkit.sketch.SketchSettings;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.sketch.model.Step.Action;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,9 +27,10 @@ final class Model {
     private final SketchSettings settings;
     private final Hasher hasher;
     private final BiConsumer<Task, Supplier<RuleBroken>> findings;
+    /** The rows of a drawing that explain what the last step has changed. */
+    private final Map<String, Contents> rows = new LinkedHashMap<>();
+
     private Step last;
-    private Contents before;
-    private Contents given;
     private Contents expected;
 
     /** @param findings gets each finding as a supplier, because an explanation takes further calls */
@@ -43,10 +45,10 @@ final class Model {
     /** Makes the step's call, unless that is one for {@link Digests}. */
     void play(Step step) {
         last = step;
-        before = expected;
+        rows.clear();
         if (step.action() == Action.ADD) {
             sketch.add(step.item());
-            expected = expected.plus(Contents.of(settings, hasher, List.of(step.item())));
+            absorb("item", Contents.of(settings, hasher, List.of(step.item())));
         } else if (step.action() == Action.ASK) {
             ask(step.item());
         } else if (step.task() == Task.SIZE) {
@@ -58,6 +60,12 @@ final class Model {
         } else if (step.task() == Task.ESTIMATE) {
             estimate();
         }
+    }
+
+    private void absorb(String label, Contents more) {
+        rows.put("before", expected);
+        rows.put(label, more);
+        expected = expected.plus(more);
     }
 
     private void ask(Bytes item) {
@@ -76,7 +84,7 @@ final class Model {
     }
 
     private void merge(Step step) {
-        given = Given.by(step, hasher);
+        Contents given = Given.by(step, hasher);
         boolean fits = step.settings().equals(settings);
         if (sketch.merge(given.filter(), given.registers()) != fits) {
             String notes = "\nown       " + Texts.settings(settings) + "\ngiven     " + Texts.settings(step.settings());
@@ -88,7 +96,7 @@ final class Model {
                             !fits + notes));
         }
         if (fits) {
-            expected = expected.plus(given);
+            absorb("given", given);
         }
     }
 
@@ -103,19 +111,12 @@ final class Model {
     void lookAtFilter() {
         Filter found = sketch.filter();
         if (!expected.matches(found)) {
-            findings.accept(
-                    taskOfChange(Task.FILTER),
-                    () -> aloneAfterAdd(LoneItem::wrongPositions)
-                            .orElseGet(() -> Differences.between(
-                                    clauseOfChange(
-                                            "F2.add-sets-the-positions",
-                                            "F2.only-add-and-merge",
-                                            Differences.clauseOfMerge(expected.filter(), found)),
-                                    what("filter"),
-                                    expected.filter(),
-                                    found,
-                                    context(),
-                                    "")));
+            String ofMerge = Differences.clauseOfMerge(expected.filter(), found);
+            String clause = clauseOfChange("F2.add-sets-the-positions", "F2.only-add-and-merge", ofMerge);
+            reportChange(
+                    Task.FILTER,
+                    LoneItem::wrongPositions,
+                    () -> Differences.between(clause, what("filter"), expected.filter(), found, rows, ""));
             expected = expected.with(found);
         }
     }
@@ -123,16 +124,11 @@ final class Model {
     void lookAtRegisters() {
         Registers found = sketch.registers();
         if (!expected.matches(found)) {
-            findings.accept(
-                    taskOfChange(Task.REGISTERS),
-                    () -> aloneAfterAdd(LoneItem::wrongRank)
-                            .orElseGet(() -> Differences.between(
-                                    clauseOfChange("H3.the-higher-rank-stays", "H3.zero-at-first", "M2"),
-                                    what("registers"),
-                                    expected.registers(),
-                                    found,
-                                    context(),
-                                    "")));
+            String clause = clauseOfChange("H3.the-higher-rank-stays", "H3.zero-at-first", "M2");
+            reportChange(
+                    Task.REGISTERS,
+                    LoneItem::wrongRank,
+                    () -> Differences.between(clause, what("registers"), expected.registers(), found, rows, ""));
             expected = expected.with(found);
         }
     }
@@ -143,8 +139,10 @@ final class Model {
                 : Optional.empty();
     }
 
-    private Task taskOfChange(Task ofView) {
-        return last.task() == Task.MERGE ? Task.MERGE : ofView;
+    private void reportChange(
+            Task ofView, Function<LoneItem, Optional<RuleBroken>> examine, Supplier<RuleBroken> difference) {
+        Task blamed = last.task() == Task.MERGE ? Task.MERGE : ofView;
+        findings.accept(blamed, () -> aloneAfterAdd(examine).orElseGet(difference));
     }
 
     private String clauseOfChange(String ofAdd, String ofOtherCall, String ofMerge) {
@@ -165,16 +163,5 @@ final class Model {
             default -> hasMerged() ? "after the merge" : "unchanged by the call before";
         };
         return view + "() " + when;
-    }
-
-    private List<Map.Entry<String, Contents>> context() {
-        if (hasMerged()) {
-            return List.of(Map.entry("before", before), Map.entry("given", given));
-        }
-        return last.action() == Action.ADD
-                ? List.of(
-                        Map.entry("before", before),
-                        Map.entry("item", Contents.of(settings, hasher, List.of(last.item()))))
-                : List.of();
     }
 }
