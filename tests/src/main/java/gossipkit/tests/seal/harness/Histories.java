@@ -6,13 +6,12 @@ import gossipkit.tests.Draw;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.Trial;
 import gossipkit.tests.seal.harness.Move.Again;
-import gossipkit.tests.seal.harness.Move.Aged;
 import gossipkit.tests.seal.harness.Move.Burst;
 import gossipkit.tests.seal.harness.Move.ClockStart;
 import gossipkit.tests.seal.harness.Move.Cluster;
-import gossipkit.tests.seal.harness.Move.Copy;
 import gossipkit.tests.seal.harness.Move.Crowd;
 import gossipkit.tests.seal.harness.Move.Forge;
+import gossipkit.tests.seal.harness.Move.Kind;
 import gossipkit.tests.seal.harness.Move.MaxAge;
 import gossipkit.tests.seal.harness.Move.Message;
 import gossipkit.tests.seal.harness.Move.Neighbour;
@@ -56,20 +55,6 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     private static final Move SECOND = new Wait(1_000);
     private static final Move MOMENT = new Wait(100);
     private static final Move NEXT_OF_BOB = new Message(Scene.BOB, Leap.NEXT);
-
-    /** What a random history is mixed of. */
-    private enum Kind {
-        WAIT,
-        NEIGHBOUR,
-        AGE,
-        FORGE,
-        MESSAGE,
-        AGAIN,
-        COPY,
-        PAYLOAD,
-        BURST,
-        SEAL
-    }
 
     @Override
     public Arbitrary<List<Move>> get() {
@@ -127,20 +112,9 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
         boolean odd = draw.oneIn(2);
         moves.addAll(draw.steps(MESSAGES_MAX + draw.number() / 2, () -> {
             Kind kind = draw.of(mix);
-            int choice = choice(draw, kind, odd);
+            int choice = kind == Kind.BURST ? burst + 1 : choice(draw, kind, odd);
             int who = kind == Kind.NEIGHBOUR ? firstNeighbour + draw.below(3) : first + draw.below(origins);
-            return switch (kind) {
-                case WAIT -> new Wait(WAITS.get(choice));
-                case NEIGHBOUR -> new Neighbour(Parties.neighbour(who));
-                case AGE -> new Aged(Age.values()[choice]);
-                case FORGE -> new Forge(Forgery.values()[choice]);
-                case MESSAGE -> new Message(Parties.origin(who), Leap.values()[choice]);
-                case AGAIN -> new Again(choice);
-                case COPY -> new Copy();
-                case PAYLOAD -> new Saying(Payload.values()[choice]);
-                case BURST -> new Burst(Parties.origin(who), burst + 1);
-                case SEAL -> new Sealing(1);
-            };
+            return new Row(kind.name(), who, choice).move();
         }));
         return moves;
     }
@@ -153,7 +127,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
             case FORGE -> draw.below(Forgery.values().length);
             case PAYLOAD -> draw.below(Payload.HUGE.ordinal());
             case MESSAGE -> draw.below(draw.oneIn(2) ? USUAL : odd ? leaps : leaps - USUAL);
-            case BURST, SEAL -> 0;
+            case SEAL -> 1;
             default -> draw.below(USUAL);
         };
     }

@@ -241,7 +241,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
         return new Row(kind.name(), who, choice).move();
     }
 
-    /** The kinds of moves in the checks and tokens of release 1.1.0. */
+    /** The kinds of {@link Row}s. The checks and tokens of release 1.1.0 hold their names. */
     enum Kind {
         WINDOW,
         MAX_AGE,

@@ -3,7 +3,7 @@ package gossipkit.tests.seal.harness;
 import gossipkit.tests.Awkward;
 import java.util.List;
 
-/** A move as the replay tokens and checks of earlier releases hold it. */
+/** A move in numbers, as random histories draw it, and as the replay tokens and checks of earlier releases hold it. */
 public record Row(String kind, int who, int choice) {
 
     Move move() {
