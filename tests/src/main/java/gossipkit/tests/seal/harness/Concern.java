@@ -1,6 +1,5 @@
 package gossipkit.tests.seal.harness;
 
-import gossipkit.tests.RuleBroken;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -23,13 +22,6 @@ public enum Concern {
     Concern(int task, String... rules) {
         this.task = task;
         this.rules = List.of(rules);
-    }
-
-    static Concern of(RuleBroken broken) {
-        return Stream.of(values())
-                .filter(one -> one.rules.contains(broken.rule()))
-                .findFirst()
-                .orElseThrow();
     }
 
     /** The concern that lists the rule; robustness if none does. */

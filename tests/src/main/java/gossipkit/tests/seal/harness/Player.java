@@ -59,7 +59,7 @@ final class Player {
                 first(MaxAge.class).map(MaxAge::millis).map(Duration::ofMillis).orElse(usual.maxAge()),
                 first(PeerRate.class).map(PeerRate::tokens).orElse(usual.peerRate()),
                 first(TotalRate.class).map(TotalRate::tokens).orElse(usual.totalRate()));
-        scene = Scene.begin(
+        scene = new Scene(
                 config,
                 all(Message.class)
                         .map(Message::origin)
@@ -133,6 +133,6 @@ final class Player {
         lastBrought = forgery.of(genuine, neighbour, scene);
         forgery = Forgery.NONE;
         gate.judge(neighbour, lastBrought)
-                .ifPresent(broken -> referee.stop(Concern.of(broken).task(), broken));
+                .ifPresent(broken -> referee.stop(Concern.ofRule(broken.rule()).task(), broken));
     }
 }

@@ -43,24 +43,18 @@ public final class Scene {
     /** Most messages come as soon as they are signed: this saves verifying them. */
     private Sealed lastGenuine;
 
-    private Scene(SealConfig config, List<String> members, long beginMillis) {
+    /** Begins a scene with more members than the four, and a clock that shows that time. */
+    Scene(SealConfig config, List<String> more, long beginMillis) {
         this.config = config;
-        this.members = members;
+        this.members = Stream.concat(MEMBERS.stream(), more.stream()).toList();
         this.time = new Time(beginMillis);
         this.tale = new Tale(header(config, beginMillis), time);
+        Subject.began(tale);
     }
 
     /** A new scene, which the report draws if the check fails. */
     public static Scene begin(SealConfig config) {
-        return begin(config, List.of(), Time.USUAL_BEGIN_MILLIS);
-    }
-
-    /** The same with more members, and a clock that shows that time. */
-    static Scene begin(SealConfig config, List<String> more, long beginMillis) {
-        Scene scene =
-                new Scene(config, Stream.concat(MEMBERS.stream(), more.stream()).toList(), beginMillis);
-        Subject.began(scene.tale);
-        return scene;
+        return new Scene(config, List.of(), Time.USUAL_BEGIN_MILLIS);
     }
 
     /** Without this, a gate that always says the same would pass: its runs end at a mistake of another concern. */

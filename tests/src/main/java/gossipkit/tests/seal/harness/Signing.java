@@ -40,14 +40,14 @@ public record Signing(List<Field> fields, boolean counted) {
             return switch (this) {
                 case CLUSTER -> bytes(Bytes.utf8(cluster), counted);
                 case ORIGIN -> bytes(Bytes.utf8(message.origin()), counted);
-                case NUMBER ->
-                    ByteBuffer.allocate(Long.BYTES).putLong(message.number()).array();
-                case TIME ->
-                    ByteBuffer.allocate(Long.BYTES)
-                            .putLong(message.timeMillis())
-                            .array();
+                case NUMBER -> bytes(message.number());
+                case TIME -> bytes(message.timeMillis());
                 case PAYLOAD -> bytes(message.payload(), counted);
             };
+        }
+
+        private static byte[] bytes(long number) {
+            return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
         }
 
         private static byte[] bytes(Bytes bytes, boolean counted) {

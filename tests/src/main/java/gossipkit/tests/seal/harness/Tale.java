@@ -57,7 +57,8 @@ final class Tale implements Run {
         events.add(() -> {
             Source real = source.get();
             String label = (real.forged() ? "forged " : "") + message.number();
-            Claim claim = new Claim(message.origin(), "says " + text(message) + " -> " + answer + real.remark(), false);
+            String words = "says " + text(message.payload()) + " -> " + answer + real.remark();
+            Claim claim = new Claim(message.origin(), words, false);
             Message told = new Message("Sealed", label, List.of(claim), List.of(), true, false);
             return new Event.Sent(at, number, from, Optional.of(to), told);
         });
@@ -83,10 +84,6 @@ final class Tale implements Run {
     }
 
     /** {@code "node3 leaves"}; a payload that is long or no text is told by its size. */
-    static String text(Sealed message) {
-        return text(message.payload());
-    }
-
     static String text(Bytes payload) {
         String text = new String(payload.toArray(), StandardCharsets.UTF_8);
         return payload.size() <= TEXT_BYTES_MAX && Bytes.utf8(text).equals(payload)

@@ -52,7 +52,8 @@ public final class Traffic {
      */
     public static void demand(Referee referee, SealConfig config, long lowest, List<Delivery> deliveries) {
         new Traffic(config, lowest).firstMistake(deliveries).ifPresent(wrong -> {
-            referee.note(gossipkit.tests.seal.harness.Concern.of(wrong).task(), wrong);
+            int task = gossipkit.tests.seal.harness.Concern.ofRule(wrong.rule()).task();
+            referee.note(task, wrong);
             Scene.demandBasics();
         });
     }
