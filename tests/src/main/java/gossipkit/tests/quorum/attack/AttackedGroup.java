@@ -1,6 +1,7 @@
 package gossipkit.tests.quorum.attack;
 
 import static gossipkit.tests.Demands.demand;
+import static gossipkit.tests.quorum.model.QuorumWords.role;
 
 import gossipkit.net.Address;
 import gossipkit.net.Bytes;
@@ -20,11 +21,10 @@ import gossipkit.tests.protocol.Nodes;
 import gossipkit.tests.protocol.Protocol;
 import gossipkit.tests.protocol.Roles;
 import gossipkit.tests.quorum.attack.Outcome.Broadcast;
+import gossipkit.tests.quorum.history.Setting.Size;
 import gossipkit.tests.quorum.model.Certificates;
-import gossipkit.tests.quorum.model.History;
 import gossipkit.tests.quorum.model.QuorumProtocol;
 import gossipkit.tests.quorum.model.QuorumWords;
-import gossipkit.tests.story.Names;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,21 +53,13 @@ final class AttackedGroup {
     AttackedGroup(Attack attack) {
         this.attack = attack;
         this.random = new SplittableRandom(Subject.seedFor("attack " + attack.text()));
-        List<Address> addresses =
-                IntStream.rangeClosed(1, attack.size()).mapToObj(Nodes::address).toList();
-        Group group =
-                new Group(NAME, addresses, attack.faults(), History.USUAL_MAX_BROADCASTS, History.USUAL_MAX_PAYLOAD);
+        Group group = new Size(attack.size(), attack.faults()).usualGroup();
         Protocol<Quorum> protocol =
-                QuorumProtocol.of(group, self -> certificate(addresses.indexOf(self) + 1, 0), Subject::make);
+                QuorumProtocol.of(group, self -> certificate(group.members().indexOf(self) + 1, 0), Subject::make);
         members = new ManualGroup<>(
                 protocol.withSettings(protocol.settings() + role("faulty", liars()) + role("strangers", strangers())),
                 attack.size() + attack.strangers(),
                 Roles.honest().played(IntStream.concat(liars(), strangers()).toArray()));
-    }
-
-    private static String role(String title, IntStream nodes) {
-        List<String> names = nodes.mapToObj(Nodes::name).toList();
-        return names.isEmpty() ? "" : "; " + title + ": " + Names.of(names);
     }
 
     /** A good certificate of that member or stranger. Edition 0 is its usual one. */

@@ -1,5 +1,6 @@
 package gossipkit.tests.quorum.history;
 
+import gossipkit.quorum.Group;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,11 @@ public sealed interface Setting extends Move {
         static final Size USUAL = new Size(4, 1);
 
         private static final int SMALL_MAX = 10;
+
+        /** A group of this size, with the usual name, addresses and limits. */
+        public Group usualGroup() {
+            return new Setup(List.of(this)).group();
+        }
 
         @Override
         public List<Move> simpler() {

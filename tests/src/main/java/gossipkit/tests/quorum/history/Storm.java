@@ -26,7 +26,6 @@ import gossipkit.tests.quorum.model.Call.Wait;
 import gossipkit.tests.quorum.model.Certificates;
 import gossipkit.tests.quorum.model.QuorumProtocol;
 import gossipkit.tests.quorum.model.QuorumWords;
-import gossipkit.tests.story.Names;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,16 +85,9 @@ public final class Storm {
     }
 
     private String roles(int all) {
-        return role("; lapsing: ", sound, running) + role("; liars: ", running, size) + role("; stranger: ", size, all);
-    }
-
-    private static String role(String title, int after, int last) {
-        return after == last
-                ? ""
-                : title
-                        + Names.of(IntStream.rangeClosed(after + 1, last)
-                                .mapToObj(Nodes::name)
-                                .toList());
+        return QuorumWords.role("lapsing", IntStream.rangeClosed(sound + 1, running))
+                + QuorumWords.role("liars", IntStream.rangeClosed(running + 1, size))
+                + QuorumWords.role("stranger", IntStream.rangeClosed(size + 1, all));
     }
 
     private Certificate certificateOf(Address member) {

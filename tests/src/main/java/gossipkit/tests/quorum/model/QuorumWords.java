@@ -13,6 +13,7 @@ import gossipkit.tests.quorum.model.Call.Arrival;
 import gossipkit.tests.quorum.model.Call.Broadcast;
 import gossipkit.tests.story.Event;
 import gossipkit.tests.story.Message;
+import gossipkit.tests.story.Names;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -79,6 +80,12 @@ public record QuorumWords(String group) implements TracedRun.Words {
     /** {@code Deliver x in node2#0}. */
     public static String text(Deliver deliver) {
         return "Deliver " + text(deliver.payload()) + " in " + text(deliver.slot());
+    }
+
+    /** {@code "; liars: node4, node5"} for the header of a diagram; empty if nobody has the role. */
+    public static String role(String title, IntStream nodes) {
+        List<String> names = nodes.mapToObj(Nodes::name).toList();
+        return names.isEmpty() ? "" : "; " + title + ": " + Names.of(names);
     }
 
     static String capitalised(Enum<?> word) {

@@ -1,12 +1,5 @@
 package gossipkit.tests.quorum.simulation;
 
-import gossipkit.net.Address;
-import gossipkit.quorum.Group;
-import gossipkit.tests.protocol.Nodes;
-import gossipkit.tests.quorum.model.History;
-import java.util.List;
-import java.util.stream.IntStream;
-
 /**
  * The options of {@code simulate} for this lab.
  *
@@ -35,11 +28,5 @@ public record GroupSettings(int faults, int liars) {
                     + " members, and there are " + members + "; choose at most " + tolerated + ", or more nodes");
         }
         return faults == AS_MANY_AS_LIARS ? new GroupSettings(Math.min(Math.max(1, liars), tolerated), liars) : this;
-    }
-
-    Group group(int members) {
-        List<Address> addresses =
-                IntStream.rangeClosed(1, members).mapToObj(Nodes::address).toList();
-        return new Group(TwoStories.GROUP, addresses, faults, History.USUAL_MAX_BROADCASTS, History.USUAL_MAX_PAYLOAD);
     }
 }

@@ -1,11 +1,13 @@
 package gossipkit.tests.quorum.simulation;
 
+import gossipkit.quorum.Group;
 import gossipkit.quorum.Quorum;
 import gossipkit.sim.Cluster;
 import gossipkit.sim.ProtocolAdapter;
 import gossipkit.sim.SimulationSettings;
 import gossipkit.tests.TracedRun;
 import gossipkit.tests.protocol.Roles;
+import gossipkit.tests.quorum.history.Setting.Size;
 import gossipkit.tests.quorum.model.QuorumProtocol;
 import gossipkit.tests.quorum.model.QuorumWords;
 import gossipkit.tests.simulation.Board;
@@ -77,9 +79,10 @@ public final class QuorumSimulation implements SimulatedLab<Quorum> {
     @Override
     public ProtocolAdapter<Quorum> adapter(Record settings, int members, Maker maker) {
         GroupSettings own = (GroupSettings) settings;
+        Group group = new Size(members, own.faults()).usualGroup();
         return Roles.honest()
                 .played(IntStream.rangeClosed(1, own.liars()).toArray())
-                .applyTo(QuorumProtocol.of(own.group(members), TwoStories::certificateOf, maker));
+                .applyTo(QuorumProtocol.of(group, TwoStories::certificateOf, maker));
     }
 
     @Override
