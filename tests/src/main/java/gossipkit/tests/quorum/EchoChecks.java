@@ -3,19 +3,17 @@ package gossipkit.tests.quorum;
 import static gossipkit.tests.quorum.history.Message.propose;
 import static gossipkit.tests.quorum.history.Move.broadcast;
 
-import gossipkit.quorum.Quorum;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.Demands;
 import gossipkit.tests.Trial;
-import gossipkit.tests.protocol.LoneMember;
+import gossipkit.tests.protocol.Actions;
 import gossipkit.tests.quorum.history.Histories;
 import gossipkit.tests.quorum.history.Move;
 import gossipkit.tests.quorum.history.Payload;
 import gossipkit.tests.quorum.history.Scene;
 import gossipkit.tests.quorum.history.Setting.Size;
 import gossipkit.tests.quorum.model.Mismatch.Aspect;
-import gossipkit.tests.quorum.model.Player;
 import gossipkit.tests.quorum.model.Task;
 import java.util.List;
 import net.jqwik.api.Arbitrary;
@@ -57,10 +55,7 @@ public class EchoChecks {
     }
 
     private static List<List<?>> run(Scene scene) {
-        LoneMember<Quorum> member = scene.start();
-        return scene.history().calls().stream()
-                .<List<?>>map(call -> Player.call(member, call).all())
-                .toList();
+        return scene.playOn(scene.start()).stream().<List<?>>map(Actions::all).toList();
     }
 
     @Property(tries = Trial.CARELESS_TRIES)

@@ -17,7 +17,6 @@ import gossipkit.tests.quorum.history.Scene;
 import gossipkit.tests.quorum.history.Setting.MaxBroadcasts;
 import gossipkit.tests.quorum.model.History;
 import gossipkit.tests.quorum.model.Mismatch.Aspect;
-import gossipkit.tests.quorum.model.Player;
 import gossipkit.tests.quorum.model.Task;
 import java.util.List;
 import java.util.OptionalLong;
@@ -74,14 +73,9 @@ public class FloodChecks {
 
     private static OptionalLong flood(LoneMember<Quorum> member, int firstNumber, int slots) {
 
-        Message first = propose(2).numbered(firstNumber);
-        Scene.of(
-                        first.inEach(slots),
-                        first.as(Kind.ECHO).inEach(slots),
-                        first.as(Kind.READY).inEach(slots))
-                .history()
-                .calls()
-                .forEach(call -> Player.call(member, call));
+        for (Kind kind : Kind.values()) {
+            Scene.of(propose(2).as(kind).numbered(firstNumber).inEach(slots)).playOn(member);
+        }
         return HeldObjects.of(member.member());
     }
 

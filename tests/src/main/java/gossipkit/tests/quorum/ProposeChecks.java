@@ -13,7 +13,6 @@ import gossipkit.tests.quorum.history.Move;
 import gossipkit.tests.quorum.history.Payload;
 import gossipkit.tests.quorum.history.Scene;
 import gossipkit.tests.quorum.history.Setting.MaxBroadcasts;
-import gossipkit.tests.quorum.model.Call;
 import gossipkit.tests.quorum.model.Mismatch.Aspect;
 import gossipkit.tests.quorum.model.Player;
 import gossipkit.tests.quorum.model.Task;
@@ -61,17 +60,16 @@ public class ProposeChecks {
     @Check(rules = "R1")
     void nullIsRefusedAndUsesNoNumber() {
         Scene scene = Scene.of(new MaxBroadcasts(2), broadcast(Payload.X));
-        Call call = scene.history().calls().get(0);
-        Actions usual = Player.call(scene.start(), call);
+        Actions usual = scene.playOn(scene.start()).get(0);
         LoneMember<Quorum> member = scene.start();
         member.demandRefused("broadcast(null)", called -> called.broadcast(null));
-        Actions first = Player.call(member, call);
+        Actions first = scene.playOn(member).get(0);
         Demands.demand(
                 "R1",
                 first.isSameAs(usual),
                 Player.text(member, usual) + ", as without broadcast(null)",
                 Player.text(member, first));
-        Player.call(member, call);
+        scene.playOn(member);
         member.demandRefused("broadcast(null), when no number is left,", called -> called.broadcast(null));
     }
 

@@ -32,11 +32,7 @@ final class Symptoms {
         static Answers to(List<Move> moves) {
             Scene scene = Scene.of(moves.toArray(Move[]::new));
             LoneMember<Quorum> member = scene.start();
-            return new Answers(
-                    member,
-                    scene.history().calls().stream()
-                            .map(call -> Player.call(member, call))
-                            .toList());
+            return new Answers(member, scene.playOn(member));
         }
 
         boolean getsReady() {

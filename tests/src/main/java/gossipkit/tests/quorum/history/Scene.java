@@ -33,7 +33,7 @@ public final class Scene {
     /** Without this, a class that does nothing would pass the checks that other tasks are blamed in. */
     public static void demandBasics() {
         Scene first = of(broadcast(Payload.X));
-        Actions actions = Player.call(first.start(), first.history.calls().get(0));
+        Actions actions = first.playOn(first.start()).get(0);
         Demands.demand("B1.a-propose", !actions.all().isEmpty(), "a Propose from broadcast(x)", "nothing");
     }
 
@@ -63,6 +63,11 @@ public final class Scene {
     /** The member, before the first move. */
     public LoneMember<Quorum> start() {
         return Player.start(history);
+    }
+
+    /** Makes the calls without a model, and returns the actions of each. */
+    public List<Actions> playOn(LoneMember<Quorum> member) {
+        return history.calls().stream().map(call -> Player.call(member, call)).toList();
     }
 
     /** The group and the calls that the moves stand for. */
