@@ -42,13 +42,19 @@ final class Thresholds {
      *
      * @param decisive the message that brings about the step
      * @param needed how many such messages do
+     * @param stages the moves of the twist that stand in for the decisive message
      */
-    private record Goal(Message decisive, int needed) {}
+    private record Goal(Message decisive, int needed, List<Move> stages) {
+
+        Credential lastCredential() {
+            return ((Message) stages.get(stages.size() - 1)).credential();
+        }
+    }
 
     private final List<Move> moves = new ArrayList<>();
     private final List<Goal> goals = new ArrayList<>();
 
-    private Thresholds(Draw draw, int task, Size group) {
+    private Thresholds(Draw draw, int task, Size group, Twist twist) {
         int members = group.members();
         int faults = group.faults();
         moves.add(group);
@@ -66,33 +72,30 @@ final class Thresholds {
             int origin = goal == 0 || draw.oneIn(4) ? who : who + 1;
             Message decisive =
                     propose(origin).as(kinds.get(goal)).from(who).numbered(goal).saying(payload);
-            goals.add(new Goal(decisive, needed.get(goal)));
+            goals.add(new Goal(decisive, needed.get(goal), twist.moves().apply(decisive)));
         }
     }
 
     /** The twist comes when one vote is missing, from a sender that the member has heard before. */
     static List<Move> twistedLate(Draw draw, int task, Twist twist) {
-        Thresholds history = new Thresholds(draw, task, new Size(draw.between(4, 6), 1));
+        Thresholds history = new Thresholds(draw, task, new Size(draw.between(4, 6), 1), twist);
         if (task >= Task.ADMIT) {
             history.goals.forEach(goal -> history.moves.add(Twist.elsewhere(goal.decisive())));
         }
         history.goals.forEach(goal -> history.addEarlierVotes(goal, Credential.USUAL));
-        history.addStages(twist, 0, history.stages(twist));
-        return history.ended(twist);
+        history.addStages(0, history.stages());
+        return history.ended();
     }
 
     /** All but the last move of the twist come before anything else. */
     static List<Move> twistedEarly(Draw draw, int task, Twist twist) {
-        Thresholds history = new Thresholds(
-                draw,
-                task,
-                draw.of(List.of(new Size(3, 0), new Size(4, 1), new Size(4, 1), new Size(5, 1), new Size(7, 2))));
-        int last = history.stages(twist) - 1;
-        history.addStages(twist, 0, last);
-        history.goals.forEach(
-                goal -> history.addEarlierVotes(goal, lastMove(twist, goal).credential()));
-        history.addStages(twist, last, last + 1);
-        return history.ended(twist);
+        Size group = draw.of(List.of(new Size(3, 0), new Size(4, 1), new Size(4, 1), new Size(5, 1), new Size(7, 2)));
+        Thresholds history = new Thresholds(draw, task, group, twist);
+        int last = history.stages() - 1;
+        history.addStages(0, last);
+        history.goals.forEach(goal -> history.addEarlierVotes(goal, goal.lastCredential()));
+        history.addStages(last, last + 1);
+        return history.ended();
     }
 
     /** No twist, but all messages are changed. */
@@ -102,13 +105,8 @@ final class Thresholds {
                 .toList();
     }
 
-    private int stages(Twist twist) {
-        return twist.moves().apply(goals.get(0).decisive()).size();
-    }
-
-    private static Message lastMove(Twist twist, Goal goal) {
-        List<Move> all = twist.moves().apply(goal.decisive());
-        return (Message) all.get(all.size() - 1);
+    private int stages() {
+        return goals.get(0).stages().size();
     }
 
     private void addEarlierVotes(Goal goal, Credential credential) {
@@ -118,20 +116,20 @@ final class Thresholds {
     }
 
     /** All slots go through the twist in step, because a wait or a revocation is for all of them. */
-    private void addStages(Twist twist, int first, int end) {
+    private void addStages(int first, int end) {
         for (int stage = first; stage < end; stage++) {
             Set<Move> distinct = new LinkedHashSet<>();
             for (Goal goal : goals) {
-                distinct.add(twist.moves().apply(goal.decisive()).get(stage));
+                distinct.add(goal.stages().get(stage));
             }
             moves.addAll(distinct);
         }
     }
 
     /** One more vote decides if the twist has not, and must change nothing if it has. */
-    private List<Move> ended(Twist twist) {
+    private List<Move> ended() {
         for (Goal goal : goals.subList(1, goals.size())) {
-            moves.add(Twist.next(goal.decisive()).showing(lastMove(twist, goal).credential()));
+            moves.add(Twist.next(goal.decisive()).showing(goal.lastCredential()));
         }
         moves.add(broadcast(Payload.X));
         return moves;
