@@ -9,9 +9,10 @@ import gossipkit.tests.sketch.model.Step;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Provide;
 
 /** Histories of {@code merge}. They add plain items only, so that a rare crash in {@code add} costs no points here. */
-public final class MergeHistories {
+public abstract class MergeHistories {
 
     /** How many histories a check of {@link #ordinary} or {@link #noise} should take. */
     public static final int TRIES = 21;
@@ -52,9 +53,8 @@ public final class MergeHistories {
             new SketchSettings(new Shape(128, 4), (1L << 53) + 4, 5),
             new SketchSettings(new Shape(1001, 32), -1000, 6));
 
-    private MergeHistories() {}
-
     /** Merges of sketches that share items with this one, among other calls. */
+    @Provide
     public static Arbitrary<List<Step>> ordinary() {
         return Script.all("merge", (script, draw) -> {
             SketchSettings settings = script.begin(script.nextSettings());
@@ -77,6 +77,7 @@ public final class MergeHistories {
     }
 
     /** Random bits and ranks, also news in only the filter or only the registers. */
+    @Provide
     public static Arbitrary<List<Step>> noise() {
         return Script.all("noise", (script, draw) -> {
             SketchSettings settings = script.begin(script.nextSettings());
@@ -95,6 +96,7 @@ public final class MergeHistories {
     }
 
     /** Every kind of misfit: for a new sketch or a used one, with items or without. After them, a merge that fits. */
+    @Provide
     public static Arbitrary<List<Step>> misfits() {
         return Script.all("misfits", (script, draw) -> {
             SketchSettings settings = script.begin(TO_BE_MISSED.get(draw.number() % MISFIT_TRIES));
@@ -112,6 +114,7 @@ public final class MergeHistories {
     }
 
     /** Many merges, many registers, and many bits. */
+    @Provide
     public static Arbitrary<List<Step>> large() {
         return Script.all("large merge", (script, draw) -> {
             if (draw.number() == 0) {
