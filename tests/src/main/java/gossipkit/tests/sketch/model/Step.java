@@ -4,9 +4,12 @@ import gossipkit.net.Bytes;
 import gossipkit.sketch.Shape;
 import gossipkit.sketch.SketchSettings;
 import gossipkit.tests.Simplifiable;
+import gossipkit.tests.Tame;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * One step of a history. It makes sense after any others. The factories say what the components mean for each action.
@@ -19,6 +22,9 @@ public record Step(Action action, SketchSettings settings, List<Item> items, Lis
 
     /** The settings of the examples in the instructions, and of a history that does not begin with others. */
     public static final SketchSettings SMALL = new SketchSettings(new Shape(20, 3), 0, 4);
+
+    private static final List<Item> TAME_ITEMS = Item.named("cake", "soup", "tea");
+    private static final double TAME_RATE = 0.01;
 
     /** What a step does, and the task that writes the method which it calls. */
     public enum Action {
@@ -129,25 +135,94 @@ public record Step(Action action, SketchSettings settings, List<Item> items, Lis
         return new Step(action, settings, List.of(), List.of(), number, rate);
     }
 
+    /** Tamer steps have the items and the settings of the instructions, and less of all. */
     @Override
     public List<Step> simpler() {
-        return new TamerSteps(this).simpler();
+        List<Step> steps = new ArrayList<>();
+        if (task() == Task.MERGE && action != Action.MERGE_ITEMS) {
+            steps.add(merge(settings, TAME_ITEMS.subList(0, 1)));
+        }
+        fewer(asked).forEach(less -> steps.add(withItems(items, less)));
+        if (task() != Task.FILTER) {
+            fewer(items).forEach(less -> steps.add(withItems(less, asked)));
+        }
+        if (hasCount()) {
+            Tame.below(number, 1).forEach(less -> steps.add(withNumbers(less, rate)));
+        }
+        if (hasOddRate()) {
+            steps.add(withNumbers(number, TAME_RATE));
+        }
+        return steps;
+    }
+
+    boolean hasCount() {
+        return task() == Task.SIZE || task() == Task.DIGEST;
+    }
+
+    boolean hasOddRate() {
+        return (action == Action.SIZE || action == Action.DIGEST) && rate != TAME_RATE;
+    }
+
+    private static List<List<Item>> fewer(List<Item> items) {
+        List<List<Item>> lists = new ArrayList<>();
+        for (int size : Tame.fewer(items.size(), 0)) {
+            lists.add(List.copyOf(items.subList(0, size)));
+            lists.add(List.copyOf(items.subList(items.size() - size, items.size())));
+        }
+        return lists;
     }
 
     @Override
     public List<UnaryOperator<Step>> tamings() {
-        return new TamerSteps(this).tamings();
+        List<UnaryOperator<Step>> tamings = new ArrayList<>();
+        Stream.of(
+                        settings.withSalt(SMALL.salt()),
+                        settings.withShape(SMALL.shape()),
+                        settings.withPrecision(SMALL.precision()))
+                .filter(tame -> !tame.equals(settings))
+                .forEach(tame ->
+                        tamings.add(other -> other.settings().equals(settings) ? other.withSettings(tame) : other));
+        oddItems()
+                .limit(TAME_ITEMS.size())
+                .forEach(item -> TAME_ITEMS.forEach(tame -> tamings.add(other ->
+                        other.withItems(replaced(other.items(), item, tame), replaced(other.asked(), item, tame)))));
+        return tamings;
+    }
+
+    Stream<Item> oddItems() {
+        return Stream.concat(items.stream(), asked.stream()).filter(item -> !TAME_ITEMS.contains(item));
+    }
+
+    private static List<Item> replaced(List<Item> items, Item odd, Item tame) {
+        return items.stream()
+                .map(item -> item.bytes().equals(odd.bytes()) ? tame : item)
+                .toList();
+    }
+
+    /** At most an eighth of the registers next to the border may hold 0. */
+    private Step withSettings(SketchSettings tame) {
+        boolean border = action == Action.MERGE_BELOW_BORDER || action == Action.MERGE_ABOVE_BORDER;
+        long fitted = border ? Math.min(number, (1 << tame.precision()) / 8) : number;
+        return new Step(action, tame, items, asked, fitted, rate);
+    }
+
+    private Step withItems(List<Item> newItems, List<Item> newAsked) {
+        return new Step(action, settings, newItems, newAsked, number, rate);
+    }
+
+    private Step withNumbers(long newNumber, double newRate) {
+        return new Step(action, settings, items, asked, newNumber, newRate);
     }
 
     @Override
     public Optional<String> awkward() {
-        return new TamerSteps(this).awkward();
+        return Texts.awkward(this);
     }
 
     /** Stands for {@code simpler()} in a check of release 1.1.0: a step with half as many numbered items. */
     @Deprecated(since = "1.2.0")
     public Step halved() {
-        return task() == Task.DIGEST ? new Step(action, settings, items, asked, number / 2, rate) : this;
+        return task() == Task.DIGEST ? withNumbers(number / 2, rate) : this;
     }
 
     Task task() {

@@ -7,8 +7,10 @@ import gossipkit.sketch.Registers;
 import gossipkit.sketch.Shape;
 import gossipkit.sketch.SketchSettings;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -19,6 +21,8 @@ public final class Texts {
     private static final Pattern WORD = Pattern.compile("\\w{1,12}");
     private static final int LISTED_MAX = 8;
     private static final int HEX_DIGITS_MAX = 16;
+    /** A number of items up to this needs no remark. */
+    private static final int USUAL_MAX = 100;
 
     private Texts() {}
 
@@ -36,7 +40,7 @@ public final class Texts {
                 : "0x.." + hex.substring(hex.length() - 4) + " (" + item.size() + " bytes)";
     }
 
-    static boolean isWord(Bytes item) {
+    private static boolean isWord(Bytes item) {
         return WORD.matcher(text(item)).matches();
     }
 
@@ -126,5 +130,37 @@ public final class Texts {
         List<String> shown = all.stream().limit(LISTED_MAX).map(String::valueOf).toList();
         return String.join(", ", shown)
                 + (all.size() > LISTED_MAX ? " and " + (all.size() - LISTED_MAX) + " more" : "");
+    }
+
+    /** What sets a step apart from the examples in the instructions. */
+    static Optional<String> awkward(Step step) {
+        List<String> parts = new ArrayList<>();
+        SketchSettings settings = step.settings();
+        if (step.action() == Step.Action.BEGIN) {
+            if (!settings.shape().equals(Step.SMALL.shape())) {
+                parts.add("a filter of " + settings.shape());
+            }
+            if (settings.salt() != Step.SMALL.salt()) {
+                parts.add("the salt " + settings.salt());
+            }
+            if (settings.precision() != Step.SMALL.precision()) {
+                parts.add("precision " + settings.precision());
+            }
+        }
+        step.oddItems()
+                .flatMap(item -> item.chosen().stream())
+                .findFirst()
+                .ifPresent(hash -> parts.add("the hash " + hash));
+        step.oddItems()
+                .filter(item -> !isWord(item.bytes()))
+                .findFirst()
+                .ifPresent(item -> parts.add("the item " + item(item.bytes())));
+        if (step.hasCount() && step.number() > USUAL_MAX) {
+            parts.add(step.number() + " items");
+        }
+        if (step.hasOddRate()) {
+            parts.add("the rate " + step.rate());
+        }
+        return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", parts));
     }
 }
