@@ -75,13 +75,13 @@ final class Diagnosis {
 
     private String ofFalseReplay() {
         Predicate<Arrival> accepted = one -> one.due() == Verdict.ACCEPTED;
-        if (control(only(one -> one.due() != Verdict.FORGED)) != said) {
+        if (changesWithOnly(one -> one.due() != Verdict.FORGED)) {
             return "A6.a-forgery-leaves-nothing";
-        } else if (control(only(accepted)) != said) {
+        } else if (changesWithOnly(accepted)) {
             return "A6.a-refusal-leaves-nothing";
-        } else if (control(only(accepted.and(this::isOfSameOrigin))) != said) {
+        } else if (changesWithOnly(accepted.and(this::isOfSameOrigin))) {
             return "A3.each-origin";
-        } else if (rules.accepted(last.message().origin()).isEmpty() || control(List.of(last)) == said) {
+        } else if (rules.accepted(last.message().origin()).isEmpty() || !changesWithOnly(one -> false)) {
             return "A3.first-is-new";
         }
         return last.message().number() > rules.accepted(last.message().origin()).last()
@@ -90,24 +90,25 @@ final class Diagnosis {
     }
 
     private String ofMissedReplay() {
-        SealConfig ample = config.withPeerRate(AMPLE_RATE).withTotalRate(AMPLE_RATE);
         List<Arrival> run = only(one -> one.due() == Verdict.ACCEPTED);
         run.set(run.size() - 1, last.with(scene.signedBy(last.message().origin(), last.message())));
-        if (said != Verdict.ACCEPTED && play(ample, run) == Verdict.REPLAYED) {
+        if (said != Verdict.ACCEPTED && isReplayed(run)) {
             return "A3.before-token-and-signature";
         } else if (last.message().origin().equals(rules.self())) {
             return "A3.own-message";
-        } else if (play(ample, run) == Verdict.REPLAYED) {
+        } else if (isReplayed(run)) {
             return "A3.whatever-was-refused";
-        } else if (play(
-                        ample,
-                        run.stream().map(one -> one.broughtBy(last.from())).toList())
-                == Verdict.REPLAYED) {
+        } else if (isReplayed(
+                run.stream().map(one -> one.broughtBy(last.from())).toList())) {
             return "A7";
-        } else if (play(ample, run.stream().filter(this::isOfSameOrigin).toList()) == Verdict.REPLAYED) {
+        } else if (isReplayed(run.stream().filter(this::isOfSameOrigin).toList())) {
             return "A3.each-origin";
         }
         return rules.isBelowWindow(last.message()) ? "A3.below-the-window" : "A3.accepted-before";
+    }
+
+    private boolean isReplayed(List<Arrival> run) {
+        return play(config.withPeerRate(AMPLE_RATE).withTotalRate(AMPLE_RATE), run) == Verdict.REPLAYED;
     }
 
     private boolean isOfSameOrigin(Arrival one) {
@@ -118,15 +119,12 @@ final class Diagnosis {
         List<Arrival> paid = only(Arrival::isPaidFor);
         if (play(config, List.of(last)) == said) {
             return "L1.full-at-first";
-        } else if (control(only(one -> one.isPaidFor() || one.due() == Verdict.TOO_MUCH)) != said) {
+        } else if (changesWithOnly(one -> one.isPaidFor() || one.due() == Verdict.TOO_MUCH)) {
             return "L3.only-a-check-costs";
-        } else if (control(paid) != said) {
+        } else if (changesWithOnly(Arrival::isPaidFor)) {
             return "L3.both-or-neither";
         } else if (play(config.withTotalRate(AMPLE_RATE), paid) == said
-                && control(paid.stream()
-                                .filter(one -> one.from().equals(last.from()))
-                                .toList())
-                        != said) {
+                && changesWithOnly(one -> one.isPaidFor() && one.from().equals(last.from()))) {
             return "L2.a-bucket-for-each";
         }
         return paid.get(0).atMillis() < last.atMillis() ? "L1.tokens-come-back" : "L1.full-at-first";
@@ -163,9 +161,9 @@ final class Diagnosis {
         return run;
     }
 
-    /** The last verdict in a part of the run. */
-    private Verdict control(List<Arrival> part) {
-        return part.size() > earlier.size() ? said : play(config, part);
+    /** Whether the last verdict is another one after only those of the earlier messages. */
+    private boolean changesWithOnly(Predicate<Arrival> kept) {
+        return !earlier.stream().allMatch(kept) && play(config, only(kept)) != said;
     }
 
     private Verdict play(SealConfig settings, List<Arrival> run) {
