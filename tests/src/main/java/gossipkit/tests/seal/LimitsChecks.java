@@ -142,8 +142,7 @@ public class LimitsChecks {
     @Property(tries = 8)
     @Check(rules = {"A4", "L1", "L2", "L3"})
     void anyPace(@ForAll("pace") List<Delivery> messages) {
-        Traffic.demand(
-                Referee.ofRules("A4", "L1", "L2", "L3"), SealConfig.defaults().withTotalRate(4), 0, messages);
+        demandLimits(SealConfig.defaults().withTotalRate(4), messages);
     }
 
     @Provide
@@ -159,11 +158,7 @@ public class LimitsChecks {
     @Property(tries = 8)
     @Check(rules = {"A4", "L1", "L2", "L3"})
     void anyTraffic(@ForAll("traffic") List<Delivery> messages) {
-        Traffic.demand(
-                Referee.ofRules("A4", "L1", "L2", "L3"),
-                SealConfig.defaults().withPeerRate(2).withTotalRate(5),
-                0,
-                messages);
+        demandLimits(SealConfig.defaults().withPeerRate(2).withTotalRate(5), messages);
     }
 
     @Provide
@@ -180,5 +175,9 @@ public class LimitsChecks {
     @Check(rules = {"A4", "L1", "L2", "L3"})
     void anyHistory(@ForAll(supplier = Histories.class) List<Move> history) {
         Histories.demand(Concern.TOKENS, history);
+    }
+
+    private static void demandLimits(SealConfig config, List<Delivery> messages) {
+        Traffic.demand(Referee.ofRules("A4", "L1", "L2", "L3"), config, 0, messages);
     }
 }

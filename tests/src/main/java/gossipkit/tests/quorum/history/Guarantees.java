@@ -42,16 +42,10 @@ record Guarantees(Map<String, List<Deliver>> deliveries, Map<Slot, Bytes> propos
         boolean some = each.stream().anyMatch(List::isEmpty);
         switch (rule) {
             case "G1" -> {
-                forbid(
-                        "G1.no-duplication",
-                        each.stream().anyMatch(all -> all.size() > 1),
-                        "at most one delivery at each member",
-                        slot);
-                forbid(
-                        "G1.integrity",
-                        soundOrigin && payloads.stream().anyMatch(one -> !one.equals(truth)),
-                        "no delivery of what the origin did not broadcast",
-                        slot);
+                boolean repeated = each.stream().anyMatch(all -> all.size() > 1);
+                boolean invented = soundOrigin && payloads.stream().anyMatch(one -> !one.equals(truth));
+                forbid("G1.no-duplication", repeated, "at most one delivery at each member", slot);
+                forbid("G1.integrity", invented, "no delivery of what the origin did not broadcast", slot);
             }
             case "G2" -> forbid("G2", payloads.size() > 1, "the same payload at all sound members", slot);
             case "G3" -> forbid("G3.validity", truth != null && some, "a delivery at all sound members", slot);

@@ -143,14 +143,14 @@ final class LargeHistories {
         List<Move> moves = new ArrayList<>(
                 List.of(new Size(4, 0), new MaxBroadcasts(Integer.MAX_VALUE), new MaxPayload(Integer.MAX_VALUE)));
         IntStream.rangeClosed(1, 4)
-                .forEach(origin -> moves.addAll(List.of(ready(1).of(origin).inEach(4))));
+                .forEach(origin -> moves.add(ready(1).of(origin).inEach(4)));
         return moves;
     }
 
     /** node2 votes in many slots. The slots from before, and those of the flood, must keep their votes. */
     private static List<Move> manyOpenSlots() {
         List<Move> moves = new ArrayList<>(List.of(ROOM, propose(2), echo(3), echo(4), ready(3).numbered(1)));
-        moves.addAll(List.of(ready(2).numbered(2).inEach(THOUSAND)));
+        moves.add(ready(2).numbered(2).inEach(THOUSAND));
         moves.addAll(
                 List.of(propose(2), echo(2), ready(4).numbered(1), propose(2).numbered(THOUSAND + 2)));
         IntStream.of(2, 3, 100, THOUSAND / 2, THOUSAND + 1).forEach(number -> moves.add(ready(3).numbered(number)));

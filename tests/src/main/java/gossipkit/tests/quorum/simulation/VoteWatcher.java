@@ -145,9 +145,7 @@ final class VoteWatcher extends MembersWatcher<Quorum> {
     /** In a group that has split, only the larger side counts. */
     @Override
     public int informed() {
-        return delivered.isEmpty()
-                ? 0
-                : sides().values().stream().mapToInt(List::size).max().orElse(0);
+        return sides().values().stream().mapToInt(List::size).max().orElse(0);
     }
 
     /** The honest members that are running, by what they have delivered. */
