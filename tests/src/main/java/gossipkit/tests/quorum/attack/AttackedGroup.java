@@ -23,6 +23,7 @@ import gossipkit.tests.protocol.Roles;
 import gossipkit.tests.quorum.attack.Outcome.Broadcast;
 import gossipkit.tests.quorum.history.Setting.Size;
 import gossipkit.tests.quorum.model.Certificates;
+import gossipkit.tests.quorum.model.History;
 import gossipkit.tests.quorum.model.QuorumProtocol;
 import gossipkit.tests.quorum.model.QuorumWords;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ import java.util.stream.IntStream;
 /** A group whose first members run the class under test. An attack speaks for the others, and orders the messages. */
 final class AttackedGroup {
 
-    static final String NAME = "bank";
+    static final String NAME = History.USUAL_GROUP;
 
     /** A right group sends fewer than 3n² messages in a slot. One that never comes to rest is stopped at 30n². */
     private static final int MESSAGES_PER_PAIR_MAX = 30;

@@ -60,7 +60,7 @@ final class Setup {
         Collections.rotate(
                 members, setting(Rotation.class).map(Rotation::places).orElse(0));
         group = new Group(
-                awkward.isPresent() ? "bänk: a/b " : "bank",
+                awkward.isPresent() ? "bänk: a/b " : History.USUAL_GROUP,
                 members,
                 size.faults(),
                 setting(MaxBroadcasts.class).map(MaxBroadcasts::limit).orElse(History.USUAL_MAX_BROADCASTS),

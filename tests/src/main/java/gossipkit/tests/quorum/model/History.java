@@ -18,6 +18,8 @@ import java.util.stream.Stream;
  */
 public record History(Group group, Certificate own, List<Call> calls) {
 
+    public static final String USUAL_GROUP = "bank";
+
     /** The limits of a group, unless a history is about them. */
     public static final int USUAL_MAX_BROADCASTS = 100;
 

@@ -11,6 +11,7 @@ import gossipkit.quorum.Slot;
 import gossipkit.sim.Cluster;
 import gossipkit.tests.protocol.Nodes;
 import gossipkit.tests.quorum.model.Certificates;
+import gossipkit.tests.quorum.model.History;
 import gossipkit.tests.quorum.model.QuorumWords;
 import gossipkit.tests.simulation.Script;
 import java.time.Duration;
@@ -21,7 +22,7 @@ import java.util.stream.IntStream;
 /** node1 broadcasts x. If it is a liar, all liars tell x to the first half of the honest members, and y to the rest. */
 record TwoStories(Cluster<Quorum> cluster, int liars) implements Script {
 
-    static final String GROUP = "bank";
+    static final String GROUP = History.USUAL_GROUP;
     static final Bytes X = Bytes.utf8("x");
     static final Bytes Y = Bytes.utf8("y");
 
