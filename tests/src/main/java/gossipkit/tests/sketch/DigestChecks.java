@@ -28,13 +28,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
 
 /** Task 6: a digest shows a peer what this member lacks, sooner or later. */
 @Checks("digest")
-public class DigestChecks extends DigestHistories {
+public class DigestChecks {
 
     /** With chosen hashes, no salt can make y a false positive. */
     private static final List<Item> X_AND_Y = List.of(Item.chosen("x", 0, 0), Item.chosen("y", 25, 0));
@@ -181,16 +183,31 @@ public class DigestChecks extends DigestHistories {
         play(steps);
     }
 
+    @Provide
+    Arbitrary<List<Step>> digests() {
+        return DigestHistories.digests();
+    }
+
     @Property(tries = DigestHistories.TRIES)
     @Check(rules = {"D1", "D2", "D3", "D4"})
     void anyHistoryOfAnswers(@ForAll("answers") List<Step> steps) {
         play(steps);
     }
 
+    @Provide
+    Arbitrary<List<Step>> answers() {
+        return DigestHistories.answers();
+    }
+
     @Property(tries = DigestHistories.LARGE)
     @Check(rules = {"D1", "D2", "D3", "D4"})
     void largeSets(@ForAll("large") List<Step> steps) {
         play(steps);
+    }
+
+    @Provide
+    Arbitrary<List<Step>> large() {
+        return DigestHistories.large();
     }
 
     private void play(List<Step> steps) {

@@ -18,13 +18,15 @@ import gossipkit.tests.sketch.model.Step;
 import gossipkit.tests.sketch.model.Task;
 import gossipkit.tests.sketch.model.Transcript;
 import java.util.List;
+import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
 
 /** Task 5: the registers tell about how many different items there are. */
 @Checks("estimate")
-public class EstimateChecks extends EstimateHistories {
+public class EstimateChecks {
 
     private static final int REGISTERS = 1024;
 
@@ -64,8 +66,13 @@ public class EstimateChecks extends EstimateHistories {
 
     @Property(tries = RegisterHistories.PRECISIONS)
     @Check(rules = {"E1", "E2", "E3"})
-    void everyPrecision(@ForAll("everyPrecision") List<Step> steps) {
+    void everyPrecision(@ForAll("precisions") List<Step> steps) {
         play(steps);
+    }
+
+    @Provide
+    Arbitrary<List<Step>> precisions() {
+        return EstimateHistories.everyPrecision();
     }
 
     @Property(tries = EstimateHistories.TRIES)
@@ -74,16 +81,31 @@ public class EstimateChecks extends EstimateHistories {
         play(steps);
     }
 
+    @Provide
+    Arbitrary<List<Step>> smallRange() {
+        return EstimateHistories.smallRange();
+    }
+
     @Property(tries = EstimateHistories.HIGH)
     @Check(rules = {"E1", "E2", "E3"})
     void theHighestRanks(@ForAll("highRanks") List<Step> steps) {
         play(steps);
     }
 
+    @Provide
+    Arbitrary<List<Step>> highRanks() {
+        return EstimateHistories.highRanks();
+    }
+
     @Property(tries = EstimateHistories.TRIES)
     @Check(rules = {"E1", "E2", "E3"})
-    void anyHistory(@ForAll("ordinary") List<Step> steps) {
+    void anyHistory(@ForAll("histories") List<Step> steps) {
         play(steps);
+    }
+
+    @Provide
+    Arbitrary<List<Step>> histories() {
+        return EstimateHistories.ordinary();
     }
 
     private void play(List<Step> steps) {

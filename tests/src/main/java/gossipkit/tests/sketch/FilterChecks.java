@@ -19,13 +19,15 @@ import gossipkit.tests.sketch.model.Task;
 import gossipkit.tests.sketch.model.Transcript;
 import java.util.ArrayList;
 import java.util.List;
+import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
 
 /** Task 1: a Bloom filter never forgets an item. */
 @Checks("filter")
-public class FilterChecks extends FilterHistories {
+public class FilterChecks {
 
     private static final Bytes CAKE = Bytes.utf8("cake");
     private static final Bytes MILK = Bytes.utf8("milk");
@@ -80,14 +82,24 @@ public class FilterChecks extends FilterHistories {
 
     @Property(tries = FilterHistories.ORDINARY)
     @Check(rules = {"F1", "F2", "F3"})
-    void anyHistory(@ForAll("ordinary") List<Step> steps) {
+    void anyHistory(@ForAll("histories") List<Step> steps) {
         play(steps);
+    }
+
+    @Provide
+    Arbitrary<List<Step>> histories() {
+        return FilterHistories.ordinary();
     }
 
     @Property(tries = FilterHistories.LARGE)
     @Check(rules = {"F1", "F2", "F3"})
     void largeFiltersAndLongLives(@ForAll("large") List<Step> steps) {
         play(steps);
+    }
+
+    @Provide
+    Arbitrary<List<Step>> large() {
+        return FilterHistories.large();
     }
 
     private void play(List<Step> steps) {

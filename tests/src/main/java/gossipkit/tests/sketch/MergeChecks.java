@@ -21,13 +21,15 @@ import gossipkit.tests.sketch.model.Task;
 import gossipkit.tests.sketch.model.Transcript;
 import java.util.Arrays;
 import java.util.List;
+import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
 
 /** Task 4: a merged sketch equals one that was given all the items itself. */
 @Checks("merge")
-public class MergeChecks extends MergeHistories {
+public class MergeChecks {
 
     private static final Filter EMPTY = new Filter(Step.SMALL.shape(), Step.SMALL.salt(), Bytes.parse("000000"));
 
@@ -117,8 +119,13 @@ public class MergeChecks extends MergeHistories {
 
     @Property(tries = MergeHistories.TRIES)
     @Check(rules = {"M1", "M2", "M3"})
-    void anyHistory(@ForAll("ordinary") List<Step> steps) {
+    void anyHistory(@ForAll("histories") List<Step> steps) {
         play(steps);
+    }
+
+    @Provide
+    Arbitrary<List<Step>> histories() {
+        return MergeHistories.ordinary();
     }
 
     @Property(tries = MergeHistories.TRIES)
@@ -127,16 +134,31 @@ public class MergeChecks extends MergeHistories {
         play(steps);
     }
 
+    @Provide
+    Arbitrary<List<Step>> noise() {
+        return MergeHistories.noise();
+    }
+
     @Property(tries = MergeHistories.MISFIT_TRIES)
     @Check(rules = {"M1", "M2", "M3"})
     void whatDoesNotFitIsRefused(@ForAll("misfits") List<Step> steps) {
         play(steps);
     }
 
+    @Provide
+    Arbitrary<List<Step>> misfits() {
+        return MergeHistories.misfits();
+    }
+
     @Property(tries = MergeHistories.LARGE)
     @Check(rules = {"M1", "M2", "M3"})
     void largeSketchesAndManyMerges(@ForAll("large") List<Step> steps) {
         play(steps);
+    }
+
+    @Provide
+    Arbitrary<List<Step>> large() {
+        return MergeHistories.large();
     }
 
     private void play(List<Step> steps) {

@@ -18,13 +18,15 @@ import gossipkit.tests.sketch.model.Task;
 import gossipkit.tests.sketch.model.Transcript;
 import java.util.Arrays;
 import java.util.List;
+import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
 
 /** Task 3: each register keeps the highest rank that it has seen. */
 @Checks("registers")
-public class RegistersChecks extends RegisterHistories {
+public class RegistersChecks {
 
     @Example
     @Check(rules = {"H1", "H2"})
@@ -90,20 +92,35 @@ public class RegistersChecks extends RegisterHistories {
 
     @Property(tries = RegisterHistories.ORDINARY)
     @Check(rules = {"H1", "H2", "H3"})
-    void anyHistory(@ForAll("ordinary") List<Step> steps) {
+    void anyHistory(@ForAll("histories") List<Step> steps) {
         play(steps);
+    }
+
+    @Provide
+    Arbitrary<List<Step>> histories() {
+        return RegisterHistories.ordinary();
     }
 
     @Property(tries = RegisterHistories.PRECISIONS)
     @Check(rules = {"H1", "H2", "H3"})
-    void everyPrecision(@ForAll("everyPrecision") List<Step> steps) {
+    void everyPrecision(@ForAll("precisions") List<Step> steps) {
         play(steps);
+    }
+
+    @Provide
+    Arbitrary<List<Step>> precisions() {
+        return RegisterHistories.everyPrecision();
     }
 
     @Property(tries = RegisterHistories.SWEEPS)
     @Check(rules = {"H1", "H2", "H3"})
-    void everyRankAndALongLife(@ForAll("everyRank") List<Step> steps) {
+    void everyRankAndALongLife(@ForAll("ranks") List<Step> steps) {
         play(steps);
+    }
+
+    @Provide
+    Arbitrary<List<Step>> ranks() {
+        return RegisterHistories.everyRank();
     }
 
     private void play(List<Step> steps) {

@@ -10,13 +10,15 @@ import gossipkit.tests.sketch.model.Step;
 import gossipkit.tests.sketch.model.Task;
 import gossipkit.tests.sketch.model.Transcript;
 import java.util.List;
+import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
 
 /** Task 2: the shape that suits a number of items. */
 @Checks("size")
-public class SizeChecks extends SizeHistories {
+public class SizeChecks {
 
     @Example
     @Check(rules = {"S1", "S2"})
@@ -35,14 +37,24 @@ public class SizeChecks extends SizeHistories {
 
     @Property(tries = SizeHistories.TRIES)
     @Check(rules = {"S1", "S2"})
-    void anyItemsAtAnyRate(@ForAll("ordinary") List<Step> steps) {
+    void anyItemsAtAnyRate(@ForAll("histories") List<Step> steps) {
         play(steps);
+    }
+
+    @Provide
+    Arbitrary<List<Step>> histories() {
+        return SizeHistories.ordinary();
     }
 
     @Property(tries = SizeHistories.TRIES)
     @Check(rules = {"S1", "S2"})
     void bordersAndLimits(@ForAll("borders") List<Step> steps) {
         play(steps);
+    }
+
+    @Provide
+    Arbitrary<List<Step>> borders() {
+        return SizeHistories.borders();
     }
 
     private void play(List<Step> steps) {

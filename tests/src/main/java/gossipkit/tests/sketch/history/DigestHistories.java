@@ -9,10 +9,9 @@ import gossipkit.tests.sketch.model.Step;
 import java.util.ArrayList;
 import java.util.List;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Provide;
 
 /** Histories of {@code digest} and {@code lacking}. */
-public abstract class DigestHistories {
+public final class DigestHistories {
 
     /** How many histories a check of {@link #digests} or {@link #answers} should take. */
     public static final int TRIES = 16;
@@ -26,8 +25,9 @@ public abstract class DigestHistories {
      */
     private static final Shape OF_THREE = new Shape(15, 3);
 
+    private DigestHistories() {}
+
     /** Digests of sets that grow, shrink, change or stay, while the sketch is used for other things. */
-    @Provide
     public static Arbitrary<List<Step>> digests() {
         return Script.all("digests", (script, draw) -> {
             SketchSettings drawn = script.nextSettings();
@@ -60,7 +60,6 @@ public abstract class DigestHistories {
     }
 
     /** Digests from other members, each of which shares something with the one before, or with the sketch. */
-    @Provide
     public static Arbitrary<List<Step>> answers() {
         return Script.all("answers", (script, draw) -> {
             SketchSettings settings = script.begin(script.nextSettings());
@@ -100,7 +99,6 @@ public abstract class DigestHistories {
      * A digest of more than 2^16 bits; an answer to one of 2^20 bits; and an answer of more than 10,000 items. The last
      * two are separate calls, since a correct class may copy the digest's bytes for each position.
      */
-    @Provide
     public static Arbitrary<List<Step>> large() {
         return Script.all("large digest", (script, draw) -> {
             if (draw.number() == 0) {

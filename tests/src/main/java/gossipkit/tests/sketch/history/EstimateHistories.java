@@ -5,10 +5,9 @@ import gossipkit.tests.Draw;
 import gossipkit.tests.sketch.model.Step;
 import java.util.List;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Provide;
 
 /** Histories of {@code estimate}. Most of them load the registers by {@code merge}. */
-public abstract class EstimateHistories {
+public final class EstimateHistories {
 
     /** How many histories a check of {@link #ordinary} or {@link #smallRange} should take. */
     public static final int TRIES = 16;
@@ -16,8 +15,9 @@ public abstract class EstimateHistories {
     /** How many {@link #highRanks} has. */
     public static final int HIGH = 7;
 
+    private EstimateHistories() {}
+
     /** Estimates between all calls that change the registers, and some that do not. */
-    @Provide
     public static Arbitrary<List<Step>> ordinary() {
         return Script.all("estimate", (script, draw) -> {
             SketchSettings settings = script.begin(script.nextSettings());
@@ -42,7 +42,6 @@ public abstract class EstimateHistories {
     }
 
     /** For each precision: an empty sketch, a small count, and a count so large that every digit of alpha matters. */
-    @Provide
     public static Arbitrary<List<Step>> everyPrecision() {
         return Script.all("alphas", (script, draw) -> {
             int precision = 4 + draw.number() % RegisterHistories.PRECISIONS;
@@ -55,7 +54,6 @@ public abstract class EstimateHistories {
     }
 
     /** Both sides of 2.5 r, with no, one or many registers that hold 0; then the range in which others correct a bias. */
-    @Provide
     public static Arbitrary<List<Step>> smallRange() {
         return Script.all("small range", (script, draw) -> {
             int precision = 4 + draw.number() / 4 % 4 * 2;
@@ -75,7 +73,6 @@ public abstract class EstimateHistories {
     }
 
     /** Ranks up to the highest, reached in small steps or in leaps. */
-    @Provide
     public static Arbitrary<List<Step>> highRanks() {
         return Script.all("high ranks", (script, draw) -> {
             int precision = List.of(4, 7, 10).get(draw.number() % 3);

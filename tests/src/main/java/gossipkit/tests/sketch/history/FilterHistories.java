@@ -8,10 +8,9 @@ import gossipkit.tests.sketch.model.Item;
 import gossipkit.tests.sketch.model.Step;
 import java.util.List;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Provide;
 
 /** Histories of {@code add} and {@code mightContain}. */
-public abstract class FilterHistories {
+public final class FilterHistories {
 
     /** How many histories {@link #ordinary} needs to go through all its settings and items. */
     public static final int ORDINARY = 38;
@@ -26,8 +25,9 @@ public abstract class FilterHistories {
     private static final List<Shape> CROWDED =
             List.of(new Shape(4, 4), new Shape(6, 7), new Shape(16, 32), new Shape(32, 32));
 
+    private FilterHistories() {}
+
     /** Small filters, some of which fill up. */
-    @Provide
     public static Arbitrary<List<Step>> ordinary() {
         return Script.all("filter", (script, draw) -> {
             SketchSettings drawn = script.nextSettings();
@@ -48,7 +48,6 @@ public abstract class FilterHistories {
     }
 
     /** One long life, and filters of up to 2^20 bits. */
-    @Provide
     public static Arbitrary<List<Step>> large() {
         return Script.all("large filter", (script, draw) -> {
             Shape shape = LARGE_SHAPES.get(draw.number() % LARGE);

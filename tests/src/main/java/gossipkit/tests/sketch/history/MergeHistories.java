@@ -9,10 +9,9 @@ import gossipkit.tests.sketch.model.Step;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Provide;
 
 /** Histories of {@code merge}. They add plain items only, so that a rare crash in {@code add} costs no points here. */
-public abstract class MergeHistories {
+public final class MergeHistories {
 
     /** How many histories a check of {@link #ordinary} or {@link #noise} should take. */
     public static final int TRIES = 21;
@@ -53,8 +52,9 @@ public abstract class MergeHistories {
             new SketchSettings(new Shape(128, 4), (1L << 53) + 4, 5),
             new SketchSettings(new Shape(1001, 32), -1000, 6));
 
+    private MergeHistories() {}
+
     /** Merges of sketches that share items with this one, among other calls. */
-    @Provide
     public static Arbitrary<List<Step>> ordinary() {
         return Script.all("merge", (script, draw) -> {
             SketchSettings settings = script.begin(script.nextSettings());
@@ -77,7 +77,6 @@ public abstract class MergeHistories {
     }
 
     /** Random bits and ranks, also news in only the filter or only the registers. */
-    @Provide
     public static Arbitrary<List<Step>> noise() {
         return Script.all("noise", (script, draw) -> {
             SketchSettings settings = script.begin(script.nextSettings());
@@ -96,7 +95,6 @@ public abstract class MergeHistories {
     }
 
     /** Every kind of misfit: for a new sketch or a used one, with items or without. After them, a merge that fits. */
-    @Provide
     public static Arbitrary<List<Step>> misfits() {
         return Script.all("misfits", (script, draw) -> {
             SketchSettings settings = script.begin(TO_BE_MISSED.get(draw.number() % MISFIT_TRIES));
@@ -114,7 +112,6 @@ public abstract class MergeHistories {
     }
 
     /** Many merges, many registers, and many bits. */
-    @Provide
     public static Arbitrary<List<Step>> large() {
         return Script.all("large merge", (script, draw) -> {
             if (draw.number() == 0) {

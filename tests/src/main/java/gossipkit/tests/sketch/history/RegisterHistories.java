@@ -8,10 +8,9 @@ import gossipkit.tests.sketch.model.Item;
 import gossipkit.tests.sketch.model.Step;
 import java.util.List;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Provide;
 
 /** Histories of {@code add}, for the registers. Their ranks go up to 64 - p: the one above has a check of its own. */
-public abstract class RegisterHistories {
+public final class RegisterHistories {
 
     /** How many histories {@link #ordinary} needs to go through all its settings and items. */
     public static final int ORDINARY = 26;
@@ -22,8 +21,9 @@ public abstract class RegisterHistories {
     /** How many histories {@link #everyRank} has. */
     public static final int SWEEPS = 2;
 
+    private RegisterHistories() {}
+
     /** Few registers, which are hit again and again. Small filters fill up, and then take every item for an old one. */
-    @Provide
     public static Arbitrary<List<Step>> ordinary() {
         return Script.all("registers", (script, draw) -> {
             SketchSettings settings = script.begin(script.nextSettings());
@@ -44,7 +44,6 @@ public abstract class RegisterHistories {
     }
 
     /** For each precision: the registers at both ends and in the middle, and low and high ranks. */
-    @Provide
     public static Arbitrary<List<Step>> everyPrecision() {
         return Script.all("precisions", (script, draw) -> {
             int precision = 4 + draw.number() % PRECISIONS;
@@ -62,7 +61,6 @@ public abstract class RegisterHistories {
     }
 
     /** Every rank in a register of its own, twice over; and a long life. */
-    @Provide
     public static Arbitrary<List<Step>> everyRank() {
         return Script.all("ranks", (script, draw) -> {
             int precision = draw.number() == 0 ? 7 : 11;

@@ -7,10 +7,9 @@ import gossipkit.tests.Awkward;
 import gossipkit.tests.sketch.model.Step;
 import java.util.List;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Provide;
 
 /** Histories of {@code shapeFor}. */
-public abstract class SizeHistories {
+public final class SizeHistories {
 
     /** How many histories a check should take. */
     public static final int TRIES = 10;
@@ -25,8 +24,9 @@ public abstract class SizeHistories {
     /** Inside that distance. At MAX_BITS, a class that rounds the other way must still keep the limit. */
     private static final double NEARER = 5e-7;
 
+    private SizeHistories() {}
+
     /** Any numbers, in sketches with any settings. In the last two, the sketch has items, and must keep them. */
-    @Provide
     public static Arbitrary<List<Step>> ordinary() {
         return Script.all("size", (script, draw) -> {
             script.begin(script.nextSettings());
@@ -44,7 +44,6 @@ public abstract class SizeHistories {
     }
 
     /** Sizes next to the borders of rounding, next to the limit, and far beyond it. */
-    @Provide
     public static Arbitrary<List<Step>> borders() {
         return Script.all("borders of size", (script, draw) -> {
             long items = (long) script.anyMagnitude(10, 500_000);
