@@ -7,7 +7,7 @@
 <section class="card stack" id="matrix">
 <h2>Mutants and checks</h2>
 <p class="soft">■ the check fails on the mutant; <span class="alone">◆</span> no other check does. Press a name to sort by it; press it again to reverse the order. A mutant leads to the file that it changes: tick Killed there.</p>
-<p><label>Checks in the order of <select id="check-order"><option value="rubric">the rubric</option><option value="kills">their kills</option></select></label></p>
+<p><label>Checks in the order of <select id="check-order"><option value="rubric">the tasks</option><option value="kills">their kills</option></select></label></p>
 <div class="scroll" tabindex="0" role="region" aria-label="Mutants and checks">
 <table class="matrix sortable">
 <thead><tr>

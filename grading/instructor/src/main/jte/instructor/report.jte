@@ -21,7 +21,7 @@
 <dt>written mutants</dt><dd>${report.score().toString()} killed</dd>
 <dt>PIT on the reference</dt><dd>${report.pit().reference().text()}</dd>
 <dt>PIT on the variants</dt><dd>${report.pit().variantsText()}</dd>
-<dt>the reference</dt><dd>${reference.score().toString()} of ${reference.maxScore()} points, bonus ${reference.bonus().toString()} of ${reference.bonusMax()}</dd>
+<dt>the reference</dt><dd>${reference.score().toString()} of ${reference.maxScore()} points@if(reference.bonusMax() > 0), bonus ${reference.bonus().toString()} of ${reference.bonusMax()}@endif</dd>
 <dt>rules without a check</dt><dd>${report.unguardedText()}</dd>
 </dl>
 <p><a href="mutation-report.html">All mutants in the source code</a> of the reference and the variants, with the checks that kill them</p>

@@ -24,7 +24,7 @@
 @else
 <span class="badge warn">PIT: not run${pit.reference().results().isPresent() ? " on the variants" : ""}</span>
 @endif
-To see which mutations survive, add <code>--with-pit</code>, or run <code>mvn -Pmutation verify</code> and write this report again.</p>
+PIT is a tool that generates more mutants. To see which of them survive, add <code>--with-pit</code>. In a checkout, you can also run <code>mvn -Pmutation verify</code> first.</p>
 @endif
 @for(MutantResult result : page.report().matrix().survivors())
 <p><a class="mono" href="${page.link(result)}">${result.mutant().id()}</a> ${result.mutant().title()} @template.piece.badge(text = result.status().name(), tone = Tone.BAD)</p>

@@ -25,7 +25,9 @@ public final class InstructorMarkdown {
                 + "Gossip Kit " + reference.header().kit() + ", " + report.seedText() + ", fingerprint "
                 + Fingerprint.of(report.lab())
                 + ". The reference has " + reference.score() + " of " + Points.of(reference.maxScore())
-                + " points, bonus " + reference.bonus() + " of " + reference.bonusMax() + ".\n\n"
+                + " points"
+                + (reference.bonusMax() == 0 ? "" : ", bonus " + reference.bonus() + " of " + reference.bonusMax())
+                + ".\n\n"
                 + scores(report)
                 + survivors(report)
                 + firstFailures(report.matrix())
@@ -53,7 +55,7 @@ public final class InstructorMarkdown {
                 + "| PIT on the variants | " + report.pit().variantsText() + " |\n\n"
                 + (report.pit().isComplete()
                         ? ""
-                        : "To run PIT, add `--with-pit`, or run `mvn -Pmutation verify`.\n\n");
+                        : "To run PIT, add `--with-pit`, or run `mvn -Pmutation verify` in a checkout.\n\n");
     }
 
     private static String survivors(InstructorReport report) {
