@@ -1,13 +1,12 @@
 package gossipkit.sim;
 
-import java.util.BitSet;
 import java.util.PriorityQueue;
 
 /**
  * The events to come, by time and {@link Event#order()}. Those of the near future are in a ring with a slot for each
- * millisecond, so that adding and taking one costs no comparisons; the rest wait in a heap.
+ * millisecond, so that adding and taking one costs no comparisons; the rest wait in a heap until the ring comes near.
  * Where ties are shuffled and a storm rages, thousands share a millisecond: those that would have to go far from both
- * ends of their slot wait in the heap too.
+ * ends of their slot are in a heap of their own.
  *
  * <pre>{@code
  *        base              base + slots
@@ -19,38 +18,49 @@ final class EventQueue implements Agenda {
     /** Two default probe intervals. A bigger ring costs more to allocate than a small simulation takes. */
     static final int SLOTS = 2_048;
 
-    /** How many events of a slot one is compared with, before it goes to the heap. */
+    /** How many events of a slot one is compared with, before it belongs to the crowd. */
     private static final int COMPARED_MAX = 32;
+
+    private static final int NONE = -1;
 
     /** The last event of each slot; its {@code next} is the first one, so that both ends are at hand. */
     private final Event[] lastOfSlot;
 
-    private final BitSet occupied;
+    private final OccupiedSlots occupied;
     private final int mask;
-    private final PriorityQueue<Event> heap = new PriorityQueue<>(Event.BY_TIME);
+    private final PriorityQueue<Event> farFuture = new PriorityQueue<>(Event.BY_TIME);
+    private final PriorityQueue<Event> crowd = new PriorityQueue<>(Event.BY_TIME);
     private long base;
     private int inRing;
+    /** Of all three together: it is asked for at each event, and to look at the heaps would take time. */
+    private int size;
 
     EventQueue() {
         this(SLOTS);
     }
 
     /**
-     * @param slots the milliseconds that the ring covers, a power of two; with 1, the heap does nearly all the work
-     * @throws IllegalArgumentException if it is not a power of two
+     * @param slots the milliseconds that the ring covers, a power of two
+     * @throws IllegalArgumentException if it is not a power of two, or too big
      */
     EventQueue(int slots) {
-        if (Integer.bitCount(slots) != 1) {
-            throw new IllegalArgumentException("slots must be a power of two: " + slots);
+        if (Integer.bitCount(slots) != 1 || slots > OccupiedSlots.SLOTS_MAX) {
+            throw new IllegalArgumentException(
+                    "slots must be a power of two up to " + OccupiedSlots.SLOTS_MAX + ": " + slots);
         }
         lastOfSlot = new Event[slots];
-        occupied = new BitSet(slots);
+        occupied = new OccupiedSlots(slots);
         mask = slots - 1;
+    }
+
+    /** One whose heap does all the work: with a single slot, all but the present millisecond waits there. */
+    static EventQueue withoutRing() {
+        return new EventQueue(1);
     }
 
     @Override
     public int size() {
-        return inRing + heap.size();
+        return size;
     }
 
     /** @throws IllegalArgumentException if its time is before that of an event already taken */
@@ -60,49 +70,91 @@ final class EventQueue implements Agenda {
         if (ahead < 0) {
             throw new IllegalArgumentException("an event at " + event.atMillis() + " ms, but it is " + base + " ms");
         }
+        size++;
         if (ahead <= mask) {
             addToRing(event);
         } else {
-            heap.add(event);
+            farFuture.add(event);
         }
     }
 
     @Override
     public Event pollUntil(long endMillis) {
-        Event ofRing = inRing == 0 ? null : firstOfRing();
-        Event ofHeap = heap.peek();
-        boolean fromRing = ofHeap == null || ofRing != null && Event.BY_TIME.compare(ofRing, ofHeap) < 0;
-        Event first = fromRing ? ofRing : ofHeap;
-        if (first == null || first.atMillis() > endMillis) {
+        Event event = inRing == size ? pollRing(endMillis) : pollAll(endMillis);
+        if (event != null) {
+            size--;
+        }
+        return event;
+    }
+
+    /** The usual case: there is nothing elsewhere. */
+    private Event pollRing(long endMillis) {
+        if (inRing == 0) {
             return null;
         }
-        base = first.atMillis();
-        return fromRing ? removeFirst(slotOf(base)) : heap.remove();
+        int slot = firstOccupiedSlot();
+        long atMillis = base + (slot - base & mask);
+        if (atMillis > endMillis) {
+            return null;
+        }
+        base = atMillis;
+        return removeFirst(slot);
     }
 
-    private Event firstOfRing() {
-        int slot = occupied.nextSetBit(slotOf(base));
-        return lastOfSlot[slot < 0 ? occupied.nextSetBit(0) : slot].next;
+    private Event pollAll(long endMillis) {
+        if (inRing == 0 && crowd.isEmpty() && !jumpToFarFuture(endMillis)) {
+            return null;
+        }
+        int slot = inRing == 0 ? NONE : firstOccupiedSlot();
+        boolean fromCrowd = !crowd.isEmpty() && (slot == NONE || isFirst(crowd.peek(), lastOfSlot[slot].next));
+        long atMillis = fromCrowd ? crowd.peek().atMillis() : lastOfSlot[slot].atMillis();
+        if (atMillis > endMillis) {
+            return null;
+        }
+        if (atMillis != base) {
+            moveTo(atMillis);
+        }
+        return fromCrowd ? crowd.remove() : removeFirst(slot);
     }
 
-    private int slotOf(long atMillis) {
-        return (int) atMillis & mask;
+    private static boolean isFirst(Event one, Event other) {
+        return Event.BY_TIME.compare(one, other) < 0;
+    }
+
+    private boolean jumpToFarFuture(long endMillis) {
+        Event first = farFuture.peek();
+        if (first == null || first.atMillis() > endMillis) {
+            return false;
+        }
+        moveTo(first.atMillis());
+        return true;
+    }
+
+    private void moveTo(long atMillis) {
+        base = atMillis;
+        while (!farFuture.isEmpty() && farFuture.peek().atMillis() - base <= mask) {
+            addToRing(farFuture.remove());
+        }
+    }
+
+    private int firstOccupiedSlot() {
+        return occupied.next((int) base & mask);
     }
 
     private void addToRing(Event event) {
-        int slot = slotOf(event.atMillis());
+        int slot = (int) event.atMillis() & mask;
         Event last = lastOfSlot[slot];
         if (last == null) {
             inRing++;
             event.next = event;
             lastOfSlot[slot] = event;
-            occupied.set(slot);
+            occupied.add(slot);
             return;
         }
         boolean goesLast = last.order() <= event.order();
         Event before = goesLast ? last : predecessor(last, event);
         if (before == null) {
-            heap.add(event);
+            crowd.add(event);
             return;
         }
         inRing++;
@@ -134,7 +186,7 @@ final class EventQueue implements Agenda {
         Event first = last.next;
         if (first == last) {
             lastOfSlot[slot] = null;
-            occupied.clear(slot);
+            occupied.remove(slot);
         } else {
             last.next = first.next;
         }

@@ -1,9 +1,6 @@
 package gossipkit.sim;
 
-import gossipkit.net.Address;
 import gossipkit.net.Outgoing;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
@@ -13,7 +10,7 @@ import java.util.SplittableRandom;
  */
 final class Network {
 
-    private final Map<Address, Node> nodes = new HashMap<>();
+    private final Directory directory;
     private final Links links;
     private final Timeline timeline;
     private final Trace trace;
@@ -27,6 +24,7 @@ final class Network {
     private Latency latencyBetweenSites;
 
     Network(SimulationSettings settings, Timeline timeline, Trace trace) {
+        this.directory = new Directory(settings.members());
         this.links = new Links(settings.members());
         this.timeline = timeline;
         this.trace = trace;
@@ -37,7 +35,7 @@ final class Network {
 
     /** Gives a member its address. */
     void register(Node node) {
-        nodes.put(node.address(), node);
+        directory.enter(node);
     }
 
     Links links() {
@@ -62,7 +60,7 @@ final class Network {
         long delay = wire.nextLong();
         long delayOfCopy = wire.nextLong();
 
-        Node to = nodes.get(send.to());
+        Node to = directory.at(send.to());
         boolean far = sites != null && to != null && sites.areApart(from.number(), to.number());
         String obstacle = obstacle(from, to, luck, far);
         if (obstacle != null) {

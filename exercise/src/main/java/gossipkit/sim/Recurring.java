@@ -1,5 +1,6 @@
 package gossipkit.sim;
 
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -11,13 +12,22 @@ final class Recurring extends MemberEvent {
     private final Life life;
 
     private final Turn turn;
+    private Duration interval;
     private long intervalMillis;
 
     Recurring(Life life, Turn turn) {
         this.life = life;
 
         this.turn = turn;
-        intervalMillis = Millis.roundedUp(turn.interval());
+        askForInterval();
+    }
+
+    private void askForInterval() {
+        Duration now = turn.interval();
+        if (now != interval) {
+            interval = now;
+            intervalMillis = Millis.roundedUp(now);
+        }
     }
 
     long intervalMillis() {
@@ -37,7 +47,7 @@ final class Recurring extends MemberEvent {
     @Override
     List<?> call() {
         List<?> actions = turn.call();
-        intervalMillis = Millis.roundedUp(turn.interval());
+        askForInterval();
         return actions;
     }
 

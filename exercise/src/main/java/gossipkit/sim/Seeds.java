@@ -49,8 +49,11 @@ final class Seeds {
         return new SplittableRandom(mixed(mixed(mixed(seed) + purpose) + place));
     }
 
-    /** Neighbours come out far apart. */
+    /** David Stafford's 13th variant of the MurmurHash3 finaliser: neighbours come out far apart. */
     private static long mixed(long value) {
-        return new SplittableRandom(value).nextLong();
+        long mixed = value + 0x9E37_79B9_7F4A_7C15L;
+        mixed = (mixed ^ mixed >>> 30) * 0xBF58_476D_1CE4_E5B9L;
+        mixed = (mixed ^ mixed >>> 27) * 0x94D0_49BB_1331_11EBL;
+        return mixed ^ mixed >>> 31;
     }
 }
