@@ -267,6 +267,13 @@ class SimulateCommandTest {
         assertMisuse("kit: --nodes: 5001 members are too many", "--nodes", "5001");
     }
 
+    @Test
+    void aHugeLimitOfClaimsIsOnlyANumber() {
+        assertThat(kit("simulate", "solution", "--nodes", "3", "--for", "3s", "--max-piggyback", "999999999"))
+                .isZero();
+        assertThat(out.toString()).contains("at most 999999999 claims");
+    }
+
     private void assertMisuse(String expected, String... options) {
         String[] arguments = new String[options.length + 2];
         arguments[0] = "simulate";

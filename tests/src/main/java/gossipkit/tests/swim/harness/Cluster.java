@@ -2,7 +2,6 @@ package gossipkit.tests.swim.harness;
 
 import gossipkit.sim.BudgetExhausted;
 import gossipkit.sim.InvariantBroken;
-import gossipkit.sim.ProtocolCrash;
 import gossipkit.sim.Schedule;
 import gossipkit.sim.Simulation;
 import gossipkit.sim.SimulationSettings;
@@ -268,11 +267,7 @@ public final class Cluster {
     /** What an advanced member says of itself. */
     public ConvergenceStats stats(int node) {
         AdvancedMembershipProtocol protocol = (AdvancedMembershipProtocol) simulation.node(node);
-        try {
-            return protocol.convergenceStats();
-        } catch (Exception | StackOverflowError thrown) {
-            throw new ProtocolCrash(simulation.name(node), "convergenceStats()", thrown);
-        }
+        return Guard.call(simulation.name(node), "convergenceStats()", protocol::convergenceStats);
     }
 
     /** Whether it runs and has not left: whether the others should hold it ALIVE. */

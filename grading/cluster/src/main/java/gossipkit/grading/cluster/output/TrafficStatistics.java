@@ -70,9 +70,10 @@ final class TrafficStatistics {
         Statistic largest =
                 Statistic.of("bytes.largest." + Statistic.id(kind), "  largest " + kind, Unit.BYTES, sum.largest());
         int claims = Simulation.configOf(run.scenario().settings()).maxPiggyback();
+        double bytesMax = bytesWith(0) + claims * (bytesWith(1) - bytesWith(0));
         return kind.startsWith("Sync")
                 ? largest
-                : largest.atMost(bytesWith(claims), "at most " + claims + " claims in a message");
+                : largest.atMost(bytesMax, "at most " + claims + " claims in a message");
     }
 
     /** The size of a PingReq, the longest head of all, with so many claims. */

@@ -123,7 +123,7 @@ final class BatchRun {
             lines.add("private reports with replay commands, only for you: "
                     + order.out().resolve("private"));
         }
-        if (ofCode && !submissions.leftOut().isEmpty()) {
+        if (!submissions.leftOut().isEmpty()) {
             lines.add("skipped, since they are no submissions: "
                     + Harmless.line(String.join(", ", submissions.leftOut()), LEFT_OUT_CHARS_MAX));
         }
