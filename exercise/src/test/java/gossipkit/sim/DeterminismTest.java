@@ -59,7 +59,7 @@ class DeterminismTest {
     @Test
     void the_size_of_the_ring_is_no_part_of_the_run() {
         SwimAdapter adapter = SwimAdapter.of(PingPongProtocol::new, Simulation.configOf(rough(1)));
-        Simulation simulation = new Simulation(adapter, rough(1), List.of(), new EventQueue(1));
+        Simulation simulation = new Simulation(adapter, rough(1), List.of(), EventQueue.withoutRing());
         Simulation usual = new Simulation(PingPongProtocol::new, rough(1), List.of());
         for (Simulation one : List.of(simulation, usual)) {
             one.joinAll();

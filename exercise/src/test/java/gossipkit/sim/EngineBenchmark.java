@@ -38,7 +38,7 @@ class EngineBenchmark {
             double[] heaps = new double[ROUNDS];
             for (int round = 0; round < ROUNDS; round++) {
                 rings[round] = eventsPerSecond(members, new EventQueue());
-                heaps[round] = eventsPerSecond(members, new EventQueue(1));
+                heaps[round] = eventsPerSecond(members, EventQueue.withoutRing());
             }
             double ring = median(rings);
             double heap = median(heaps);

@@ -31,7 +31,8 @@ record MarksSummary(
 
     String text(Path out) {
         List<String> lines = new ArrayList<>();
-        lines.add("final marks: " + out.resolve(Gradebook.MARKS));
+        lines.add("marks: " + out.resolve(Gradebook.MARKS));
+        lines.add("  (the scores of the checks, after lateness and adjustments)");
         if (column.isPresent() && steps.isEmpty()) {
             lines.add("to import into the platform: " + out.resolve(Gradebook.IMPORT));
         }

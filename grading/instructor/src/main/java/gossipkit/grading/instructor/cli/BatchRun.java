@@ -116,7 +116,7 @@ final class BatchRun {
         lines.add(submissions.naming());
         int others = result.grades().size() - result.gradedNow();
         lines.add("graded now: " + result.gradedNow() + "; cached, identical to another or unreadable: " + others);
-        lines.add("grades: " + order.out().resolve("grades.csv") + ", before lateness and adjustments");
+        lines.add("grades: " + order.out().resolve("grades.csv"));
         lines.add("cohort report: " + order.out().resolve("class.html"));
         lines.add("reports: " + order.out().resolve("reports") + ", a folder for each");
         if (ofCode && order.seed().hidden()) {

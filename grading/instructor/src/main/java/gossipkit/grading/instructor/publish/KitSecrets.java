@@ -37,7 +37,8 @@ public final class KitSecrets {
             everybodys.keySet().removeIf(Contents::isHidden);
             List<CheckInfo> hidden = new ArrayList<>();
             for (Lab lab : Labs.all()) {
-                references.putAll(texts(kit.solution(lab), kit.solution(lab)));
+                texts(kit.solution(lab), kit.solution(lab))
+                        .forEach((file, text) -> references.merge(file, text + "\n", String::concat));
                 everybodys.putAll(whatEveryClassHas(kit, lab));
                 checks.apply(Labs.whole(lab.id())).checks().stream()
                         .filter(check -> check.hidden() && !ActiveCourse.has(check.type()))

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 /** The test at the end of the instructions works as a learner's own test. */
 final class ExampleTestReview {
 
-    private static final String PROMISE = "the example test passes on correct classes and fails on a trivial one";
+    private static final String PROMISE = "the example test passes on correct solutions and fails on a trivial one";
     private static final Pattern TEST = Pattern.compile("@(Test|ParameterizedTest|Property|Example)\\b");
     private static final String FILE = "Example.java";
 
