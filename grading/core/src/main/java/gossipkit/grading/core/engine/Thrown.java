@@ -66,7 +66,7 @@ record Thrown(String type, Optional<String> message, Optional<Place> place) {
         return orElse(thrown::getCause, null);
     }
 
-    /** A {@link CountedMember} is a proxy, and a proxy wraps checked exceptions that its method does not declare. */
+    /** A {@link Binding} makes proxies, and a proxy wraps checked exceptions that its method does not declare. */
     private static Throwable asThrown(Throwable arrived) {
         return arrived.getClass() == UndeclaredThrowableException.class && causeOf(arrived) != null
                 ? causeOf(arrived)

@@ -21,7 +21,7 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.SimpleRemapper;
 
-/** Which parts of the JDK have a stand-in in {@link gossipkit.grading.host.jdk}, and the code that calls it. */
+/** Which parts of the JDK have a stand-in in {@link gossipkit.grading.remote.host.jdk}, and the code calling it. */
 public final class StandIns {
 
     static final String HASHES = Type.getInternalName(Hashes.class);
