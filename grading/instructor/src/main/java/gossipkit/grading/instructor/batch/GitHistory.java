@@ -79,7 +79,7 @@ final class GitHistory implements AutoCloseable {
     /** Follows first parents only: a commit that was merged in, such as a new handout, may lack the learner's work. */
     Optional<Commit> lastBefore(Instant end) throws IOException {
         ObjectId id = head();
-        for (int later = 0; later < COMMITS_MAX; later++) {
+        for (int later = 0; later <= COMMITS_MAX; later++) {
             count(id, METADATA_BYTES_MAX);
             RevCommit commit =
                     RevCommit.parse(reader.open(id, Constants.OBJ_COMMIT).getBytes());

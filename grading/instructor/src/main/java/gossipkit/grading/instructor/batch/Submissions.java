@@ -36,7 +36,7 @@ public record Submissions(List<Submission> all, Download download) {
     public static Submissions in(Path folder, Path out, Optional<Roster> roster) {
         if (!Files.isDirectory(folder)) {
             throw new UsageError("no folder \"" + folder
-                    + "\": name the folder that holds the submissions, or your platform's zip of them");
+                    + "\": name the folder that holds the submissions. Only the DIR of batch may be a zip");
         }
         requireOutside(folder, out);
         Download download = Download.in(folder, roster);

@@ -6,6 +6,7 @@ import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KnownMutant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,12 @@ public record MutantResult(
         Map<Item, Points> lost,
         List<String> killedBy,
         Optional<FirstFailure> first) {
+
+    /** Copies the collections. */
+    public MutantResult {
+        lost = Collections.unmodifiableMap(new TreeMap<>(lost));
+        killedBy = List.copyOf(killedBy);
+    }
 
     /** @param runs one for each seed */
     static MutantResult of(KnownMutant mutant, List<MutantFailures> runs, CheckCatalogue catalogue) {

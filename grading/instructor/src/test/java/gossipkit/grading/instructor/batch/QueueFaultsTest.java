@@ -128,6 +128,8 @@ class QueueFaultsTest {
             awaitWaitingForLocks(1);
             QueueWorker worker = worker(queue, pool);
             awaitWaitingForLocks(2);
+            // A shutdown may end the lock's holder first, and then still answer those who wait.
+            sql(owner, "select pg_terminate_backend(pid) from pg_locks where not granted");
             server.close();
             server = server(port);
 
