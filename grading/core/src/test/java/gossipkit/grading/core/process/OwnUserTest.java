@@ -19,9 +19,9 @@ class OwnUserTest {
 
     private static final String MARK = "loop-of-" + ProcessHandle.current().pid();
 
-    /** Its parent ends at once, and it is in a session of its own. */
+    /** The loop has its own session. Its parent ends once it runs, since a process has no arguments during an exec. */
     private static final List<String> LEAVES_A_LOOP =
-            List.of("sh", "-c", "setsid sh -c 'while :; do :; done' " + MARK + " & exit 0");
+            List.of("sh", "-c", "(setsid sh -c 'echo; while :; do :; done' " + MARK + " &) | read started; exit 0");
 
     @BeforeAll
     static void onlyRootHasThem() {
