@@ -123,6 +123,21 @@ class BatchKitTest {
     }
 
     @Test
+    void aBatchOfTestsNamesTheEntriesThatItSkips() throws IOException {
+        Path alice = Files.createDirectory(submissions.resolve("alice"));
+        // It does not compile, so no mutant has to run.
+        Files.writeString(
+                alice.resolve("RegisterTest.java"),
+                "package gossipkit.exercise.versions; class RegisterTest { @Test void writes() { missing(); } }");
+        Files.createFile(submissions.resolve(".DS_Store"));
+
+        assertThat(kit("batch", submissions.toString(), "--tests", "--lab", "versions", "--unsafe"))
+                .isZero();
+
+        assertThat(out.toString()).contains("skipped, since they are no submissions: .DS_Store\n");
+    }
+
+    @Test
     void misuseIsOneLineAndStatusTwo() throws IOException {
         Path file = Files.writeString(folder.resolve("file"), "");
         assertMisuse("no folder \"nowhere\"", "nowhere");

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.instructor.publish.Handout;
@@ -40,6 +43,26 @@ class HandoutTest {
     void thereIsMuchToKeepSecret() {
         assertThat(SECRETS.lines()).hasSizeGreaterThan(100);
         assertThat(SECRETS.words()).hasSizeGreaterThan(150).contains("no-indirect-probe", "FailureDetector");
+    }
+
+    @Test
+    void solutionFilesOfTheSameNameAreSecretInEveryLab() throws IOException {
+        KitFolder kit = new KitFolder(folder);
+        String line = "// This line is long enough to give away the solution of the lab ";
+        Files.createDirectories(folder.resolve("tests/src/main/java"));
+        for (Lab lab : Labs.all()) {
+            Files.createDirectories(folder.resolve("exercise/src/main/java/gossipkit/" + lab));
+            lab.bonus()
+                    .ifPresent(bonus -> OutputFolder.writeFile(kit.exercise(lab).resolve(bonus.file()), ""));
+            OutputFolder.writeFile(kit.solution(lab).resolve("State.java"), line + lab);
+        }
+
+        Secrets.Search secrets =
+                KitSecrets.of(kit, List.of(), CheckCatalogue::of).search();
+
+        assertThat(Labs.all())
+                .hasSizeGreaterThan(1)
+                .allSatisfy(lab -> assertThat(secrets.in(line + lab)).contains(line + lab));
     }
 
     @Test

@@ -4,9 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import gossipkit.sim.ProtocolCrash;
+import gossipkit.swim.AdvancedGossipConfig;
+import gossipkit.swim.AdvancedMembershipProtocol;
+import gossipkit.swim.ConvergenceStats;
+import gossipkit.swim.GossipAction;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.MemberState;
 import gossipkit.tests.RuleBroken;
+import gossipkit.tests.Subject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +43,45 @@ class DemandsTest {
 
         assertThat(broken.about()).contains("node2");
         assertThat(broken.found()).isEqualTo("nothing known of node2");
+    }
+
+    @Test
+    void nullConvergenceStatsAreACrashOfThatMember() {
+        Subject.bind((type, arguments) -> new WithoutStats(), 1);
+        Cluster cluster = Cluster.advanced(AdvancedGossipConfig.defaults(), Cluster.calm(2, 0));
+
+        assertThatThrownBy(() -> cluster.stats(2))
+                .isInstanceOf(ProtocolCrash.class)
+                .hasMessageStartingWith("convergenceStats() of node2")
+                .hasRootCauseMessage("it returned null");
+    }
+
+    private static final class WithoutStats extends Idle implements AdvancedMembershipProtocol {
+
+        @Override
+        public List<GossipAction> antiEntropySync() {
+            return List.of();
+        }
+
+        @Override
+        public Duration suspicionTimeout() {
+            return Duration.ofSeconds(1);
+        }
+
+        @Override
+        public void autoTune() {
+            // It keeps the defaults.
+        }
+
+        @Override
+        public GossipConfig config() {
+            return GossipConfig.defaults();
+        }
+
+        @Override
+        public ConvergenceStats convergenceStats() {
+            return null;
+        }
     }
 
     @Test

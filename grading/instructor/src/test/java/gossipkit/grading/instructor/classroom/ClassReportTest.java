@@ -94,6 +94,18 @@ class ClassReportTest {
     }
 
     @Test
+    void amongRulesThatTieTheOneThatAFailureNamesComesFirst() {
+        Item earlier = Swim.item("bootstrap");
+        Item later = Swim.item("leave");
+        ClassReport report = all.with("alice", check -> Messages.broken(rule(later), "x", "y"), "A", earlier, later)
+                .report();
+
+        assertThat(report.rules())
+                .extracting(RuleStanding::rule, RuleStanding::submissions)
+                .containsExactly(tuple(rule(later), 1), tuple(rule(earlier), 1));
+    }
+
+    @Test
     void theSmallestExampleIsShownWhoeverComesFirst() {
         var small = Classes.graded(
                 Outcome.FAILED, check -> Messages.found("little"), Diagrams.of("one"), Swim.item("leave"));

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.instructor.classroom.table.Table;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -81,6 +83,19 @@ class ClonesTest {
     }
 
     @Test
+    void twentyThousandCommitsAfterTheDeadlineAreAllowedButNoMore() throws Exception {
+        commit("ann", 60, IN_TIME);
+        addLateCommits("ann", 20_000);
+
+        assertThat(mark(COURSE, "--at-deadline")).contains("later commits, which are not graded: 20000");
+        assertThat(marks()).containsExactly("60.0");
+
+        addLateCommits("ann", 1);
+
+        assertThat(mark(COURSE, "--at-deadline")).contains("has more than 20000 commits after the deadline");
+    }
+
+    @Test
     void configurationAttributesAndSubmodulesMakeNoDifference() throws Exception {
         write("ann/.gitattributes", "*.java export-ignore filter=missing\n");
         commit("ann/library", 10, IN_TIME);
@@ -128,7 +143,20 @@ class ClonesTest {
         git(clone, time, "commit", "-m", "Work");
     }
 
+    private void addLateCommits(String clone, int count) throws Exception {
+        String branch = git(clone, LATE, "symbolic-ref", "HEAD");
+        String commit = "commit " + branch + "\ncommitter A <a@uni.example> "
+                + Instant.parse(LATE).getEpochSecond() + " +0000\ndata 0\n";
+        Path commits = Files.writeString(
+                folder.resolve("commits"), commit + "from " + branch + "^0\n" + commit.repeat(count - 1));
+        outputOf(gitCommand(clone, LATE, "fast-import").redirectInput(commits.toFile()));
+    }
+
     private String git(String clone, String time, String... arguments) throws Exception {
+        return outputOf(gitCommand(clone, time, arguments));
+    }
+
+    private ProcessBuilder gitCommand(String clone, String time, String... arguments) throws IOException {
         ProcessBuilder git = new ProcessBuilder(
                         "git", "-c", "user.name=A", "-c", "user.email=a@uni.example", "-c", "maintenance.auto=false")
                 .directory(Files.createDirectories(folder.resolve("in").resolve(clone))
@@ -142,6 +170,10 @@ class ClonesTest {
                         time,
                         "GIT_CONFIG_GLOBAL",
                         folder.resolve("none").toString()));
+        return git;
+    }
+
+    private static String outputOf(ProcessBuilder git) throws Exception {
         Process process = git.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();

@@ -162,6 +162,20 @@ class DownloadsTest {
     }
 
     @Test
+    void onceCanvasCallsAnUploadLateTheOthersNeedNoCheck() throws IOException {
+        byte[] roster = "Name\nAnn Berg\nWei Li\n".getBytes(StandardCharsets.UTF_8);
+        handIn("liwei_122_901_");
+
+        assertThat(mark(roster)).contains("check Wei Li: counts as on time");
+
+        handIn("bergann_LATE_121_900_");
+
+        assertThat(mark(roster))
+                .contains("check Ann Berg: counts as on time", "2 marks written")
+                .doesNotContain("check Wei Li");
+    }
+
+    @Test
     void aZipThatIsCutOffOrLeavesItsFolderIsRefused() throws IOException {
         files.put("ann/../bo/A.java", "");
         Path zip = zip();

@@ -88,6 +88,17 @@ class ReportTest {
     }
 
     @Test
+    void withAllFailuresEveryBrokenGuaranteeHasItsHint() {
+        GradeReport report = report().withGuarantees(List.of(
+                brokenGuarantee("every-join-is-noticed", "Follow the newcomer."),
+                brokenGuarantee("every-crash-is-noticed", "Follow the timer.")));
+
+        assertThat(TextReport.of(report, Paint.PLAIN, "exercise", 1)).doesNotContain("Follow the timer.");
+        assertThat(TextReport.withAllFailures(report, Paint.PLAIN, "exercise", 1))
+                .contains("Follow the newcomer.", "Follow the timer.");
+    }
+
+    @Test
     void ofOneRuleTheShortestRunOfOneMemberIsToldUnlessTheEssentialOneFails() {
         CheckReport cluster = drawn("leave.cluster", false, false, "a");
         CheckReport far = drawn("leave.far", false, true, "a", "b", "c");
@@ -218,6 +229,23 @@ class ReportTest {
                 false,
                 Outcome.FAILED,
                 Messages.of(message.rule(), message.failure().after(calls)));
+    }
+
+    private static CheckReport brokenGuarantee(String id, String hint) {
+        return new CheckReport(
+                "guarantee." + id,
+                false,
+                false,
+                List.of(),
+                Outcome.FAILED,
+                List.of(),
+                Optional.of(Messages.found("nothing")),
+                List.of(hint),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                false,
+                Suspects.NONE);
     }
 
     private static CheckReport failed(String id) {
