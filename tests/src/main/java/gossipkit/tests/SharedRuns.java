@@ -2,6 +2,7 @@ package gossipkit.tests;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -18,19 +19,13 @@ public final class SharedRuns {
      */
     public static final String MUTATING = "gossipkit.mutating";
 
-    private static final Map<Object, Set<?>> BLAMED = new HashMap<>();
-    private static boolean sharing;
+    /** Empty where nobody says when the class changes, as under a mutation tester. */
+    private static Optional<SharedRuns> current = Optional.empty();
 
-    private SharedRuns() {}
+    private final Map<Object, Set<?>> blamed = new HashMap<>();
 
-    /**
-     * Another subject is bound.
-     *
-     * @param share false where nobody says when the class changes, as under a mutation tester
-     */
-    static void forget(boolean share) {
-        BLAMED.clear();
-        sharing = share;
+    static void use(Optional<SharedRuns> ofSubject) {
+        current = ofSubject;
     }
 
     /**
@@ -41,12 +36,10 @@ public final class SharedRuns {
      * @param play throws if the run blames that part, and else returns the parts that it blames
      */
     public static <P> void judge(P part, Object run, Supplier<Set<P>> play) {
-        Set<?> known = BLAMED.get(run);
+        Set<?> known = current.map(runs -> runs.blamed.get(run)).orElse(null);
         if (known == null || known.contains(part)) {
-            Set<P> blamed = play.get();
-            if (sharing) {
-                BLAMED.put(run, blamed);
-            }
+            Set<P> parts = play.get();
+            current.ifPresent(runs -> runs.blamed.put(run, parts));
         }
     }
 }

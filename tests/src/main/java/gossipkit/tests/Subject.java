@@ -41,6 +41,11 @@ public final class Subject {
         default boolean copiesArguments() {
             return false;
         }
+
+        /** The runs that were played on this implementation with this seed. It is asked each time it is bound. */
+        default SharedRuns sharedRuns() {
+            return new SharedRuns();
+        }
     }
 
     /**
@@ -53,7 +58,7 @@ public final class Subject {
         seed = newSeed;
         lastRun = null;
         Scripts.forget();
-        SharedRuns.forget(maker != null);
+        SharedRuns.use(Optional.ofNullable(maker).map(Maker::sharedRuns));
     }
 
     /**

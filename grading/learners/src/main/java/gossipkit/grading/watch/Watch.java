@@ -9,7 +9,9 @@ import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Ungradable;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -150,6 +152,7 @@ public final class Watch {
 
         private final Grader grader;
         private final Plan plan;
+        private final Set<String> failed = new HashSet<>();
         /** Nobody wants to know any more: it ends after the check that it is at. */
         private volatile boolean abandoned;
 
@@ -188,12 +191,16 @@ public final class Watch {
         }
 
         private void grade(LoadedSubject subject) {
-            grader.begin();
+            grader.begin(subject);
             for (Item item : plan.items()) {
                 if (grade(subject, item).filter(report -> !isTheEnd(report)).isEmpty()) {
                     return;
                 }
             }
+            grader.itemToRepeat(subject)
+                    .flatMap(item -> grader.gradeNext(subject, seed, item, () -> abandoned))
+                    .filter(report -> report.failures().stream().anyMatch(check -> !failed.contains(check.id())))
+                    .ifPresent(this::graded);
             if (!grader.lab().guarantees().isEmpty()) {
                 grade(subject, Item.GUARANTEES);
             }
@@ -213,6 +220,7 @@ public final class Watch {
 
         private void graded(GradeReport report) {
             watched.graded(report);
+            report.failures().forEach(check -> failed.add(check.id()));
             tell(new Event.Graded(report));
         }
 

@@ -7,10 +7,13 @@ import gossipkit.swim.MemberId;
 import gossipkit.swim.MembershipProtocol;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.SharedRuns;
 import gossipkit.tests.Subject;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import net.jqwik.api.Example;
 import org.assertj.core.api.Assertions;
 
@@ -29,6 +32,9 @@ final class WatchSpecimens {
             MetadataPropagation.class,
             Leave.class,
             FanoutLimit.class);
+
+    /** How often the run that most items share was played. */
+    static final AtomicInteger PLAYS = new AtomicInteger();
 
     private WatchSpecimens() {}
 
@@ -66,12 +72,25 @@ final class WatchSpecimens {
                 hints = {"1", "2", "3"})
         @Example
         void canBeMade() {
-            Assertions.assertThat(member()).isNotNull();
+            SharedRuns.judge(getClass(), "a new member", () -> {
+                PLAYS.incrementAndGet();
+                Assertions.assertThat(member()).isNotNull();
+                return Set.of();
+            });
         }
     }
 
     @Checks("probe_cycle")
-    static final class ProbeCycle extends Constructed {}
+    static final class ProbeCycle {
+        @Check(rules = "D1")
+        @Swim.Told(
+                essential = true,
+                hints = {"1", "2", "3"})
+        @Example
+        void sameInputsGiveSameActions() {
+            Assertions.assertThat(member().tick()).isEqualTo(member().tick());
+        }
+    }
 
     @Checks("ping_ack")
     static final class PingAck extends Constructed {}
@@ -92,7 +111,17 @@ final class WatchSpecimens {
     static final class MetadataPropagation extends Constructed {}
 
     @Checks("fanout_limit")
-    static final class FanoutLimit extends Constructed {}
+    static final class FanoutLimit {
+        @Check(rules = "J1")
+        @Swim.Told(
+                essential = true,
+                hints = {"1", "2", "3"})
+        @Example
+        void joinsSomehow() {
+            Assertions.assertThat(member().bootstrap(List.of(Address.parse("10.0.0.2:1"), Address.parse("10.0.0.3:1"))))
+                    .isNotNull();
+        }
+    }
 
     private static MembershipProtocol member() {
         Address address = Address.parse("10.0.0.1:7946");

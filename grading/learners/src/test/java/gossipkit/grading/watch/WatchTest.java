@@ -7,6 +7,7 @@ import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
@@ -100,6 +101,31 @@ class WatchTest {
         save(Sources.doNothing());
         assertThat(next().grades().fresh())
                 .containsExactlyInAnyOrderElementsOf(Swim.LAB.exercise().items());
+    }
+
+    @Test
+    void aRunThatTasksShareIsPlayedOnceForEachSave() throws Exception {
+        next();
+        WatchSpecimens.PLAYS.set(0);
+
+        save(Sources.doNothing() + "// saved");
+        next();
+
+        assertThat(WatchSpecimens.PLAYS).hasValue(1);
+    }
+
+    @Test
+    void anOrderThatOnlyALaterTaskShowsFailsTheCheckOfDeterminism() throws Exception {
+        next();
+
+        save(Sources.doNothingBut("""
+                seeds) {
+                    return java.util.Set.copyOf(seeds).stream()
+                            .<GossipAction>map(seed -> new GossipAction.Send(
+                                    seed, new gossipkit.swim.GossipMessage.Gossip(List.of())))
+                            .toList();""", "seeds) {\n        return List.of();"));
+
+        assertThat(next().shown().map(CheckReport::id)).contains("probe_cycle.same-inputs-give-same-actions");
     }
 
     @Test

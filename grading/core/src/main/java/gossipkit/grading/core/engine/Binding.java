@@ -7,6 +7,7 @@ import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.remote.host.CallName;
 import gossipkit.tests.Copies;
+import gossipkit.tests.SharedRuns;
 import gossipkit.tests.Subject;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -18,9 +19,10 @@ public final class Binding implements Subject.Maker {
     private final RunRecorder recorder;
     private final CallSample sample;
     private final boolean local;
+    private final SharedRuns sharedRuns = new SharedRuns();
     private volatile GraderFault fault;
 
-    private Binding(LoadedSubject subject, RunRecorder recorder, CallSample sample) {
+    Binding(LoadedSubject subject, RunRecorder recorder, CallSample sample) {
         this.sample = sample;
         this.subject = subject;
         this.recorder = recorder;
@@ -33,20 +35,28 @@ public final class Binding implements Subject.Maker {
      * @param seed rules everything that the checks choose at random
      */
     public static Binding bind(LoadedSubject subject, long seed) {
-        return bind(subject, seed, null, new CallSample(false));
+        return bind(subject, seed, null);
     }
 
     /** @param recorder is told of each call; null if nobody wants to know */
     static Binding bind(LoadedSubject subject, long seed, RunRecorder recorder) {
-        return bind(subject, seed, recorder, new CallSample(false));
+        return new Binding(subject, recorder, new CallSample(false)).bind(seed);
     }
 
-    /** @param sample keeps some of the calls */
-    static Binding bind(LoadedSubject subject, long seed, RunRecorder recorder, CallSample sample) {
-        Binding binding = new Binding(subject, recorder, sample);
-        Subject.bind(binding, seed);
+    /** It can be bound again with the same seed, and then still has its sample and its shared runs. */
+    Binding bind(long seed) {
+        Subject.bind(this, seed);
         GuardedObject.forgetRun();
-        return binding;
+        return this;
+    }
+
+    CallSample sample() {
+        return sample;
+    }
+
+    @Override
+    public SharedRuns sharedRuns() {
+        return sharedRuns;
     }
 
     /** Serves no run that was abandoned. */

@@ -118,8 +118,17 @@ public final class Grader {
     }
 
     /** From now on {@link #gradeNext} grades another subject: what an earlier one did counts no longer. */
-    public void begin() {
-        suite.newSubject();
+    public void begin(LoadedSubject subject) {
+        suite.newSubjectInSteps(subject, catalogue.base());
+    }
+
+    /** The item to grade again after all others: its check of determinism sees only the calls that came before it. */
+    public Optional<Item> itemToRepeat(LoadedSubject subject) {
+        return catalogue.base().stream()
+                .filter(check -> OtherOrderRun.isNamed(check, lab().exercise()))
+                .filter(check -> subject.instances().observations().usedOrder())
+                .map(CheckInfo::item)
+                .findFirst();
     }
 
     /**

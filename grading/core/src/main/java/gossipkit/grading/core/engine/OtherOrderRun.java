@@ -19,7 +19,6 @@ public final class OtherOrderRun {
     private final LoadedSubject subject;
     private final KillSwitch killSwitch;
     private final Optional<Part> part;
-    private final CallSample sample;
 
     /** Prepares it for a run of those checks. It does nothing unless the named check is among them. */
     public OtherOrderRun(LoadedSubject subject, List<CheckInfo> checks, KillSwitch killSwitch) {
@@ -29,33 +28,32 @@ public final class OtherOrderRun {
                 .filter(one -> checks.stream().anyMatch(check -> isNamed(check, one)))
                 .filter(one -> subject.instancesOf(one).inOtherOrder().isPresent())
                 .findFirst();
-        this.sample = new CallSample(part.isPresent());
     }
 
-    /** Where the calls of the checks are to be kept. */
-    public CallSample sample() {
-        return sample;
+    /** Makes the place where the calls of the checks are to be kept. */
+    public CallSample newSample() {
+        return new CallSample(part.isPresent());
     }
 
     /** Returns the results, in which the named check has failed if a difference is found. */
-    public List<CheckResult> judge(List<CheckResult> results) {
-        return results.stream().map(this::judge).toList();
+    public List<CheckResult> judge(List<CheckResult> results, CallSample sample) {
+        return results.stream().map(result -> judge(result, sample)).toList();
     }
 
-    private CheckResult judge(CheckResult result) {
+    private CheckResult judge(CheckResult result, CallSample sample) {
         return part.filter(one -> result.passed() && isNamed(result.check(), one))
-                .flatMap(this::firstDifference)
+                .flatMap(one -> firstDifference(one, sample))
                 .map(failure -> CheckResult.of(result.check(), Outcome.FAILED, failure))
                 .orElse(result);
     }
 
-    private static boolean isNamed(CheckInfo check, Part part) {
+    static boolean isNamed(CheckInfo check, Part part) {
         return part.determinism()
                 .filter(named -> named.check().equals(check.id()))
                 .isPresent();
     }
 
-    private Optional<Failure> firstDifference(Part one) {
+    private Optional<Failure> firstDifference(Part one, CallSample sample) {
         Instances instances = subject.instancesOf(one);
         if (!instances.observations().usedOrder()) {
             return Optional.empty();

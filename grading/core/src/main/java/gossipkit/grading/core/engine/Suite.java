@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Runs the checks on one subject after another. It is cheap to run again, and not for several threads. */
 public final class Suite {
@@ -23,6 +24,7 @@ public final class Suite {
     private final SuiteSettings settings;
     private final KillSwitch killSwitch;
     private final Replay replay;
+    private Optional<Binding> ofSteps = Optional.empty();
 
     /**
      * @param catalogue all checks that it may be asked for
@@ -77,6 +79,13 @@ public final class Suite {
     /** What comes next is another subject, which no earlier one's hanging counts against. */
     public void newSubject() {
         killSwitch.newSubject();
+        ofSteps = Optional.empty();
+    }
+
+    /** Begins a subject whose checks run one by one. They share runs and sampled calls, as if they ran together. */
+    void newSubjectInSteps(LoadedSubject subject, List<CheckInfo> checks) {
+        newSubject();
+        ofSteps = Optional.of(new Binding(subject, null, new OtherOrderRun(subject, checks, killSwitch).newSample()));
     }
 
     /** As {@link #run}, on the same subject as before. */
@@ -121,14 +130,15 @@ public final class Suite {
 
     private SuiteResult runTogether(LoadedSubject subject, long seed, List<CheckInfo> checks, Progress progress) {
         OtherOrderRun otherOrder = new OtherOrderRun(subject, checks, killSwitch);
-        SuiteRun run = new SuiteRun(checks, settings, progress, subject, otherOrder.sample());
-        Binding binding = Binding.bind(subject, seed, null, otherOrder.sample());
+        Binding binding = ofSteps.orElseGet(() -> new Binding(subject, null, otherOrder.newSample()));
+        SuiteRun run = new SuiteRun(checks, settings, progress, subject, binding.sample());
+        binding.bind(seed);
         run.runAll(killSwitch);
         binding.requireNoFault();
         List<CheckResult> results = checks.stream()
                 .map(check -> result(subject, seed, check, run.runOf(check), run.wasSuccessful(check)))
                 .toList();
-        return new SuiteResult(otherOrder.judge(results), "", run.passed());
+        return new SuiteResult(otherOrder.judge(results, binding.sample()), "", run.passed());
     }
 
     private CheckResult result(LoadedSubject subject, long seed, CheckInfo check, CheckRun run, boolean successful) {
