@@ -99,7 +99,10 @@ public final class Regrade {
     }
 
     private static JsonNode report(Path results, String folder) {
-        Path file = results.resolve("reports").resolve(folder).resolve("report.json");
+        Path reports = results.resolve("reports").resolve(folder);
+        boolean onlyTests =
+                Files.exists(reports.resolve("tests.json")) && Files.notExists(reports.resolve("report.json"));
+        Path file = reports.resolve(onlyTests ? "tests.json" : "report.json");
         try {
             return new JsonMapper().readTree(TextFile.read(file));
         } catch (JsonProcessingException e) {
@@ -162,6 +165,10 @@ public final class Regrade {
             List<FinalMark> given =
                     marks.stream().filter(mark -> !mark.result.isEmpty()).toList();
             return new Graded(verdict + inWords(given, Points.ZERO + verdict(false)), Map.of(), Map.of());
+        }
+        if (report.has("killed")) {
+            String result = "score " + report.path("score") + ", mutants killed: " + report.path("killed");
+            return new Graded(result + inWords(marks, ""), Map.of(), Map.of());
         }
         Map<String, Boolean> passed = new TreeMap<>();
         Map<String, String> items = new TreeMap<>();
