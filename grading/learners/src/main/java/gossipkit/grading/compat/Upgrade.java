@@ -118,10 +118,9 @@ public final class Upgrade {
         changes.add(change);
         out.println(name(change.from()) + (change.moves() ? " -> " + name(change.to()) : ""));
         change.lines().forEach(line -> out.println("  " + line));
-        boolean outsideKit = !change.to().toString().replace('\\', '/').contains("/src/main/java/");
-        if (outsideKit && change.after().contains("package gossipkit.tests.swim.hidden;")) {
-            leftToDo.add(name(change.to())
-                    + " runs only if you put it into tests/src/main/java/gossipkit/tests/swim/hidden");
+        boolean misplaced = !change.to().toString().replace('\\', '/').matches(".*/(src/main/java|checks/swim)/.*");
+        if (misplaced && change.after().contains("package gossipkit.tests.swim.hidden;")) {
+            leftToDo.add(name(change.to()) + " runs only if you put it into checks/swim of your course");
         }
     }
 

@@ -25,7 +25,7 @@ public final class ScenarioKey {
     public static final Key LATENCY = Key.of(
             "latency",
             "MIN..MAX",
-            "How long a message takes, such as 10..50ms (default 1..20ms; quorum: 500..700ms).",
+            "How long a message takes, such as 10..50ms (default 1..20ms; broadcast: 5ms; quorum: 500..700ms).",
             (run, text) -> {
                 Quantities.Range range = Quantities.latency(text);
                 return run.with(all -> all.withLatency(range.min(), range.max()));
