@@ -12,6 +12,7 @@
 <main class="stack">
 @template.classreport.attention(id = "attention", title = "Look at these first: no mark is written", all = page.report().marks().problems())
 @template.classreport.attention(id = "zeros", title = "The mark is 0", all = page.report().marks().zeros())
+@template.classreport.attention(id = "not-passed", title = "Enough points, but not passed", all = page.report().marks().failed())
 @template.classreport.scores(page = page)
 @template.classreport.shared(page = page)
 @template.classreport.items(page = page)

@@ -134,7 +134,7 @@ public final class Gradebook {
 
     /** What the class report shows of the marks. */
     public MarkSheet sheet() {
-        return MarkSheet.of(roster, results(), problems());
+        return MarkSheet.of(roster, results(), problems(), scheme.passMark());
     }
 
     private List<Problem> strangers() {
@@ -196,7 +196,11 @@ public final class Gradebook {
         if (attribution.hasNoFile(learner) && !terms.corrections.isEmpty()) {
             return Optional.empty();
         }
-        String nothing = NOTHING + (terms.isLate() ? ", but has late days" : "");
+        String nothing = NOTHING
+                + (terms.isLate() ? ", but has late days" : "")
+                + terms.extension
+                        .map(until -> ", but has an extension until " + until)
+                        .orElse("");
         return Optional.of(
                 attribution.whyNone(learner, handIns.statusOf(learner)).orElse(nothing)
                         + (attribution.hasNoFile(learner) ? attribution.teamHint(learner) : ""));

@@ -82,7 +82,7 @@ public final class HandIns {
     private Optional<String> count(Learner learner, LearnerTerms terms, Optional<Deadline> deadline) {
         Optional<Duration> reported = statusOf(learner).delay();
         Optional<Duration> measured =
-                terms.extension.or(() -> deadline).flatMap(due -> delayAfter(due.lastMinute(), learner));
+                terms.extension.or(() -> deadline).flatMap(due -> measureDelay(due.lastMinute(), learner));
         // The platform knows nothing of an extension in the instructor's table.
         Optional<Duration> comparable = reported.filter(any -> terms.extension.isEmpty());
         Optional<Long> days = measured.or(() -> comparable).map(policy::daysOf);
@@ -105,12 +105,13 @@ public final class HandIns {
     }
 
     /** The whole minutes since that due date, or since a later one of the learner's own; negative if it is early. */
-    private Optional<Duration> delayAfter(LocalDateTime due, Learner learner) {
+    private Optional<Duration> measureDelay(LocalDateTime due, Learner learner) {
         // The time of a reopened attempt is when the instructor reopened it.
         boolean reopened = statusOf(learner).state() == SubmissionStatus.State.REOPENED;
         Optional<RosterFormat> listed = roster.format().filter(any -> !reopened);
         Optional<LocalDateTime> time = listed.flatMap(format -> format.handInTimeOf(learner))
                 .or(() -> receiptOf(learner).flatMap(Receipt::time));
+        adjustments.of(learner).handInTime = time;
         LocalDateTime last = listed.flatMap(format -> format.dueDateOf(learner))
                 .filter(due::isBefore)
                 .orElse(due);

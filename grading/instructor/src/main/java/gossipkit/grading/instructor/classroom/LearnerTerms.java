@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.classroom;
 import gossipkit.grading.core.lab.Deadline;
 import gossipkit.grading.core.result.Points;
 import java.math.BigDecimal;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +32,9 @@ final class LearnerTerms {
     /** Empty if neither the instructor nor a hand-in time says how many count. */
     Optional<BigDecimal> lateDays = Optional.empty();
 
+    /** Set only if the late days are counted from it. */
+    Optional<LocalDateTime> handInTime = Optional.empty();
+
     Optional<Deadline> extension = Optional.empty();
 
     /** Why the instructor has set the late days or the extension; may be empty. */
@@ -38,5 +42,9 @@ final class LearnerTerms {
 
     boolean isLate() {
         return lateDays.filter(days -> days.signum() > 0).isPresent();
+    }
+
+    boolean gainsPoints() {
+        return corrections.stream().anyMatch(correction -> correction.points().tenths() > 0);
     }
 }

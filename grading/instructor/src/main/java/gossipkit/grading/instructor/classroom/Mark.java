@@ -18,4 +18,8 @@ public record Mark(Points score, Points points, boolean passed, String remark, L
     public Mark {
         remark = remark.replaceAll("\\s+", " ").strip();
     }
+
+    boolean failsDespite(int passMark) {
+        return !passed && points.compareTo(Points.of(passMark)) >= 0;
+    }
 }

@@ -15,11 +15,16 @@ import java.util.stream.Collectors;
  *
  * @param problems the submissions that fit nobody, and then the learners whose mark is not written
  * @param zeros the learners whose written mark is 0, and why
+ * @param failed the learners who have enough points but do not pass, and why
  * @param authors the learners, by the name of their submission
  * @param passes how many pass by their written marks, in words; empty if each mark is just the score
  */
 public record MarkSheet(
-        List<Problem> problems, List<Problem> zeros, Map<String, List<Author>> authors, Optional<String> passes) {
+        List<Problem> problems,
+        List<Problem> zeros,
+        List<Problem> failed,
+        Map<String, List<Author>> authors,
+        Optional<String> passes) {
 
     /**
      * One author of a submission.
@@ -30,8 +35,9 @@ public record MarkSheet(
      */
     public record Author(String name, Optional<Mark> mark, boolean written) {}
 
-    static MarkSheet of(Roster roster, List<LearnerResult> results, List<Problem> problems) {
+    static MarkSheet of(Roster roster, List<LearnerResult> results, List<Problem> problems, int passMark) {
         List<Problem> zeros = new ArrayList<>();
+        List<Problem> failed = new ArrayList<>();
         Map<String, List<Author>> authors = new HashMap<>();
         for (LearnerResult result : results) {
             String name = Entry.printable(roster.labelOf(result.learner()));
@@ -39,13 +45,16 @@ public record MarkSheet(
             if (points.equals(Optional.of(Points.ZERO))) {
                 zeros.add(new Problem(name, result.remark()));
             }
+            result.writtenMark()
+                    .filter(mark -> mark.failsDespite(passMark))
+                    .ifPresent(mark -> failed.add(new Problem(name, mark.remark())));
             for (Submission submission : result.submissions()) {
                 String own = Entry.printable(submission.name());
                 authors.computeIfAbsent(own, first -> new ArrayList<>())
                         .add(new Author(roster.format().isPresent() ? name : own, result.mark(), result.isWritten()));
             }
         }
-        return new MarkSheet(problems, zeros, authors, passes(results));
+        return new MarkSheet(problems, zeros, failed, authors, passes(results));
     }
 
     static Optional<String> passes(List<LearnerResult> results) {
@@ -69,7 +78,7 @@ public record MarkSheet(
                             .toList());
         }
         MarkSheet ofGrades = of(numbered);
-        return new MarkSheet(ofGrades.problems, ofGrades.zeros, hidden, passes);
+        return new MarkSheet(ofGrades.problems, ofGrades.zeros, List.of(), hidden, passes);
     }
 
     /** The final marks of a submission's authors, in words; empty if they are just its score. */
@@ -98,6 +107,7 @@ public record MarkSheet(
                         .filter(entry -> entry.counts() && entry.score().equals(Points.ZERO))
                         .map(MarkSheet::problem)
                         .toList(),
+                List.of(),
                 Map.of(),
                 Optional.empty());
     }

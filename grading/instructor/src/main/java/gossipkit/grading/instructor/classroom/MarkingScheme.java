@@ -90,7 +90,9 @@ public record MarkingScheme(Work work, int passMark, Map<String, Integer> parts,
             total = total.plus(correction.points());
             sum.add(correction.toString());
         }
-        Optional<String> obstacle = score.obstacle().filter(any -> parts.isEmpty() || parts.containsKey("code"));
+        Optional<String> obstacle = score.obstacle()
+                .filter(any -> parts.isEmpty() || parts.containsKey("code"))
+                .filter(why -> !why.equals(Score.NOT_GRADED) || !terms.gainsPoints());
         if (sum.equals(List.of(score.summand()))) {
             return new Mark(total, total, passes(total, obstacle), score.result(), List.of());
         }
@@ -128,6 +130,7 @@ public record MarkingScheme(Work work, int passMark, Map<String, Integer> parts,
             }
             return Points.ZERO;
         }
+        terms.handInTime.ifPresent(time -> sum.add("hand-in time: " + Receipt.text(time)));
         BigDecimal days = terms.lateDays.orElseThrow();
         BigDecimal cost = days.multiply(late.perDay());
         Points penalty = late.percent() ? earned.percent(cost.min(BigDecimal.valueOf(100))) : Points.of(cost);

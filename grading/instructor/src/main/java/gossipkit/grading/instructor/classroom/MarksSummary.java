@@ -60,8 +60,7 @@ record MarksSummary(
         }
         lines.add("");
         MarkSheet.passes(results).ifPresent(passes -> lines.add("by the final marks, " + passes));
-        int failed = remarks(mark -> !mark.passed() && mark.points().compareTo(Points.of(passMark)) >= 0)
-                .size();
+        int failed = remarks(mark -> mark.failsDespite(passMark)).size();
         if (failed > 0) {
             lines.add(counted(failed, "learner has", "learners have")
                     + " enough points, but did not pass. That lowers no mark: " + Gradebook.MARKS

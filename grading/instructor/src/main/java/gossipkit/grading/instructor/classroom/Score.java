@@ -6,6 +6,7 @@ import gossipkit.grading.core.result.Points;
 import gossipkit.grading.report.text.NotGraded;
 import gossipkit.grading.report.text.Result;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * What the kit gives one part of a submission.
@@ -17,16 +18,22 @@ import java.util.Optional;
  */
 public record Score(Points points, String result, String summand, Optional<String> obstacle) {
 
+    /** An instructor who gives points for such code has judged it, and so lifts this obstacle. */
+    static final String NOT_GRADED = "it could not be graded";
+
+    /** A line of code and javac's caret below it, which make no sense once lines are joined. */
+    private static final Pattern QUOTED_CODE = Pattern.compile("(?m)^.*\\n\\h*\\^$");
+
     /** The score of the checks. */
     public static Score of(GradeReport report) {
-        boolean graded = report.verdict() == Verdict.GRADED;
+        String summand = "score of the checks: " + report.score();
+        if (report.verdict() != Verdict.GRADED) {
+            String reason = QUOTED_CODE.matcher(NotGraded.text(report)).replaceAll("");
+            return new Score(report.score(), reason, summand, Optional.of(NOT_GRADED));
+        }
+        String obstacle = Result.obstacle(report).orElse("it does not meet all guarantees");
         return new Score(
-                report.score(),
-                graded ? Result.of(report) : NotGraded.text(report),
-                "score of the checks: " + report.score(),
-                graded && !report.works()
-                        ? Optional.of(Result.obstacle(report).orElse("it does not meet all guarantees"))
-                        : Optional.empty());
+                report.score(), Result.of(report), summand, report.works() ? Optional.empty() : Optional.of(obstacle));
     }
 
     /** A score that passes by its points alone. */
