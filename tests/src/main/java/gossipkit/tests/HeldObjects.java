@@ -40,7 +40,7 @@ public final class HeldObjects {
      * Compares two counts of a member, if there are any.
      *
      * @param growthLimit it must have grown by less
-     * @param between what happened between the counts, as the end of a sentence that begins with "as before"
+     * @param between what happened between the counts, as the end of a sentence that begins with "before"
      * @throws RuleBroken if it has grown by that limit or more
      */
     public static void demandBounded(
@@ -49,7 +49,7 @@ public final class HeldObjects {
             Demands.demand(
                     rule,
                     after.getAsLong() - before.getAsLong() < growthLimit,
-                    "about " + before.getAsLong() + " objects in " + member + ", as before " + between,
+                    "about " + before.getAsLong() + " objects in " + member + ", as many as it held before " + between,
                     after.getAsLong());
         }
     }

@@ -17,7 +17,8 @@ class HeldObjectsTest {
         demandBounded(OptionalLong.of(50), OptionalLong.of(59));
 
         assertThatThrownBy(() -> demandBounded(OptionalLong.of(50), OptionalLong.of(60)))
-                .hasMessage("M1: expected about 50 objects in node1, as before 100 more calls, found 60");
+                .hasMessage(
+                        "M1: expected about 50 objects in node1, as many as it held before 100 more calls, found 60");
     }
 
     @Test

@@ -638,8 +638,8 @@ exercise:
       says: a probe goes on after an Ack that has another seq or another from
       hints:
         - >-
-          The probe did not go on after an Ack that does not fit it. Look at handleMessage for an Ack: does it compare
-          both seq and from?
+          The probe did not go on after an Ack that does not fit it. If it goes on when no Ack comes at all, look at
+          handleMessage for an Ack: does it compare both seq and from?
         - Check that a probe is removed only after both comparisons (P6). If so, look at the timers of the probe (P4,
           P5).
         - Find the probe by ack.seq(), and end it only if ack.from() equals its target.
@@ -663,6 +663,7 @@ exercise:
         - Look at handleMessage for an Ack. Does it find the PingReq that you stored for this seq, or was that entry
           removed or replaced?
         - Check the key under which you store a request, and what a tick, a timer or a second request does to it (P7).
+          Do you compare ids with equals?
         - Store each request under the seq of your own Ping, for at least probeTimeout. When the target's Ack has this
           seq, forward it.
     P7.forwarded-ack-fields:

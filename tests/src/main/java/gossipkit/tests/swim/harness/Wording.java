@@ -91,12 +91,12 @@ public final class Wording {
         return of(member.toUpdate());
     }
 
-    /** {@code Ping 7}, {@code Ack 7 from node2}, {@code PingReq 7 for node3}, {@code Gossip}; without the updates. */
+    /** {@code Ping 7}, {@code Ack 7 of node2}, {@code PingReq 7 for node3}, {@code Gossip}; without the updates. */
     public static String nameOf(GossipMessage message) {
         if (message instanceof Ping ping) {
             return "Ping " + ping.seq();
         } else if (message instanceof Ack ack) {
-            return "Ack " + ack.seq() + " from " + ack.from();
+            return "Ack " + ack.seq() + " of " + ack.from();
         } else if (message instanceof PingReq request) {
             return "PingReq " + request.seq() + " for " + request.target();
         }

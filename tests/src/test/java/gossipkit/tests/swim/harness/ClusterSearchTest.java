@@ -85,7 +85,7 @@ class ClusterSearchTest {
     void anOrderThatBreaksARuleIsFoundAndTold() {
         RuleBroken broken = searchFailing();
         assertThat(broken.rule()).isEqualTo("P7");
-        assertThat(broken.found()).contains("Ack 70 from node3 to node1");
+        assertThat(broken.found()).contains("Ack 70 of node3 to node1");
         // Messages 1 and 3 are the PingReqs; the Ping to node1, number 4, comes first, and so does its Ack.
         assertThat(lastRun().stream().filter(Arrived.class::isInstance))
                 .extracting(event -> ((Arrived) event).number())

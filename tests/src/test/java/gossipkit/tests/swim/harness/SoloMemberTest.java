@@ -87,7 +87,7 @@ class SoloMemberTest {
                 },
                 1);
         SoloMember.start().answeredTick();
-        assertThat(received).containsExactly("Ack 9 from node2");
+        assertThat(received).containsExactly("Ack 9 of node2");
     }
 
     @Test

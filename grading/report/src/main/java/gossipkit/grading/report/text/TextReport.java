@@ -25,6 +25,7 @@ public final class TextReport {
     private final FailureText failures;
     private final boolean allFailures;
     private UnwrittenTasks unwritten = new UnwrittenTasks(List.of());
+    private Optional<Item> next = Optional.empty();
     private final StringBuilder text = new StringBuilder();
 
     private TextReport(Paint paint, String subject, int hintSteps, boolean allFailures) {
@@ -48,7 +49,19 @@ public final class TextReport {
             GradeReport report, Paint paint, String subject, int hintSteps, Predicate<Item> hasTodo) {
         TextReport focused = new TextReport(paint, subject, hintSteps, false);
         focused.unwritten = UnwrittenTasks.of(report, hasTodo);
+        focused.next = nextTask(report).filter(hasTodo);
         return focused.write(report);
+    }
+
+    /** After a single task that is done, no check stops at a TODO that could show the way. */
+    private static Optional<Item> nextTask(GradeReport report) {
+        if (!Result.isOfOneTask(report) || !Result.isSuccess(report)) {
+            return Optional.empty();
+        }
+        List<Item> tasks = report.lab().items();
+        return tasks.stream()
+                .skip(tasks.indexOf(report.items().get(0).item()) + 1L)
+                .findFirst();
     }
 
     /** The report with each cause of failures in full, not only the first. */
@@ -89,6 +102,7 @@ public final class TextReport {
         if (report.verdict() == Verdict.GRADED) {
             line(Result.isSuccess(report) ? paint.good(Result.of(report)) : paint.bad(Result.of(report)));
         }
+        unwritten.noteOnMistakes().ifPresent(this::line);
         line(paint.strong("Gossip Kit " + report.header().kit()) + "  " + withLab(report.subject(), report.lab()) + ", "
                 + report.header().seedText());
         report.lab().terms().heading().ifPresent(this::line);
@@ -110,6 +124,7 @@ public final class TextReport {
     private String finish(GradeReport report) {
         if (report.verdict() == Verdict.GRADED) {
             text.append(OpenTodos.text(report.lab(), report.allItems(), paint));
+            next.ifPresent(task -> line("\n  Next: " + paint.strong("task " + task.task() + ", " + task.id())));
         } else {
             line("");
             line(paint.bad(NotGraded.text(report)));

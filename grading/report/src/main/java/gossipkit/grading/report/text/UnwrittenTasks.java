@@ -49,4 +49,13 @@ record UnwrittenTasks(List<ItemReport> tasks) {
         return Optional.of((rules.size() == 1 ? "rule " : "rules ") + String.join(", ", rules))
                 .filter(text -> !rules.isEmpty());
     }
+
+    /** Leaving a task out can be a classic mistake, which alarms a learner who has not got that far. */
+    Optional<String> noteOnMistakes() {
+        return tasks.stream()
+                .filter(task -> task.failures().stream().anyMatch(CheckReport::showsClassicMistake))
+                .findFirst()
+                .map(task -> "  (task " + task.item().task()
+                        + " still has a TODO: writing it may remove a classic mistake)");
+    }
 }
