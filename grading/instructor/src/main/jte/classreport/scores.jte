@@ -12,7 +12,7 @@
 @endif
 <dl class="figures">
 <div><dt>submissions</dt><dd class="number" id="total">${page.report().rows().size()}</dd></div>
-<div><dt>passed the checks</dt><dd class="number"><span id="passed">${scores.passed()}</span> <span class="soft">of <span id="count">${scores.count()}</span></span></dd></div>
+<div><dt>passed, by the checks</dt><dd class="number"><span id="passed">${scores.passed()}</span> <span class="soft">of <span id="count">${scores.count()}</span></span></dd></div>
 @if(spread != null)
 <div><dt>median</dt><dd class="number" id="median">${spread.median().toString()}</dd></div>
 <div><dt>quartiles</dt><dd class="number"><span id="lower">${spread.lower().toString()}</span> <span class="soft">and</span> <span id="upper">${spread.upper().toString()}</span></dd></div>

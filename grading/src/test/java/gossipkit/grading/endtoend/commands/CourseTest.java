@@ -246,6 +246,7 @@ class CourseTest {
         assertThat(kit(0, "batch class --tests --lab versions --unsafe --out own"))
                 .contains("Gossip 101");
         assertThat(kit(0, "compare code code")).contains("course: Gossip 101");
+        assertThat(kit(0, "compare own own")).contains("course: Gossip 101");
 
         for (String reports : List.of("reports", "code/reports", "own/reports", "own/class.html")) {
             assertThat(CodeSources.filesIn(folder.resolve(reports)).values())

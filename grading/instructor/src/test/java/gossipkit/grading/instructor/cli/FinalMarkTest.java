@@ -44,6 +44,7 @@ class FinalMarkTest {
                         "code: 54.0 of 60 (score 90.0 of 100)",
                         "tests: 15.0 of 30 (score 50.0 of 100)",
                         "essay: 6.0 of 10 (short)",
+                        "hand-in time: 2027-03-02 08:00",
                         "1 day late, 10% of 75.0 for each day: -7.5",
                         "helped: +3.0");
         assertThat(desk.out("final.csv")).content().contains(",90.0,70.5,true,");
@@ -217,10 +218,11 @@ class FinalMarkTest {
     }
 
     @Test
-    void theScreenPointsOutZerosAndHighMarksThatDoNotPass() {
-        Score broken = new Score(Points.of(90), "broken", "90", Optional.of("it breaks a guarantee"));
+    void aLearnerWhoHasHandedInNothingIsListedWithTheExtension() {
+        desk.course(LATE);
 
-        assertThat(desk.run(MarkingScheme.Work.CODE, broken)).contains("1 learner has enough points, but did not pass");
-        assertThat(desk.run(0)).contains("0 points for Emmy").doesNotContain("enough points");
+        assertThat(desk.run(
+                        80, desk.table("roster", "Name~Emmy~Kurt"), desk.table("adjust", "name,until~Kurt,2027-03-04")))
+                .contains("no mark for Kurt: handed in nothing, but has an extension until 2027-03-04");
     }
 }

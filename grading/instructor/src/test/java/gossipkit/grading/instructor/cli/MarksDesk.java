@@ -6,6 +6,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.instructor.classroom.Gradebook;
+import gossipkit.grading.instructor.classroom.MarkSheet;
 import gossipkit.grading.instructor.classroom.MarkingScheme;
 import gossipkit.grading.instructor.classroom.Score;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ final class MarksDesk {
     private final Path folder;
     private Lab lab = Labs.of("versions");
     private List<String> account;
+    private MarkSheet sheet;
 
     MarksDesk(Path folder) {
         this.folder = folder;
@@ -53,6 +55,10 @@ final class MarksDesk {
         return account;
     }
 
+    MarkSheet sheet() {
+        return sheet;
+    }
+
     String run(int score, String... options) {
         return run(MarkingScheme.Work.CODE, Score.of(Points.of(score), "scored " + score), options);
     }
@@ -67,6 +73,7 @@ final class MarksDesk {
         book.enter(EMMY, MarkingScheme.Work.TESTS, Score.of(Points.of(50), "half"));
         book.enter(EMMY, work, score);
         account = book.accountOf(EMMY);
+        sheet = book.sheet();
         book.write(new OutputFolder(out("")));
         return screen + book.summary(out(""));
     }

@@ -102,10 +102,10 @@ public final class TextReport {
         if (report.verdict() == Verdict.GRADED) {
             line(Result.isSuccess(report) ? paint.good(Result.of(report)) : paint.bad(Result.of(report)));
         }
-        unwritten.noteOnMistakes().ifPresent(this::line);
         line(paint.strong("Gossip Kit " + report.header().kit()) + "  " + withLab(report.subject(), report.lab()) + ", "
                 + report.header().seedText());
         report.lab().terms().heading().ifPresent(this::line);
+        unwritten.noteOnMistakes().ifPresent(this::line);
         text.append(files(report));
     }
 

@@ -55,7 +55,7 @@ record UnwrittenTasks(List<ItemReport> tasks) {
         return tasks.stream()
                 .filter(task -> task.failures().stream().anyMatch(CheckReport::showsClassicMistake))
                 .findFirst()
-                .map(task -> "  (task " + task.item().task()
-                        + " still has a TODO: writing it may remove a classic mistake)");
+                .map(task ->
+                        "  Task " + task.item().task() + " still has a TODO: writing it may remove a classic mistake");
     }
 }

@@ -7,6 +7,7 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.fixtures.Messages;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.GradeHeader;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
@@ -82,6 +83,29 @@ class FocusedReportTest {
         assertThat(report.passed()).isTrue();
         assertThat(withTodos(report)).startsWith("not done: 4.0 of 5").endsWith("not done (1 of 2 checks failed)\n");
         assertThat(withTodos(report(DONE))).startsWith("done: 5.0 of 5");
+    }
+
+    @Test
+    void aTaskThatIsDoneLeadsToTheNextIfThatHasATodo() {
+        assertThat(withTodos(report(DONE))).contains("Next: task 2, probe_cycle\n");
+        assertThat(withTodos(report(NEXT))).doesNotContain("Next:");
+        assertThat(TextReport.focused(report(DONE), Paint.PLAIN, "exercise", 1, task -> false))
+                .doesNotContain("Next:");
+    }
+
+    @Test
+    void aClassicMistakeOfAnUnwrittenTaskIsExplainedAtTheTop() {
+        Message mistake = new Message(
+                Optional.of(Swim.rule("P4")),
+                Failure.of("no PingReq"),
+                Optional.empty(),
+                Optional.of("no indirect probe (A)"),
+                Optional.empty());
+        CheckReport check = check("indirect_probe.a", Outcome.FAILED, mistake);
+
+        assertThat(withTodos(report(DONE, task("indirect_probe", 0, check))))
+                .contains("seed 1\n  Task 5 still has a TODO");
+        assertThat(withTodos(report(DONE, task("indirect_probe", 4, check)))).doesNotContain("still has a TODO");
     }
 
     private static String withTodos(GradeReport report) {

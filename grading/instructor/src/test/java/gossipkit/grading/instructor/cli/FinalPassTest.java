@@ -1,0 +1,70 @@
+package gossipkit.grading.instructor.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.result.GradeHeader;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.instructor.classroom.Gradebook.Problem;
+import gossipkit.grading.instructor.classroom.MarkingScheme.Work;
+import gossipkit.grading.instructor.classroom.Score;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Who does not pass in the end, and where the instructor reads why. */
+class FinalPassTest {
+
+    private static final Score NOT_COMPILED = Score.of(new GradeReport(
+            new GradeHeader("1.0.0", Swim.LAB, MarksDesk.EMMY, OptionalLong.of(1), Isolation.NONE),
+            Verdict.NOT_COMPILED,
+            Optional.of("A.java:3: ';' expected\n    return x\n            ^"),
+            List.of(),
+            ""));
+
+    private MarksDesk desk;
+
+    @BeforeEach
+    void open(@TempDir Path folder) {
+        desk = new MarksDesk(folder);
+    }
+
+    @Test
+    void zerosAndHighMarksThatDoNotPassArePointedOut() {
+        Score broken = new Score(Points.of(90), "broken", "90", Optional.of("it breaks a guarantee"));
+
+        assertThat(desk.run(Work.CODE, broken)).contains("1 learner has enough points, but did not pass");
+        assertThat(desk.sheet().failed()).extracting(Problem::reason).containsExactly("broken");
+        assertThat(desk.run(0)).contains("0 points for Emmy").doesNotContain("enough points");
+        assertThat(desk.sheet().failed()).isEmpty();
+    }
+
+    @Test
+    void otherPartsDoNotPassCodeThatDoesNotCompile() {
+        desk.course("parts: {code: 20, essay: 80}");
+        desk.run(Work.CODE, NOT_COMPILED, desk.table("adjust", "name,essay~Emmy,80"));
+
+        assertThat(desk.account())
+                .startsWith("final mark: 80.0 of 100, not passed")
+                .endsWith("the code cannot pass, because it could not be graded");
+    }
+
+    @Test
+    void theInstructorsPointsPassCodeThatDoesNotCompile() {
+        desk.run(Work.CODE, NOT_COMPILED, desk.table("adjust", "Emmy,80,only a typo"));
+
+        assertThat(desk.account()).startsWith("final mark: 80.0 of 100, passed");
+    }
+
+    @Test
+    void aRemarkHasTheCompilersMessageWithoutTheQuotedCode() {
+        assertThat(desk.run(Work.CODE, NOT_COMPILED)).contains("A.java:3: ';' expected\n");
+    }
+}
