@@ -1,5 +1,7 @@
 package gossipkit.grading.core.base;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -55,6 +57,20 @@ public final class Harmless {
     public static int endAt(String text, int index) {
         boolean inside = index > 0 && Character.isHighSurrogate(text.charAt(index - 1));
         return inside ? index - 1 : index;
+    }
+
+    /** Breaks a line into pieces of at most {@code charsMax} characters, at spaces where it has any. */
+    public static List<String> wrapped(String line, int charsMax) {
+        List<String> pieces = new ArrayList<>();
+        String rest = line;
+        while (rest.length() > charsMax) {
+            int space = rest.lastIndexOf(' ', charsMax);
+            int end = space > 0 ? space : endAt(rest, charsMax);
+            pieces.add(rest.substring(0, end));
+            rest = rest.substring(end).stripLeading();
+        }
+        pieces.add(rest);
+        return pieces;
     }
 
     private static String cut(String text, int charsMax) {

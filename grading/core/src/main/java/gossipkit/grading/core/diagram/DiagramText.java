@@ -135,14 +135,7 @@ final class DiagramText {
     private List<String> wrapped(String margin, String text) {
         int room = Math.max(PITCH_MIN, width - margin.length());
         List<String> lines = new ArrayList<>();
-        String rest = text;
-        while (rest.length() > room) {
-            int space = rest.lastIndexOf(' ', room);
-            int end = space > 0 ? space : Harmless.endAt(rest, room);
-            lines.add(margin + rest.substring(0, end));
-            rest = rest.substring(end).stripLeading();
-        }
-        lines.add(margin + rest);
+        Harmless.wrapped(text, room).forEach(piece -> lines.add(margin + piece));
         return lines;
     }
 

@@ -23,7 +23,7 @@ public final class Labelled {
         String margin = " ".repeat(INDENT + LABEL_WIDTH);
         List<String> lines = new ArrayList<>();
         for (String part : text.split("\n", -1)) {
-            wrapped(part, columns).forEach(piece -> lines.add(margin + Harmless.withoutCommands(piece)));
+            Harmless.wrapped(part, room(columns)).forEach(piece -> lines.add(margin + Harmless.withoutCommands(piece)));
         }
         String head = " ".repeat(INDENT) + String.format("%-" + LABEL_WIDTH + "s", label);
         lines.set(0, head + lines.get(0).substring(margin.length()));
@@ -33,19 +33,5 @@ public final class Labelled {
     /** How many characters fit beside the label. */
     static int room(int columns) {
         return Math.max(LABEL_WIDTH, Math.min(WIDTH_MAX, columns) - INDENT - LABEL_WIDTH);
-    }
-
-    private static List<String> wrapped(String text, int columns) {
-        int room = room(columns);
-        List<String> pieces = new ArrayList<>();
-        String rest = text;
-        while (rest.length() > room) {
-            int space = rest.lastIndexOf(' ', room);
-            int end = space > 0 ? space : Harmless.endAt(rest, room);
-            pieces.add(rest.substring(0, end));
-            rest = rest.substring(end).stripLeading();
-        }
-        pieces.add(rest);
-        return pieces;
     }
 }
