@@ -1,5 +1,6 @@
 package gossipkit.grading.start;
 
+import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.engine.SourceHashes;
@@ -123,12 +124,12 @@ public final class LabBuild {
 
     private void copy(ModuleSources resources, Set<String> folders) throws IOException {
         jars.remove(resources.module(), resources.outdatedIn(folders));
-        jars.add(resources.module(), resources.sourcesIn(folders));
+        jars.add(resources.module(), CodeSources.contents(resources.root(), resources.sourcesIn(folders)::containsKey));
     }
 
     private void updateFingerprints() throws IOException {
         Path folder = jars.newFolder();
         SourceHashes.main(new String[] {root.toString(), folder.toString()});
-        jars.add("core", Map.of(Fingerprint.RESOURCE, folder.resolve(Fingerprint.RESOURCE)));
+        jars.add("core", CodeSources.contents(folder, Fingerprint.RESOURCE::equals));
     }
 }

@@ -8,7 +8,6 @@ import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,7 +15,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
@@ -67,7 +65,7 @@ final class LabCompiler {
             if (!javac(tree, tree.sourcesIn(packages).values(), classes)) {
                 return Result.DOES_NOT_COMPILE;
             }
-            SortedMap<String, Path> after = CodeSources.filesIn(classes);
+            Map<String, byte[]> after = CodeSources.contents(classes, name -> true);
             if (!packages.containsAll(uses.affectedBy(classesThatDiffer(before, after)))) {
                 return Result.NEEDS_MAVEN;
             }
@@ -76,15 +74,10 @@ final class LabCompiler {
         return Result.BUILT;
     }
 
-    private static Set<String> classesThatDiffer(Map<String, byte[]> before, Map<String, Path> after)
-            throws IOException {
+    private static Set<String> classesThatDiffer(Map<String, byte[]> before, Map<String, byte[]> after) {
         Set<String> names = new TreeSet<>(before.keySet());
         names.addAll(after.keySet());
-        for (Map.Entry<String, Path> file : after.entrySet()) {
-            if (Arrays.equals(before.get(file.getKey()), Files.readAllBytes(file.getValue()))) {
-                names.remove(file.getKey());
-            }
-        }
+        names.removeIf(name -> Arrays.equals(before.get(name), after.get(name)));
         return names;
     }
 

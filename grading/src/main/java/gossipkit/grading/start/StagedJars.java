@@ -1,5 +1,6 @@
 package gossipkit.grading.start;
 
+import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.PathOrder;
 import java.io.IOException;
@@ -70,14 +71,10 @@ final class StagedJars {
     }
 
     /** Adds or replaces entries. */
-    void add(String module, Map<String, Path> files) throws IOException {
+    void add(String module, Map<String, byte[]> files) throws IOException {
         if (!files.isEmpty()) {
             try (FileSystem jar = open(module)) {
-                for (Map.Entry<String, Path> file : files.entrySet()) {
-                    Path entry = jar.getPath(file.getKey());
-                    Files.createDirectories(entry.getParent());
-                    Files.write(entry, Files.readAllBytes(file.getValue()));
-                }
+                CodeSources.write(files, jar.getPath("/"));
             }
         }
     }
