@@ -1,11 +1,11 @@
 package gossipkit.grading.compat;
 
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.UsageError;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -39,11 +39,8 @@ final class CompileErrors {
         }
         DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
         try (StandardJavaFileManager files = javac.getStandardFileManager(found, Locale.ROOT, StandardCharsets.UTF_8);
-                TemporaryFolder classes = TemporaryFolder.create("upgrade");
-                Stream<Path> entries = Files.list(folder)) {
-            List<Path> sources = entries.filter(file -> file.toString().endsWith(".java"))
-                    .sorted()
-                    .toList();
+                TemporaryFolder classes = TemporaryFolder.create("upgrade")) {
+            List<Path> sources = PathOrder.list(folder, file -> file.toString().endsWith(".java"));
             List<String> options = List.of(
                     "-proc:none",
                     "-implicit:none",
