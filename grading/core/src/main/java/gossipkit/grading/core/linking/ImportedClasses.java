@@ -9,7 +9,6 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -61,16 +60,13 @@ public final class ImportedClasses {
     }
 
     private void read(Path folder) throws IOException {
-        for (Map.Entry<String, Path> file : CodeSources.filesIn(folder).entrySet()) {
-            String path = file.getKey();
+        CodeSources.contents(folder, path -> !path.equals("lab.yaml")).forEach((path, content) -> {
             if (path.endsWith(".class")) {
-                classes.put(
-                        prefix + path.replaceFirst("\\.class$", "").replace('/', '.'),
-                        Files.readAllBytes(file.getValue()));
-            } else if (!path.equals("lab.yaml")) {
-                resources.put(path.replaceFirst("^" + RESOURCES, ""), Files.readAllBytes(file.getValue()));
+                classes.put(prefix + path.replaceFirst("\\.class$", "").replace('/', '.'), content);
+            } else {
+                resources.put(path.replaceFirst("^" + RESOURCES, ""), content);
             }
-        }
+        });
     }
 
     /** The simple names of the classes that learners write or get. */

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.publish;
 
+import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.TextFile;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Where a kit's secrets are. */
 public final class KitSecrets {
@@ -80,12 +80,9 @@ public final class KitSecrets {
 
     private static SortedMap<String, String> texts(Path root, Path folder) throws IOException {
         SortedMap<String, String> texts = new TreeMap<>();
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file :
-                    files.filter(path -> path.toString().endsWith(".java")).toList()) {
-                texts.put(PathOrder.nameIn(root, file), TextFile.contentOf(file));
-            }
-        }
+        CodeSources.contents(folder, name -> name.endsWith(".java"))
+                .forEach((name, bytes) ->
+                        texts.put(PathOrder.nameIn(root, folder.resolve(name)), TextFile.decode(bytes)));
         return texts;
     }
 }
