@@ -1,6 +1,7 @@
 package gossipkit.grading.core.base;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -25,15 +26,21 @@ public final class TextFile {
      * @throws UsageError if it cannot be read, or is larger than 10 MB
      */
     public static String read(Path file) {
+        return decode(bytes(file, BYTES_MAX, "is larger than 10 MB: is it the right file?"));
+    }
+
+    /** Like {@link #read}, without decoding. The error for a file above the limit is its name and {@code tooLarge}. */
+    public static byte[] bytes(Path file, int bytesMax, String tooLarge) {
         String name = Harmless.part(file.toString(), Harmless.CHARS_MAX);
         if (!Files.isRegularFile(file)) {
             throw new UsageError("there is no file " + name);
         }
-        try {
-            if (Files.size(file) > BYTES_MAX) {
-                throw new UsageError(name + " is larger than 10 MB: is it the right file?");
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(bytesMax + 1);
+            if (bytes.length > bytesMax) {
+                throw new UsageError(name + " " + tooLarge);
             }
-            return contentOf(file);
+            return bytes;
         } catch (IOException e) {
             throw new UsageError(name + " cannot be read: " + e.getClass().getSimpleName());
         }

@@ -1,12 +1,11 @@
 package gossipkit.grading.instructor.classroom.table;
 
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +35,8 @@ final class TableFile {
      */
     static List<Grid> grids(Path file, Consumer<String> warnings) {
         String name = Harmless.part(file.toString(), Harmless.CHARS_MAX);
-        byte[] bytes = read(file, name);
+        byte[] bytes = TextFile.bytes(
+                file, BYTES_MAX, "is larger than 20 MB, which is the limit: keep only the rows of this cohort");
         String start = new String(bytes, 0, Math.min(bytes.length, ZIP.length()), StandardCharsets.ISO_8859_1);
         if (start.equals(ZIP)) {
             return Workbook.sheets(name, bytes);
@@ -52,22 +52,6 @@ final class TableFile {
                 .filter(separator -> separator.equals(SEPARATORS.get(0)) || table.indexOf(separator) >= 0)
                 .map(separator -> split(name, table, separator))
                 .toList();
-    }
-
-    private static byte[] read(Path file, String name) {
-        if (!Files.isRegularFile(file)) {
-            throw new UsageError("there is no file " + name);
-        }
-        try (InputStream in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(BYTES_MAX + 1);
-            if (bytes.length > BYTES_MAX) {
-                throw new UsageError(
-                        name + " is larger than 20 MB, which is the limit: keep only the rows of this cohort");
-            }
-            return bytes;
-        } catch (IOException e) {
-            throw new UsageError(name + " cannot be read: " + e.getClass().getSimpleName());
-        }
     }
 
     private static Grid split(String name, String text, char separator) {
