@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
@@ -41,8 +40,6 @@ public final class OwnTestsCompiler {
 
     /** One cut can cause the next error. After so many attempts, a file with an error is left out whole. */
     private static final int ATTEMPTS_BY_MEMBER = 6;
-
-    private static final int VIOLATIONS_SHOWN = 10;
 
     /** Each run loads the tests anew, and would link each concatenation by {@code invokedynamic} again. */
     private final Javac javac = new Javac(ToolProvider.getSystemJavaCompiler(), "-g", "-XDstringConcat=inline");
@@ -105,15 +102,10 @@ public final class OwnTestsCompiler {
     public static void requireAllowed(CompiledTests tests, Lab lab) throws Ungradable {
         List<Violation> violations = gate(lab).violations(tests.classes());
         if (!violations.isEmpty()) {
-            int more = violations.size() - VIOLATIONS_SHOWN;
             throw new Ungradable(
                     Verdict.FORBIDDEN,
                     tests.name(),
-                    violations.stream()
-                                    .limit(VIOLATIONS_SHOWN)
-                                    .map(Violation::place)
-                                    .collect(Collectors.joining("\n"))
-                            + (more > 0 ? "\n... and " + more + " more" : "")
+                    Subjects.listed(violations, Violation::place)
                             + "\nexercise/docs/TESTS.md lists what tests may use");
         }
     }

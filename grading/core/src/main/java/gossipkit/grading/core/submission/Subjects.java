@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.objectweb.asm.ClassTooLargeException;
 import org.objectweb.asm.MethodTooLargeException;
@@ -138,7 +139,7 @@ public final class Subjects implements SubjectLoader {
     public static void requireAllowed(CompiledSubject compiled) throws Ungradable {
         List<Violation> violations = gate(compiled.lab()).violations(compiled.classes());
         if (!violations.isEmpty()) {
-            throw new Ungradable(Verdict.FORBIDDEN, compiled.name(), text(violations));
+            throw new Ungradable(Verdict.FORBIDDEN, compiled.name(), listed(violations, Violation::toString));
         }
     }
 
@@ -193,12 +194,9 @@ public final class Subjects implements SubjectLoader {
         return new Gate(lab.vocabulary(), lab.exercise().constructor(), ForbiddenCall.class);
     }
 
-    private static String text(List<Violation> violations) {
+    static String listed(List<Violation> violations, Function<Violation, String> line) {
         int more = violations.size() - VIOLATIONS_SHOWN;
-        return violations.stream()
-                        .limit(VIOLATIONS_SHOWN)
-                        .map(Violation::toString)
-                        .collect(Collectors.joining("\n"))
+        return violations.stream().limit(VIOLATIONS_SHOWN).map(line).collect(Collectors.joining("\n"))
                 + (more > 0 ? "\n... and " + more + " more" : "");
     }
 }
