@@ -31,6 +31,13 @@ public record TemporaryFolder(Path path) implements AutoCloseable {
         }
     }
 
+    /** Makes one that lasts as long as this process. */
+    public static Path untilExit(String purpose) {
+        TemporaryFolder folder = create(purpose);
+        new ShutdownHook(folder::close);
+        return folder.path();
+    }
+
     /**
      * Makes one that other users can look into, as one of them runs the submission.
      *

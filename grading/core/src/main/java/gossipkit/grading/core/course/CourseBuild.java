@@ -6,7 +6,6 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.JarBytes;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Sha256;
-import gossipkit.grading.core.base.ShutdownHook;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
@@ -74,16 +73,10 @@ public final class CourseBuild {
 
     private static Path writable(Path cache) {
         try {
-            return Files.isWritable(Files.createDirectories(cache)) ? cache : temporary();
+            return Files.isWritable(Files.createDirectories(cache)) ? cache : TemporaryFolder.untilExit("course");
         } catch (IOException noHome) {
-            return temporary();
+            return TemporaryFolder.untilExit("course");
         }
-    }
-
-    private static Path temporary() {
-        TemporaryFolder folder = TemporaryFolder.create("course");
-        new ShutdownHook(folder::close);
-        return folder.path();
     }
 
     private List<Path> jars(Kit kit, Function<String, JavaRelease> releaseOfLab) throws IOException {

@@ -3,7 +3,6 @@ package gossipkit.grading.core.linking;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.base.ShutdownHook;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
@@ -158,14 +157,13 @@ public final class ImportedClasses {
     /** A folder with the resources that lasts as long as this process; empty if there are none. */
     public synchronized Optional<Path> localResources() {
         if (resourceFolder.isEmpty() && !resources.isEmpty()) {
-            TemporaryFolder folder = TemporaryFolder.create("resources");
-            new ShutdownHook(folder::close);
+            Path folder = TemporaryFolder.untilExit("resources");
             try {
-                writeResources(folder.path());
+                writeResources(folder);
             } catch (IOException e) {
                 throw new GraderFault("there is no room for temporary files: " + e.getMessage(), e);
             }
-            resourceFolder = Optional.of(folder.path());
+            resourceFolder = Optional.of(folder);
         }
         return resourceFolder;
     }
