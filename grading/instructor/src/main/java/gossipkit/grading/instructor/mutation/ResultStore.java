@@ -3,13 +3,12 @@ package gossipkit.grading.instructor.mutation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.WireText;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -75,9 +74,7 @@ final class ResultStore {
 
     private static List<String> read(Path file) {
         try {
-            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
-                    .lines()
-                    .toList();
+            return TextFile.contentOf(file).lines().toList();
         } catch (IOException missingOrUnreadable) {
             return List.of();
         }
