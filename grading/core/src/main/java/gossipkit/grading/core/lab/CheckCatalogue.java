@@ -169,9 +169,12 @@ public final class CheckCatalogue {
 
     /** Whether a method is a check, if its class is marked {@link Checks}. */
     public static boolean isCheck(Method method) {
-        return method.isAnnotationPresent(Check.class)
-                || AnnotationSupport.isAnnotated(method, Testable.class)
-                || CheckInfo.isOfJunit4(method);
+        return method.isAnnotationPresent(Check.class) || isTest(method);
+    }
+
+    /** Whether a test engine would run the method. */
+    public static boolean isTest(Method method) {
+        return AnnotationSupport.isAnnotated(method, Testable.class) || CheckInfo.isOfJunit4(method);
     }
 
     private static boolean mayHoldChecks(Class<?> nested) {

@@ -2,7 +2,6 @@ package gossipkit.grading.instructor.review;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.CheckCatalogue;
-import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
@@ -16,8 +15,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.platform.commons.annotation.Testable;
-import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 
@@ -92,10 +89,6 @@ final class CheckClasses {
                         problemOf(method, ofGuarantees).ifPresent(what -> flaws.add(flawIn(kit, method, what))));
     }
 
-    private static boolean isTest(Method method) {
-        return AnnotationSupport.isAnnotated(method, Testable.class) || CheckInfo.isOfJunit4(method);
-    }
-
     private Optional<String> problemOf(Method method, boolean ofGuarantee) {
         Check check = method.getAnnotation(Check.class);
         boolean isHidden = method.getDeclaringClass().getPackageName().endsWith(".hidden");
@@ -109,7 +102,7 @@ final class CheckClasses {
         if (check == null || check.rules().length == 0 && !ofGuarantee && needsRules) {
             return Optional.of("name the rules that it checks: @Check(rules = ...)");
         }
-        if (!isTest(method)) {
+        if (!CheckCatalogue.isTest(method)) {
             return Optional.of("a check needs @Example, @Property, @Test or @ParameterizedTest");
         }
         return Stream.of(check.rules())
