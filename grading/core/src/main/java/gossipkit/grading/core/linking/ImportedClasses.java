@@ -3,13 +3,11 @@ package gossipkit.grading.core.linking;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.base.ShutdownHook;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -61,16 +59,13 @@ public final class ImportedClasses {
     }
 
     private void read(Path folder) throws IOException {
-        for (Map.Entry<String, Path> file : CodeSources.filesIn(folder).entrySet()) {
-            String path = file.getKey();
+        CodeSources.contents(folder, path -> !path.equals("lab.yaml")).forEach((path, content) -> {
             if (path.endsWith(".class")) {
-                classes.put(
-                        prefix + path.replaceFirst("\\.class$", "").replace('/', '.'),
-                        Files.readAllBytes(file.getValue()));
-            } else if (!path.equals("lab.yaml")) {
-                resources.put(path.replaceFirst("^" + RESOURCES, ""), Files.readAllBytes(file.getValue()));
+                classes.put(prefix + path.replaceFirst("\\.class$", "").replace('/', '.'), content);
+            } else {
+                resources.put(path.replaceFirst("^" + RESOURCES, ""), content);
             }
-        }
+        });
     }
 
     /** The simple names of the classes that learners write or get. */
@@ -162,14 +157,13 @@ public final class ImportedClasses {
     /** A folder with the resources that lasts as long as this process; empty if there are none. */
     public synchronized Optional<Path> localResources() {
         if (resourceFolder.isEmpty() && !resources.isEmpty()) {
-            TemporaryFolder folder = TemporaryFolder.create("resources");
-            new ShutdownHook(folder::close);
+            Path folder = TemporaryFolder.untilExit("resources");
             try {
-                writeResources(folder.path());
+                writeResources(folder);
             } catch (IOException e) {
                 throw new GraderFault("there is no room for temporary files: " + e.getMessage(), e);
             }
-            resourceFolder = Optional.of(folder.path());
+            resourceFolder = Optional.of(folder);
         }
         return resourceFolder;
     }
