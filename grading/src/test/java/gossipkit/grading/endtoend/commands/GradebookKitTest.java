@@ -89,7 +89,7 @@ class GradebookKitTest {
     @Tag("exhaustive")
     void withoutTheLabAndWithASecretSeedMoodleGetsLateMarksAndTheLearnersReports() throws Exception {
         handIn("solution:versions", "class/Ada Byron_21_assignsubmission_file/%s.java");
-        write("class/Kurt_22_assignsubmission_file/VersionedRegister.java", "class VersionedRegister { \"\\\"\" }");
+        write("class/Kurt_22_assignsubmission_file/VersionedRegister.java", "class VersionedRegister { \\ }");
         Path worksheet = write("sheet.csv", """
         Identifier,Full name,Status,Grade,Maximum grade,Feedback comments
         Participant 21,Ada Byron,Submitted for grading - 5 hours late,,20,
