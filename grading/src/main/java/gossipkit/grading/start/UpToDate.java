@@ -1,6 +1,5 @@
 package gossipkit.grading.start;
 
-import gossipkit.grading.core.base.PathOrder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +48,9 @@ public final class UpToDate {
         Stream.of("", "exercise", "tests", "mutants", "grading")
                 .map(root::resolve)
                 .forEach(modules::add);
-        modules.addAll(PathOrder.list(root.resolve("grading"), Files::isDirectory));
+        try (Stream<Path> ofGrader = Files.list(root.resolve("grading"))) {
+            ofGrader.forEach(modules::add);
+        }
         return modules.stream()
                 .flatMap(module -> Stream.of(module.resolve("pom.xml"), module.resolve("src/main")))
                 .filter(Files::exists)
