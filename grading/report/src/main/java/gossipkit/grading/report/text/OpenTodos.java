@@ -3,6 +3,7 @@ package gossipkit.grading.report.text;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Todo;
 import java.util.Collection;
@@ -44,7 +45,17 @@ public final class OpenTodos {
         return lines.isEmpty()
                 ? ""
                 : "\n  " + paint.strong("Not written yet") + ": where the checks stop\n" + String.join("\n", lines)
-                        + "\n  Next: " + paint.strong(next(lab, items)) + "\n";
+                        + nextLine(next(lab, items), paint);
+    }
+
+    static String nextLine(String next, Paint paint) {
+        return "\n  Next: " + paint.strong(next) + "\n";
+    }
+
+    /** The next task after a single one that is done, where no check stops at a TODO that could show the way. */
+    static Optional<Item> afterDoneTask(GradeReport report) {
+        boolean done = Result.isOfOneTask(report) && Result.isSuccess(report);
+        return done ? afterAll(report.lab(), report.items(), List.of()) : Optional.empty();
     }
 
     /**
@@ -77,6 +88,10 @@ public final class OpenTodos {
                 .filter(todo -> todo.isOf(task))
                 .map(Todo::text)
                 .findFirst()
-                .orElse("task " + task.task() + ", " + task.id());
+                .orElse(nameOf(task));
+    }
+
+    static String nameOf(Item task) {
+        return "task " + task.task() + ", " + task.id();
     }
 }

@@ -49,19 +49,8 @@ public final class TextReport {
             GradeReport report, Paint paint, String subject, int hintSteps, Predicate<Item> hasTodo) {
         TextReport focused = new TextReport(paint, subject, hintSteps, false);
         focused.unwritten = UnwrittenTasks.of(report, hasTodo);
-        focused.next = nextTask(report).filter(hasTodo);
+        focused.next = OpenTodos.afterDoneTask(report).filter(hasTodo);
         return focused.write(report);
-    }
-
-    /** After a single task that is done, no check stops at a TODO that could show the way. */
-    private static Optional<Item> nextTask(GradeReport report) {
-        if (!Result.isOfOneTask(report) || !Result.isSuccess(report)) {
-            return Optional.empty();
-        }
-        List<Item> tasks = report.lab().items();
-        return tasks.stream()
-                .skip(tasks.indexOf(report.items().get(0).item()) + 1L)
-                .findFirst();
     }
 
     /** The report with each cause of failures in full, not only the first. */
@@ -124,7 +113,7 @@ public final class TextReport {
     private String finish(GradeReport report) {
         if (report.verdict() == Verdict.GRADED) {
             text.append(OpenTodos.text(report.lab(), report.allItems(), paint));
-            next.ifPresent(task -> line("\n  Next: " + paint.strong("task " + task.task() + ", " + task.id())));
+            next.ifPresent(task -> text.append(OpenTodos.nextLine(OpenTodos.nameOf(task), paint)));
         } else {
             line("");
             line(paint.bad(NotGraded.text(report)));
