@@ -81,8 +81,9 @@ public final class HandIns {
     /** Sets the learner's late days, and returns what the instructor should check. */
     private Optional<String> count(Learner learner, LearnerTerms terms, Optional<Deadline> deadline) {
         Optional<Duration> reported = statusOf(learner).delay();
-        Optional<Duration> measured =
-                terms.extension.or(() -> deadline).flatMap(due -> measureDelay(due.lastMinute(), learner));
+        Optional<Deadline> due = terms.extension.or(() -> deadline);
+        terms.handInTime = due.flatMap(any -> timeOf(learner));
+        Optional<Duration> measured = due.flatMap(last -> delayAfter(last.lastMinute(), learner, terms.handInTime));
         // The platform knows nothing of an extension in the instructor's table.
         Optional<Duration> comparable = reported.filter(any -> terms.extension.isEmpty());
         Optional<Long> days = measured.or(() -> comparable).map(policy::daysOf);
@@ -105,17 +106,23 @@ public final class HandIns {
     }
 
     /** The whole minutes since that due date, or since a later one of the learner's own; negative if it is early. */
-    private Optional<Duration> measureDelay(LocalDateTime due, Learner learner) {
-        // The time of a reopened attempt is when the instructor reopened it.
-        boolean reopened = statusOf(learner).state() == SubmissionStatus.State.REOPENED;
-        Optional<RosterFormat> listed = roster.format().filter(any -> !reopened);
-        Optional<LocalDateTime> time = listed.flatMap(format -> format.handInTimeOf(learner))
-                .or(() -> receiptOf(learner).flatMap(Receipt::time));
-        adjustments.of(learner).handInTime = time;
-        LocalDateTime last = listed.flatMap(format -> format.dueDateOf(learner))
+    private Optional<Duration> delayAfter(LocalDateTime due, Learner learner, Optional<LocalDateTime> time) {
+        LocalDateTime last = formatWithTimesOf(learner)
+                .flatMap(format -> format.dueDateOf(learner))
                 .filter(due::isBefore)
                 .orElse(due);
         return time.map(at -> Duration.between(last, at.truncatedTo(ChronoUnit.MINUTES)));
+    }
+
+    private Optional<LocalDateTime> timeOf(Learner learner) {
+        return formatWithTimesOf(learner)
+                .flatMap(format -> format.handInTimeOf(learner))
+                .or(() -> receiptOf(learner).flatMap(Receipt::time));
+    }
+
+    /** Empty for a reopened attempt, whose time is when the instructor reopened it. */
+    private Optional<RosterFormat> formatWithTimesOf(Learner learner) {
+        return roster.format().filter(any -> statusOf(learner).state() != SubmissionStatus.State.REOPENED);
     }
 
     private Optional<Receipt> receiptOf(Learner learner) {
