@@ -31,9 +31,10 @@ public record Score(Points points, String result, String summand, Optional<Strin
             String reason = QUOTED_CODE.matcher(NotGraded.text(report)).replaceAll("");
             return new Score(report.score(), reason, summand, Optional.of(NOT_GRADED));
         }
-        String obstacle = Result.obstacle(report).orElse("it does not meet all guarantees");
-        return new Score(
-                report.score(), Result.of(report), summand, report.works() ? Optional.empty() : Optional.of(obstacle));
+        Optional<String> obstacle = report.works()
+                ? Optional.empty()
+                : Optional.of(Result.obstacle(report).orElse("it does not meet all guarantees"));
+        return new Score(report.score(), Result.of(report), summand, obstacle);
     }
 
     /** A score that passes by its points alone. */
