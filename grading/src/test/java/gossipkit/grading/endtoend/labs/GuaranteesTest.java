@@ -3,28 +3,42 @@ package gossipkit.grading.endtoend.labs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.engine.Suite;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.endtoend.subjects.EditedReference;
 import gossipkit.grading.instructor.mutation.Samples;
+import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The guarantees tell a class that works from one that does nothing. {@code -Dlab=LAB} chooses a lab. */
+/**
+ * The guarantees tell a class that works from one that does nothing. {@code -Dlab=LAB} chooses a lab, {@code -Dseeds=N}
+ * and {@code -DfirstSeed=N} the seeds, and {@code -Dchecks=REGEX} other checks than the guarantees, by a part of the id.
+ */
 @Tag("slow")
 class GuaranteesTest {
 
     private static final int SEEDS = Integer.getInteger("seeds", 200);
+    private static final int FIRST_SEED = Integer.getInteger("firstSeed", 1);
+    private static final Predicate<String> CHOSEN = Pattern.compile(
+                    System.getProperty("checks", "^" + Item.GUARANTEES.id()))
+            .asPredicate();
     private static final Optional<Item> GUARANTEES = Optional.of(Item.GUARANTEES);
 
     private final Subjects subjects = new Subjects();
@@ -54,19 +68,44 @@ class GuaranteesTest {
     @Tag("exhaustive")
     @Tag("weekly")
     void theyHoldForEachCorrectClassWithEverySeed(Lab lab) throws Ungradable {
-        Grader grader = grader(lab);
         for (SubjectSources correct : Samples.right(lab, subjects.kit())) {
-            LoadedSubject subject = subjects.load(correct);
-            for (long seed = 1; seed <= SEEDS; seed++) {
-                GradeReport report = grader.grade(subject, seed, GUARANTEES);
+            assertPassesWithEverySeed(correct, check -> true);
+        }
+    }
 
-                assertThat(report.guarantees()).hasSameSizeAs(grader.catalogue().guarantees());
-                assertThat(report.guarantees())
-                        .filteredOn(check -> !check.passed())
-                        .as("%s with seed %d", correct.name(), seed)
-                        .map(check -> check.id() + ": " + check.message())
-                        .isEmpty();
-            }
+    @ParameterizedTest
+    @MethodSource("labs")
+    @Tag("exhaustive")
+    @Tag("weekly")
+    void theyHoldWithOnlyTheTasksThatAPassNeeds(Lab lab) throws IOException, Ungradable {
+        SubjectSources minimal = EditedReference.minimalPass(lab);
+
+        assertThat(grader(lab)
+                        .grade(subjects.load(minimal), FIRST_SEED, Optional.empty())
+                        .passed())
+                .isTrue();
+        assertPassesWithEverySeed(
+                minimal,
+                check -> check.isGuarantee() && lab.laterTask(check.id()).isEmpty());
+    }
+
+    private void assertPassesWithEverySeed(SubjectSources sources, Predicate<CheckInfo> applies) throws Ungradable {
+        CheckCatalogue catalogue = CheckCatalogue.of(sources.lab());
+        List<CheckInfo> chosen = Stream.concat(catalogue.base().stream(), catalogue.guarantees().stream())
+                .filter(check -> CHOSEN.test(check.id()))
+                .toList();
+        assertThat(chosen).isNotEmpty();
+        List<CheckInfo> checks = chosen.stream().filter(applies).toList();
+        Suite suite = new Suite(catalogue, SuiteSettings.outcomesOnly());
+        LoadedSubject subject = subjects.load(sources);
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+            subject.budget().renew();
+
+            assertThat(suite.run(subject, seed, checks, Progress.NONE).checks())
+                    .filteredOn(result -> !result.passed())
+                    .as("%s with seed %d", sources.name(), seed)
+                    .map(result -> result.check().id() + ": " + result.failure())
+                    .isEmpty();
         }
     }
 

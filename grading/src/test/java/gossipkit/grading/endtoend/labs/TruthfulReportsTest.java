@@ -12,22 +12,14 @@ import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.endtoend.subjects.PitMutants;
 import gossipkit.grading.instructor.mutation.Contradictions;
 import gossipkit.grading.instructor.mutation.Samples;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.pitest.classinfo.ClassByteArraySource;
-import org.pitest.classinfo.ClassName;
-import org.pitest.classpath.ClassloaderByteArraySource;
-import org.pitest.mutationtest.engine.Mutater;
-import org.pitest.mutationtest.engine.MutationDetails;
-import org.pitest.mutationtest.engine.gregor.GregorMutater;
-import org.pitest.mutationtest.engine.gregor.config.Mutator;
 
 /** No report has {@link Contradictions}. {@code -Dlab=LAB} chooses a lab. */
 @Tag("exhaustive")
@@ -55,23 +47,8 @@ class TruthfulReportsTest {
         Lab lab = Labs.of(System.getProperty("lab", "sets"));
         CompiledSubject variant =
                 subjects.compile(Samples.right(lab, subjects.kit()).get(1));
-        ClassByteArraySource others = ClassloaderByteArraySource.fromContext();
-        Mutater pit = new GregorMutater(
-                name -> Optional.ofNullable(variant.classes().get(name.replace('/', '.')))
-                        .or(() -> others.getBytes(name)),
-                method -> true,
-                Mutator.newDefaults());
-        List<CompiledSubject> mutants = new ArrayList<>();
-        for (String name : variant.classes().keySet()) {
-            for (MutationDetails mutation : pit.findMutations(ClassName.fromString(name))) {
-                SortedMap<String, byte[]> classes = new TreeMap<>(variant.classes());
-                classes.put(name, pit.getMutation(mutation.getId()).getBytes());
-                String title = name + ":" + mutation.getLineNumber() + " " + mutation.getDescription();
-                mutants.add(new CompiledSubject(title, lab, variant.packageName(), classes));
-            }
-        }
 
-        assertThat(contradictions(lab, mutants)).isEmpty();
+        assertThat(contradictions(lab, PitMutants.of(variant))).isEmpty();
     }
 
     private List<String> contradictions(Lab lab, List<CompiledSubject> mistakes) throws Ungradable {

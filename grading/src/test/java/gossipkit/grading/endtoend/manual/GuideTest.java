@@ -16,6 +16,7 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.endtoend.subjects.SourceEdit;
 import gossipkit.net.Address;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage.Gossip;

@@ -14,12 +14,10 @@ import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.endtoend.subjects.EditedReference;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -55,7 +53,7 @@ class StagesTest {
                 .map(MatchResult::group)
                 .toList();
 
-        assertThat(todos(referenceAfter(lab, tasksDone)).map(MatchResult::group))
+        assertThat(todos(EditedReference.afterTask(lab, tasksDone)).map(MatchResult::group))
                 .containsAll(open);
     }
 
@@ -65,7 +63,7 @@ class StagesTest {
     @Tag("weekly")
     void whatIsDoneHasFullPointsAndWhatIsNotWrittenBreaksNoRule(Lab lab, int tasksDone) throws IOException, Ungradable {
         GradeReport report = new Grader(CheckCatalogue.of(lab), SuiteSettings.outcomesOnly())
-                .grade(subjects.load(referenceAfter(lab, tasksDone)), tasksDone, Optional.empty());
+                .grade(subjects.load(EditedReference.afterTask(lab, tasksDone)), tasksDone, Optional.empty());
         List<ItemReport> items = report.items();
 
         assertThat(ItemReport.failures(items.subList(0, tasksDone)))
@@ -92,21 +90,5 @@ class StagesTest {
     private static Stream<MatchResult> todos(SubjectSources sources) {
         return sources.base().files().values().stream()
                 .flatMap(text -> THROWN_TODO.matcher(text).results());
-    }
-
-    private SubjectSources referenceAfter(Lab lab, int tasksDone) throws IOException, Ungradable {
-        SortedMap<String, String> files =
-                new TreeMap<>(subjects.reference(lab).sources().base().files());
-        for (int task = lab.exercise().items().size(); task > tasksDone; task--) {
-            String diff = Files.readString(
-                    subjects.kit().root().resolve("mutants/stages/" + lab + "/without-task-" + task + ".diff"));
-            for (String file : diff.split("(?m)^(?=\\+\\+\\+ )")) {
-                SourceEdit edit = SourceEdit.read(file);
-                String name = edit.path().orElseThrow();
-                assertThat(files).containsKey(name);
-                files.put(name, edit.apply(files.get(name)));
-            }
-        }
-        return new SubjectSources("the reference after task " + tasksDone, lab, files);
     }
 }

@@ -1,4 +1,4 @@
-package gossipkit.grading.endtoend.manual;
+package gossipkit.grading.endtoend.subjects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,9 +12,18 @@ import java.util.stream.Collectors;
  * An edit that a document shows: hunks that begin with {@code @@}, each with some lines that stay, go and come. The
  * file is the starter, unless a first line {@code +++ PATH} names another.
  */
-record SourceEdit(Optional<String> path, List<String> hunks) {
+public record SourceEdit(Optional<String> path, List<String> hunks) {
 
-    static SourceEdit read(String block) {
+    /** One edit for each file of a unified diff. */
+    static List<SourceEdit> readAll(String diff) {
+        String plain = diff.replaceAll("(?m)^--- .*\n\\+\\+\\+ (?:b/)?(\\S+).*", "+++ $1");
+        return Arrays.stream(plain.split("(?m)^(?=\\+\\+\\+ )"))
+                .map(SourceEdit::read)
+                .filter(edit -> edit.path().isPresent())
+                .toList();
+    }
+
+    public static SourceEdit read(String block) {
         Optional<String> path = block.lines()
                 .filter(line -> line.startsWith("+++ "))
                 .map(line -> line.substring(4))
@@ -24,7 +33,7 @@ record SourceEdit(Optional<String> path, List<String> hunks) {
     }
 
     /** What becomes of a text in which the old lines of each hunk stand exactly once. */
-    String apply(String text) {
+    public String apply(String text) {
         String edited = text;
         for (String hunk : hunks) {
             String before = lines(hunk, "+");

@@ -1,0 +1,99 @@
+package gossipkit.grading.endtoend.labs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.engine.Rubric;
+import gossipkit.grading.core.engine.Suite;
+import gossipkit.grading.core.engine.SuiteResult;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.ClassicMistake;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.result.GradeHeader;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.ItemReport;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.endtoend.subjects.EditedReference;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * A classic mistake is named in each of its forms. A form is a model-written diff against the reference, and its name
+ * begins with the mistake's letter, or with {@code none} if it only resembles one. {@code -Dlab=LAB} chooses a lab,
+ * {@code -Dforms=REGEX} the forms whose names contain a match, and {@code -Dseeds=N} the number of seeds.
+ */
+@Tag("exhaustive")
+@Tag("weekly")
+class ClassicFormsTest {
+
+    private static final Path FORMS = Path.of("src/test/resources/classic-mistakes");
+    private static final int SEEDS = Integer.getInteger("seeds", 1);
+    private static final Predicate<String> CHOSEN =
+            Pattern.compile(System.getProperty("forms", "")).asPredicate();
+
+    private final Subjects subjects = new Subjects();
+
+    static Stream<Arguments> forms() {
+        return Labs.all().stream()
+                .filter(lab -> System.getProperty("lab", lab.id()).equals(lab.id()))
+                .flatMap(lab -> CourseFolder.entries(FORMS.resolve(lab.id())).stream()
+                        .map(file -> file.getFileName().toString())
+                        .filter(name -> name.endsWith(".diff") && CHOSEN.test(name))
+                        .map(name -> Arguments.of(lab, name)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("forms")
+    void isNamedByItsLetter(Lab lab, String form) throws IOException, Ungradable {
+        Path diff = FORMS.resolve(lab.id()).resolve(form);
+        LoadedSubject subject = subjects.load(EditedReference.with(form, lab, List.of(diff)));
+        String letter = form.substring(0, form.indexOf('-')).toUpperCase(Locale.ROOT);
+
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            List<String> named = lettersNamed(subject, seed);
+            System.out.println(lab + "/" + form + ", seed " + seed + ": " + named);
+            if (letter.equals("NONE")) {
+                assertThat(named).as("%s with seed %d", form, seed).isEmpty();
+            } else {
+                assertThat(named).as("%s with seed %d", form, seed).contains(letter);
+            }
+        }
+    }
+
+    /** Runs only the checks that look for symptoms. */
+    private static List<String> lettersNamed(LoadedSubject subject, long seed) {
+        Lab lab = subject.lab();
+        CheckCatalogue catalogue = CheckCatalogue.of(lab);
+        List<CheckInfo> checks = catalogue.base().stream()
+                .filter(check -> lab.classicMistakes().stream()
+                        .anyMatch(mistake -> mistake.checks().contains(check.id())))
+                .toList();
+        subject.budget().renew();
+        SuiteResult result =
+                new Suite(catalogue, SuiteSettings.outcomesOnly()).run(subject, seed, checks, Progress.NONE);
+        GradeHeader header =
+                new GradeHeader(KitVersion.text(), lab, subject.name(), OptionalLong.of(seed), subject.isolation());
+        List<ItemReport> items = Rubric.items(lab, result.checks(), Optional.empty());
+        GradeReport report = new GradeReport(header, Verdict.GRADED, Optional.empty(), items, "");
+        return report.classicMistakes().stream().map(ClassicMistake::letter).toList();
+    }
+}

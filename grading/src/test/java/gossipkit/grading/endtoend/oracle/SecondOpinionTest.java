@@ -1,0 +1,178 @@
+package gossipkit.grading.endtoend.oracle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.engine.Binding;
+import gossipkit.grading.core.engine.KillSwitch;
+import gossipkit.grading.core.engine.TimedOut;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.endtoend.subjects.EditedReference;
+import gossipkit.grading.endtoend.subjects.PitMutants;
+import gossipkit.grading.instructor.mutation.Samples;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/**
+ * What passes a lab comes to no harm in the runs of its {@link OutcomeOracle}. {@code -Dlab=LAB} chooses a lab,
+ * {@code -Dseeds=N} the number of runs, and {@code -Dmutants=REGEX} the mutants whose names contain a match.
+ */
+@Tag("slow")
+class SecondOpinionTest {
+
+    private static final int QUICK_SEEDS = 2;
+    private static final int SEEDS = Integer.getInteger("seeds", 10);
+    private static final int PASSING_PIT_MUTANTS = 30;
+    private static final Predicate<String> CHOSEN =
+            Pattern.compile(System.getProperty("mutants", "")).asPredicate();
+
+    private final Subjects subjects = new Subjects();
+    private final KillSwitch killSwitch = new KillSwitch(KillSwitch.limit());
+
+    static Stream<Lab> labs() {
+        return Labs.all().stream()
+                .filter(lab -> System.getProperty("lab", lab.id()).equals(lab.id()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    void theReferenceIsUnharmed(Lab lab) throws Ungradable {
+        LoadedSubject reference =
+                subjects.load(subjects.reference(lab).sources().base());
+
+        assertThat(findHarm(reference, QUICK_SEEDS, false)).isEmpty();
+        assertThat(findHarm(reference, QUICK_SEEDS, true)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    void aClassThatDoesNothingIsHarmed(Lab lab) throws Ungradable {
+        LoadedSubject idle =
+                subjects.load(Samples.trivial(lab, subjects.kit(), subjects).get(0));
+
+        assertThat(findHarm(idle, QUICK_SEEDS, false)).isPresent();
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    @Tag("exhaustive")
+    @Tag("weekly")
+    void correctClassesAreUnharmed(Lab lab) throws IOException, Ungradable {
+        List<String> harms = new ArrayList<>();
+        findHarm(subjects.load(EditedReference.minimalPass(lab)), SEEDS, false).ifPresent(harms::add);
+        for (SubjectSources correct : Samples.right(lab, subjects.kit())) {
+            LoadedSubject subject = subjects.load(correct.base());
+            findHarm(subject, SEEDS, false).ifPresent(harms::add);
+            findHarm(subject, SEEDS, true).ifPresent(harms::add);
+        }
+
+        assertThat(harms).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    @Tag("exhaustive")
+    @Tag("weekly")
+    void writtenMutantsThatPassAreUnharmed(Lab lab) throws Ungradable {
+        List<CompiledSubject> mutants = new ArrayList<>();
+        for (KnownMutant mutant :
+                KnownMutants.ofBase(KnownMutants.of(lab, subjects.mutants().list()))) {
+            if (CHOSEN.test(mutant.argument())) {
+                mutants.add(subjects.compile(subjects.mutant(mutant).sources()));
+            }
+        }
+
+        assertThat(harmsOfPassing(lab, mutants, mutants.size())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    @Tag("exhaustive")
+    @Tag("weekly")
+    void pitMutantsThatPassAreUnharmed(Lab lab) throws Ungradable {
+        List<CompiledSubject> mutants = new ArrayList<>();
+        for (SubjectSources correct : Samples.right(lab, subjects.kit())) {
+            List<CompiledSubject> ofOne = new ArrayList<>(PitMutants.of(subjects.compile(correct.base())));
+            Collections.shuffle(ofOne, new Random(1));
+            ofOne.stream().filter(mutant -> CHOSEN.test(mutant.name())).forEach(mutants::add);
+        }
+
+        assertThat(harmsOfPassing(lab, mutants, PASSING_PIT_MUTANTS)).isEmpty();
+    }
+
+    /** Harm that needs a later task is only printed: attempting such a task never costs the pass. */
+    private List<String> harmsOfPassing(Lab lab, List<CompiledSubject> mutants, int passingMax) throws Ungradable {
+        QuickVerdict verdict = new QuickVerdict(lab);
+        List<String> harms = new ArrayList<>();
+        List<String> laterHarms = new ArrayList<>();
+        int tried = 0;
+        int passing = 0;
+        while (tried < mutants.size() && passing < passingMax) {
+            LoadedSubject mutant = subjects.load(mutants.get(tried++));
+            if (verdict.passes(mutant)) {
+                passing++;
+                Optional<String> harm = findHarm(mutant, SEEDS, false);
+                Optional<String> laterHarm = harm.isPresent() ? Optional.empty() : findHarm(mutant, SEEDS, true);
+                harm.ifPresent(harms::add);
+                laterHarm.ifPresent(laterHarms::add);
+                System.out.println(harm.or(() -> laterHarm).orElse(mutant.name() + " is unharmed"));
+            }
+        }
+        System.out.printf(
+                "%s: %d of %d mutants pass; %d of these are harmed, and %d more only with later tasks%n",
+                lab, passing, tried, harms.size(), laterHarms.size());
+        return harms;
+    }
+
+    private Optional<String> findHarm(LoadedSubject subject, int seeds, boolean laterTasks) {
+        String harmed = subject.name() + " is harmed" + (laterTasks ? " with later tasks" : "");
+        for (long seed = 1; seed <= seeds; seed++) {
+            Optional<String> harm = run(subject, seed, laterTasks);
+            if (harm.isPresent()) {
+                return Optional.of(harmed + ", seed " + seed + ": " + harm.get());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Each run has the step limits of a whole grade. */
+    private Optional<String> run(LoadedSubject subject, long seed, boolean laterTasks) {
+        OutcomeOracle oracle = oracleOf(subject.lab());
+        subject.budget().renew();
+        Binding.bind(subject, seed);
+        try {
+            return killSwitch.call(() -> oracle.findHarm(seed, laterTasks));
+        } catch (TimedOut e) {
+            return Optional.of(e.getMessage());
+        } catch (GraderFault e) {
+            Throwable thrown = Optional.ofNullable(e.getCause()).orElseThrow(() -> e);
+            return Optional.of("the run threw " + thrown);
+        }
+    }
+
+    private static OutcomeOracle oracleOf(Lab lab) {
+        String name = Character.toUpperCase(lab.id().charAt(0)) + lab.id().substring(1) + "Oracle";
+        Class<?> type = ReflectionSupport.tryToLoadClass(OutcomeOracle.class.getPackageName() + "." + name)
+                .getOrThrow(e -> new IllegalStateException("the lab " + lab + " has no " + name, e));
+        return (OutcomeOracle) ReflectionSupport.newInstance(type);
+    }
+}
