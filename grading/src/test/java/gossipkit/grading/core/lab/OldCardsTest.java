@@ -25,7 +25,10 @@ class OldCardsTest {
             Lab lab = LabCard.read(CardNode.read(card.toString(), TextFile.read(card)), Labs.class.getClassLoader());
             CheckCatalogue checks = CheckCatalogue.of(lab);
 
-            assertThat(checks.guarantees()).hasSameSizeAs(lab.guarantees());
+            assertThat(checks.guarantees())
+                    .map(CheckInfo::id)
+                    .hasSameElementsAs(
+                            lab.guarantees().stream().flatMap(Guarantee::checks).toList());
             assertThat(checks.checks())
                     .map(CheckInfo::id)
                     .containsAll(lab.essential())

@@ -3,9 +3,6 @@ package gossipkit.grading.endtoend.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.KitRun;
-import gossipkit.grading.core.base.CodeSources;
-import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.base.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** This kit knows the marks that release 1.2.0 has exported, although that kept no record. */
+/** This kit knows the marks that a release has exported, although 1.2.0 kept no record of them. */
 @Tag("slow")
 class EarlierMarksTest {
 
@@ -24,17 +21,29 @@ class EarlierMarksTest {
     @ParameterizedTest
     @ValueSource(strings = {"moodle", "canvas"})
     void aRegradeReplacesThemButDropsNoCorrection(String platform) throws IOException {
-        CodeSources.read(
-                new Release("1.2.0").file("marks.zip"),
-                zip -> CodeSources.filesIn(zip).forEach((name, file) -> {
-                    if (!name.endsWith(".zip")) {
-                        OutputFolder.writeFile(folder.resolve(name), TextFile.read(file));
-                    }
-                }));
+        assertThat(regrade("1.2.0", platform))
+                .containsPattern("the upload changes .*Kahn")
+                .containsPattern("not written for .*Byron.*no design note: -15.0")
+                .containsPattern("not written for .*Young");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"moodle", "canvas"})
+    void aRegradeReplacesThemAndAppliesTheAdjustmentsThatTheFolderHasKept(String platform) throws IOException {
+        assertThat(regrade("1.3.0", platform))
+                .containsPattern("the upload changes .*Kahn")
+                .containsPattern("Byron.*final mark: 85.0 .*no design note: -15.0")
+                .doesNotContainPattern("(not written for|the upload changes) .*Byron")
+                .containsPattern("not written for .*Young");
+    }
+
+    /** Grades again after the upload of the release's marks, with a lower cost for a late day. */
+    private String regrade(String release, String platform) throws IOException {
+        new Release(release).unpack("marks.zip", "", folder);
         Path results = folder.resolve(platform).resolve("results");
         Path uploaded = Files.copy(results.resolve("gradebook.csv"), folder.resolve("uploaded.csv"));
 
-        String screen = KitRun.of(
+        return KitRun.of(
                         "batch",
                         results.resolveSibling("submissions"),
                         "--out=" + results,
@@ -45,10 +54,5 @@ class EarlierMarksTest {
                         "--isolation=none",
                         "--jobs=1")
                 .ending(0);
-
-        assertThat(screen)
-                .containsPattern("the upload changes .*Kahn")
-                .containsPattern("not written for .*Byron.*no design note: -15.0")
-                .containsPattern("not written for .*Young");
     }
 }

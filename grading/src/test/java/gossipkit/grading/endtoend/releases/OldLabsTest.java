@@ -3,9 +3,6 @@ package gossipkit.grading.endtoend.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.course.CourseFolder;
-import gossipkit.grading.endtoend.install.Machine;
-import gossipkit.grading.instructor.authoring.KitProcess;
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -68,15 +65,7 @@ class OldLabsTest {
         }
     }
 
-    /** The cards in the folder {@code cards} take the place of the kit's own. */
     private String kit(int status, String line) throws Exception {
-        List<String> command = KitProcess.command(List.of(), List.of(line.split(" ")));
-        int classPath = command.indexOf("-cp") + 1;
-        command.set(
-                classPath,
-                Files.createDirectories(folder.resolve("cards")) + File.pathSeparator + command.get(classPath));
-        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
-        builder.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
-        return Machine.outputOf(builder, status);
+        return new WorkingFolder(folder).kit(status, line);
     }
 }

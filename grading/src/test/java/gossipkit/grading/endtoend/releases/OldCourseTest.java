@@ -1,0 +1,156 @@
+package gossipkit.grading.endtoend.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import gossipkit.grading.core.fixtures.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A course that began with release 1.3.0 goes on with this kit. Its imported lab, {@code till}, has two classes, a
+ * resource, a hidden check, hints, an exclusion and recorded failures.
+ */
+@Tag("exhaustive")
+class OldCourseTest {
+
+    private static final Release RELEASE = new Release("1.3.0");
+    private static final String TILL = " --lab till --course course";
+
+    @TempDir
+    private Path folder;
+
+    /** The files as the release left them. */
+    @TempDir
+    private Path recorded;
+
+    private WorkingFolder instructor;
+
+    @BeforeEach
+    void enterTheFolder() {
+        instructor = new WorkingFolder(folder);
+    }
+
+    @Test
+    void aRegradeGivesTheSameScoresOutcomesHintsAndMatchingMutants() throws Exception {
+        unpack("imported.zip");
+
+        assertThat(instructor.kit(0, "batch submissions --out results --jobs 1" + TILL))
+                .contains("come from another version");
+
+        assertSameColumns("results/grades.csv", 8);
+        assertSameColumns("results/submissions.csv", 9);
+        for (String name : List.of("correct", "fails-hidden", "fails-resource", "fails-shown")) {
+            assertThat(outcomes(folder, name)).as(name).isEqualTo(outcomes(recorded, name));
+        }
+        assertKeepsLines("results/reports/fails-shown/report.txt", "    hint ");
+    }
+
+    @Test
+    void itsTokensStillShowTheBugs() throws Exception {
+        unpack("imported.zip");
+
+        assertThat(Files.readAllLines(folder.resolve("tokens.txt")))
+                .isNotEmpty()
+                .allSatisfy(tokenAndSubmission -> assertThat(
+                                instructor.kit(1, "replay " + tokenAndSubmission + " --course course"))
+                        .containsAnyOf("expected: <750> but was: <250>", "UnknownArticle"));
+    }
+
+    @Test
+    @Tag("weekly")
+    void itsExclusionAndMutantsGiveTheSameMutationScores() throws Exception {
+        unpack("imported.zip");
+
+        instructor.kit(0, "report --with-pit --min-score 100 --out report" + TILL);
+
+        assertKeepsLines("report/report.md", "| written mutants ");
+        assertKeepsLines("report/report.md", "| PIT on the reference ");
+    }
+
+    /** The bundle has the handout, with empty jars, as the branch main. The branch learner adds two commits. */
+    @Test
+    @Tag("weekly")
+    void aLearnerPullsTheUpdatedHandoutAndKeepsTheirWorkAndScore() throws Exception {
+        Programs.require("git");
+        unpack("imported.zip");
+        Files.copy(RELEASE.file("handout.bundle"), folder.resolve("handout.bundle"));
+        instructor.git("clone --branch main handout.bundle handout");
+        instructor.git("clone --branch learner handout.bundle ada");
+        WorkingFolder learner = new WorkingFolder(folder.resolve("ada"));
+        List<String> work = learner.git("diff --name-only origin/main").lines().toList();
+
+        instructor.kit(0, "handout handout --update --course course");
+        learner.git("pull --no-rebase --no-edit ../handout main");
+
+        assertThat(learner.git("status --porcelain")).isEmpty();
+        assertThat(learner.git("diff --name-only --no-renames origin/learner").lines())
+                .contains("grading/jars/kit.jar")
+                .doesNotContainAnyElementsOf(work);
+        assertThat(learner.git("ls-files")).as("the hidden check").doesNotContain("VoucherTest");
+        assertThat(learner.run(0, List.of("grading/kit", "grade", "till")))
+                .contains("passed: 75.0 of 100", "What do three packets of tea cost together?");
+    }
+
+    /** The learners are on time, within the grace, two days late, too late, and within an extension. */
+    @Test
+    void clonesGetTheSameMarksByTheLatePolicy() throws Exception {
+        assertSameMarksOfClones("late");
+    }
+
+    @Test
+    @Tag("weekly")
+    void clonesGetTheSameMarksAtTheDeadline() throws Exception {
+        assertSameMarksOfClones("at-deadline");
+    }
+
+    /** The results folder has kept the adjustments, and whether to grade at the deadline. */
+    private void assertSameMarksOfClones(String results) throws Exception {
+        unpack("clones.zip");
+
+        assertThat(instructor.kit(0, "batch clones --roster roster.csv --no-mutants --jobs 1 --out " + results + TILL))
+                .contains("come from another version");
+
+        assertSameColumns(results + "/final.csv", 5);
+        assertSameColumns(results + "/gradebook.csv", 3);
+    }
+
+    private void unpack(String zip) throws IOException {
+        RELEASE.unpack(zip, "", folder);
+        RELEASE.unpack(zip, "", recorded);
+    }
+
+    private void assertKeepsLines(String file, String prefix) throws IOException {
+        assertThat(Files.readAllLines(recorded.resolve(file)))
+                .filteredOn(line -> line.startsWith(prefix))
+                .isNotEmpty()
+                .isSubsetOf(Files.readAllLines(folder.resolve(file)));
+    }
+
+    /** Compares only the first columns, since remarks may be reworded and columns added. */
+    private void assertSameColumns(String table, int count) throws IOException {
+        assertThat(columns(folder.resolve(table), count)).as(table).isEqualTo(columns(recorded.resolve(table), count));
+    }
+
+    private static List<List<String>> columns(Path table, int count) throws IOException {
+        return Files.readAllLines(table).stream()
+                .map(row -> Stream.of(row.split(",", -1)).limit(count).toList())
+                .toList();
+    }
+
+    private static List<String> outcomes(Path root, String submission) throws IOException {
+        Path file = root.resolve("results/reports").resolve(submission).resolve("report.json");
+        JsonNode report = new JsonMapper().readTree(file.toFile());
+        return report.get("items").findParents("outcome").stream()
+                .map(check -> check.get("id") + " " + check.get("outcome"))
+                .toList();
+    }
+}
