@@ -1,9 +1,9 @@
 package gossipkit.sim;
 
 /**
- * A run had more events than {@link SimulationSettings#eventBudget()} allows. Without this limit, a protocol that
- * answers every message with two would run for ever. Counting events gives the same result on every machine; a clock
- * does not.
+ * A run had more events than {@link SimulationSettings#eventBudget()} allows, or an endless {@link CausalChain}.
+ * Without these limits, a protocol that answers every message with two would run for ever. Counting events gives the
+ * same result on every machine; a clock does not.
  */
 public final class BudgetExhausted extends RuntimeException {
 
@@ -11,5 +11,10 @@ public final class BudgetExhausted extends RuntimeException {
 
     BudgetExhausted(long eventBudget, long atMillis) {
         super("the run used up its " + eventBudget + " events by " + atMillis + " ms");
+    }
+
+    /** @param what says which limit the run has exceeded */
+    public BudgetExhausted(String what) {
+        super(what);
     }
 }

@@ -241,6 +241,14 @@ public class Cluster<P> {
     }
 
     /**
+     * From now on, an endless {@link CausalChain} ends the run with {@link BudgetExhausted}. This is not for a protocol
+     * whose messages answer each other for ever, such as a token ring.
+     */
+    public void limitChains(CausalChain.Limits limits) {
+        host.limitChains(limits);
+    }
+
+    /**
      * Lets that much virtual time pass, the events of the last millisecond included.
      *
      * @throws BudgetExhausted if there are more events than the budget allows

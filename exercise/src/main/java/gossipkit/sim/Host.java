@@ -16,6 +16,7 @@ final class Host {
     private final Network network;
     private final Trace trace;
     private final List<Invariant<Object>> invariants;
+    private CausalChain.Limits limits;
 
     Host(
             ProtocolAdapter<Object> adapter,
@@ -46,12 +47,17 @@ final class Host {
         }
     }
 
+    void limitChains(CausalChain.Limits newLimits) {
+        limits = newLimits;
+    }
+
     /** Lets a process handle an event. */
     void handle(Life life, MemberEvent event) {
+        CausalChain chain = limits == null ? null : chainOf(life, event);
         trace.addCall(event, timeline.nowMillis());
         Object[] actions = ProtocolCall.actionsOf(life, event, actionType);
         for (Object action : actions) {
-            carryOut(life, action);
+            carryOut(life, action, chain);
         }
         if (!invariants.isEmpty()) {
             check(life, event, actions);
@@ -59,16 +65,29 @@ final class Host {
         event.handled(timeline);
     }
 
+    private CausalChain chainOf(Life life, MemberEvent event) {
+        if (event.chain == null) {
+            return new CausalChain();
+        }
+        event.chain.proceed(limits, () -> event.text() + " of " + life.node().name());
+        return event.chain;
+    }
+
     /** Nobody handles that event. */
     void miss(MemberEvent event) {
+        if (event.chain != null) {
+            event.chain.endWait();
+        }
         event.recordMiss(trace, timeline.nowMillis());
     }
 
-    private void carryOut(Life life, Object action) {
+    private void carryOut(Life life, Object action, CausalChain chain) {
         if (action instanceof Outgoing outgoing) {
-            network.send(life.node(), outgoing);
+            network.send(life.node(), outgoing, chain);
         } else if (action instanceof TimerRequest timer) {
-            timeline.schedule(new TimerFiring(life, timer.name()), Millis.roundedUp(timer.delay()));
+            TimerFiring firing = new TimerFiring(life, timer.name());
+            firing.chain = chain == null ? null : chain.thenTimer(timer, limits);
+            timeline.schedule(firing, Millis.roundedUp(timer.delay()));
         } else {
             trace.add(new TraceEvent.Told(timeline.nowMillis(), life.node().name(), action));
         }

@@ -6,6 +6,9 @@ import java.util.Optional;
 /** Something for a member to handle, by one call of its protocol. */
 abstract class MemberEvent extends Event {
 
+    /** What has led to this timer or message. Null for other events, and where chains are not limited. */
+    CausalChain chain;
+
     /** The process that handles it. */
     abstract Life life();
 

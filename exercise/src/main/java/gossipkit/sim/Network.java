@@ -52,7 +52,7 @@ final class Network {
     }
 
     /** Carries out what that member sends. */
-    void send(Node from, Outgoing send) {
+    void send(Node from, Outgoing send, CausalChain chain) {
         // Every message draws the same four numbers: more loss, say, leaves the latencies of the others as they were.
         SplittableRandom wire = from.wire();
         long luck = wire.nextLong();
@@ -68,9 +68,9 @@ final class Network {
             return;
         }
         Latency way = far ? latencyBetweenSites : latency;
-        carry(from, to, send.message(), way.millis(delay));
+        carry(from, to, send.message(), way.millis(delay), chain);
         if (doubled) {
-            carry(from, to, send.message(), way.millis(delayOfCopy));
+            carry(from, to, send.message(), way.millis(delayOfCopy), chain);
         }
     }
 
@@ -79,9 +79,11 @@ final class Network {
         return probability > 0 && (draw >>> 11) * 0x1.0p-53 < probability;
     }
 
-    private void carry(Node from, Node to, Object message, long latencyMillis) {
+    private void carry(Node from, Node to, Object message, long latencyMillis, CausalChain chain) {
         long slownessMillis = links.slownessMillis(from.number(), to.number());
-        timeline.schedule(sent(from, to, message), Millis.sum(latencyMillis, slownessMillis));
+        Arrival arrival = sent(from, to, message);
+        arrival.chain = chain == null ? null : chain.thenMessage();
+        timeline.schedule(arrival, Millis.sum(latencyMillis, slownessMillis));
     }
 
     private String obstacle(Node from, Node to, long luck, boolean far) {

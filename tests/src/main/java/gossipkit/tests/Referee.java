@@ -175,6 +175,13 @@ public final class Referee {
         }
     }
 
+    /** Ends a run that has become costly, if it has shown a mistake already. A correct class is never cut short. */
+    public void endIfBlamed() {
+        if (endsRuns() && !blamed.isEmpty()) {
+            throw new Stopped();
+        }
+    }
+
     /** As {@link #note}, if the two differ. */
     public void noteUnlessEqual(int task, String rule, String what, Object expected, Object found) {
         if (!expected.equals(found)) {

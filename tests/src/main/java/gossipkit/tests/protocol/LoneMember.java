@@ -1,6 +1,7 @@
 package gossipkit.tests.protocol;
 
 import gossipkit.net.Address;
+import gossipkit.sim.BudgetExhausted;
 import gossipkit.sim.ProtocolCrash;
 import gossipkit.tests.Demands;
 import gossipkit.tests.RuleBroken;
@@ -24,8 +25,6 @@ import java.util.random.RandomGenerator;
  */
 public final class LoneMember<P> {
 
-    private static final int TIMERS_MAX = 50_000;
-
     private final Protocol<P> protocol;
     private final String name;
     private final ActionText actionText;
@@ -34,6 +33,7 @@ public final class LoneMember<P> {
     private Duration now = Duration.ZERO;
     private final OwnClock clock = new OwnClock(() -> Instant.EPOCH.plus(now));
     private final P member;
+    private String lastTimerCall = "handleTimer";
 
     /** The member node1. Its peers are at the addresses of {@link Nodes}. */
     public LoneMember(Protocol<P> protocol) {
@@ -91,20 +91,20 @@ public final class LoneMember<P> {
     public Actions pass(Duration howLong) {
         Duration end = now.plus(howLong);
         List<Object> actions = new ArrayList<>();
-        int count = 0;
-        for (Optional<PendingTimers.Timer> due = timers.takeDue(end); due.isPresent(); due = timers.takeDue(end)) {
-            String timer = due.get().name();
-            String text = "handleTimer(\"" + timer + "\")";
-            if (++count > TIMERS_MAX) {
-                throw ProtocolCrash.returned(name, text, "a new timer again and again: " + TIMERS_MAX + " have run");
-            }
-            now = due.get().due().compareTo(now) > 0 ? due.get().due() : now;
-            actions.addAll(
-                    call(text, called -> protocol.handleTimer(called, timer)).all());
+        try {
+            timers.runUntil(end, timer -> actions.addAll(fire(timer).all()));
+        } catch (BudgetExhausted endless) {
+            throw ProtocolCrash.returned(name, lastTimerCall, "a new timer again and again: " + endless.getMessage());
         }
         now = end;
         trace.lasts(now);
         return new Actions(actions);
+    }
+
+    private Actions fire(PendingTimers.Timer timer) {
+        now = timer.due().compareTo(now) > 0 ? timer.due() : now;
+        lastTimerCall = "handleTimer(\"" + timer.name() + "\")";
+        return call(lastTimerCall, called -> protocol.handleTimer(called, timer.name()));
     }
 
     /** The next call comes so long after the start of the run. Timers that are due wait for {@link #pass}. */

@@ -1,11 +1,17 @@
 package gossipkit.tests.protocol;
 
 import gossipkit.net.TimerRequest;
+import gossipkit.sim.BudgetExhausted;
+import gossipkit.sim.CausalChain;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The timers that a member has asked for and that have not run yet. Times count from the start of the run. */
 public final class PendingTimers {
@@ -13,18 +19,37 @@ public final class PendingTimers {
     /** Longer than any check waits. */
     public static final Duration FOR_EVER = Duration.ofDays(100_000);
 
+    /** For one call of {@link #runUntil}. */
+    private static final int TIMERS_MAX = 50_000;
+
     /** @param number orders timers that are due at the same instant */
     public record Timer(Duration due, long number, String name) {}
 
     private final PriorityQueue<Timer> pending =
             new PriorityQueue<>(Comparator.comparing(Timer::due).thenComparing(Timer::number));
+    private final Map<Timer, CausalChain> chains = new HashMap<>();
+    private final Supplier<CausalChain.Limits> limits;
+    private Optional<CausalChain> running = Optional.empty();
     private long numbers;
+
+    /** Timers with the usual limits. */
+    public PendingTimers() {
+        this(() -> CausalChain.Limits.of(1));
+    }
+
+    /** @param limits asked for each timer, since they may grow with the member's input */
+    public PendingTimers(Supplier<CausalChain.Limits> limits) {
+        this.limits = limits;
+    }
 
     /** Adds the timers among those actions. */
     public void add(Duration now, List<?> actions) {
+        CausalChain cause = running.orElseGet(CausalChain::new);
         for (Object action : actions) {
             if (action instanceof TimerRequest timer) {
-                pending.add(new Timer(now.plus(bounded(timer.delay())), numbers++, timer.name()));
+                Timer added = new Timer(now.plus(bounded(timer.delay())), numbers++, timer.name());
+                pending.add(added);
+                chains.put(added, cause.thenTimer(timer, limits.get()));
             }
         }
     }
@@ -42,6 +67,30 @@ public final class PendingTimers {
     /** The name of the one that is due first. */
     public Optional<String> nextName() {
         return Optional.ofNullable(pending.peek()).map(Timer::name);
+    }
+
+    /**
+     * Fires the timers that are due by then, in order, and those that they {@linkplain #add add}.
+     *
+     * @throws BudgetExhausted if the timers come to no end
+     */
+    public void runUntil(Duration end, Consumer<Timer> fire) {
+        int count = 0;
+        for (Optional<Timer> due = takeDue(end); due.isPresent(); due = takeDue(end)) {
+            Timer timer = due.get();
+            Supplier<String> call = () -> "handleTimer(\"" + timer.name() + "\")";
+            if (++count > TIMERS_MAX) {
+                throw new BudgetExhausted(TIMERS_MAX + " timers in one wait; the run was stopped before " + call.get());
+            }
+            CausalChain chain = chains.remove(timer);
+            chain.proceed(limits.get(), call);
+            running = Optional.of(chain);
+            try {
+                fire.accept(timer);
+            } finally {
+                running = Optional.empty();
+            }
+        }
     }
 
     /** Removes the earliest timer that is due by then; the first scheduled first. */

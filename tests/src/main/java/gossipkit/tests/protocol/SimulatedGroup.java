@@ -2,6 +2,7 @@ package gossipkit.tests.protocol;
 
 import gossipkit.net.Outgoing;
 import gossipkit.sim.BudgetExhausted;
+import gossipkit.sim.CausalChain;
 import gossipkit.sim.Cluster;
 import gossipkit.sim.Invariant;
 import gossipkit.sim.SimulationSettings;
@@ -72,6 +73,12 @@ public final class SimulatedGroup<P> {
      */
     public SimulatedGroup<P> blameEndlessRunOn(String rule, String expected) {
         endless = exhausted -> Optional.of(new RuleBroken(rule, expected, exhausted.getMessage()));
+        return this;
+    }
+
+    /** Stops endless timers and exchanges early, before they use up the time of the other checks. */
+    public SimulatedGroup<P> limitChains() {
+        cluster.limitChains(CausalChain.Limits.of(cluster.size()));
         return this;
     }
 

@@ -87,7 +87,7 @@ public final class BroadcastAdapter implements ProtocolAdapter<BroadcastProtocol
             UnaryOperator<BroadcastProtocol> host) {
         Protocol.Maker<BroadcastProtocol> maker =
                 (self, random, clock) -> host.apply(Subject.make(BroadcastProtocol.class, self, settings, random));
-        return new SimulatedGroup<>("broadcast", of(maker, settings), network, roles);
+        return new SimulatedGroup<>("broadcast", of(maker, settings), network, roles).limitChains();
     }
 
     /** Begins the run of honest members that are not linked yet. The name chooses the seed. */

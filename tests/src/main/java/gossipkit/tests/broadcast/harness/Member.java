@@ -63,7 +63,9 @@ public final class Member {
                 .withEventBudget(EVENTS_MAX);
         Roles roles =
                 Roles.honest().played(IntStream.rangeClosed(SELF + 1, nodes).toArray());
-        group = BroadcastAdapter.group(settings, calm, roles, host).watch(step -> returned.add(step.actions()));
+        group = BroadcastAdapter.group(settings, calm, roles, host)
+                .blameEndlessRunOn("F4.comes-to-rest", "timers and messages that come to an end")
+                .watch(step -> returned.add(step.actions()));
         cluster = group.cluster();
         words = new BroadcastWords(cluster);
         Subject.began(words.run().withAlone("node" + SELF));

@@ -29,7 +29,7 @@ public final class ObservedCluster {
     private final Cluster<BroadcastProtocol> cluster;
     private final Traffic traffic = new Traffic();
     private final List<Bytes> said = new ArrayList<>();
-    private boolean flooded;
+    private String flood;
 
     private ObservedCluster(Graph graph, BroadcastSettings settings) {
         this.graph = graph;
@@ -51,7 +51,7 @@ public final class ObservedCluster {
             graph.slowDown(observed.cluster);
             script.accept(observed);
         } catch (BudgetExhausted flood) {
-            observed.flooded = true;
+            observed.flood = flood.getMessage();
         }
         return observed;
     }
@@ -152,7 +152,7 @@ public final class ObservedCluster {
 
     /** A run that was stopped cannot show that something never happens. */
     private Measurement measurement(String what, long value) {
-        demand("F4.comes-to-rest", !flooded, "a cluster that comes to rest", "more than " + EVENTS_MAX + " events");
+        demand("F4.comes-to-rest", flood == null, "a cluster that comes to rest", flood);
         return Measurement.of(what, value);
     }
 }

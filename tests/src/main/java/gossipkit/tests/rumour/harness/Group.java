@@ -33,7 +33,8 @@ public final class Group {
                         WatchedMember.protocol(settings, network.members(), rules),
                         network.withEventBudget(EVENTS_MAX),
                         Roles.honest())
-                .blameEndlessRunOn("H3.messages-come-to-an-end", "a run of at most " + EVENTS_MAX + " events");
+                .blameEndlessRunOn("H3.messages-come-to-an-end", "messages that come to an end")
+                .limitChains();
         this.cluster = group.cluster();
         if (rules.length > 0) {
             group.watch(Group::judge);

@@ -59,7 +59,8 @@ public final class Spread {
                                 .withDuplication(duplication)
                                 .withEventBudget(EVENTS_MAX),
                         Roles.honest())
-                .blameEndlessRunOn("H3.messages-come-to-an-end", "a run of at most " + EVENTS_MAX + " events")
+                .blameEndlessRunOn("H3.messages-come-to-an-end", "messages that come to an end")
+                .limitChains()
                 .watch(this::observe);
         this.cluster = group.cluster();
     }

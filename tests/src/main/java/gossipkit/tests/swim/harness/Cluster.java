@@ -1,6 +1,7 @@
 package gossipkit.tests.swim.harness;
 
 import gossipkit.sim.BudgetExhausted;
+import gossipkit.sim.CausalChain;
 import gossipkit.sim.InvariantBroken;
 import gossipkit.sim.Schedule;
 import gossipkit.sim.Simulation;
@@ -80,6 +81,7 @@ public final class Cluster {
         this.settings = settings;
         this.invariants = List.of(invariants);
         this.simulation = guarded(() -> simulation.apply(settings));
+        this.simulation.limitChains(limits(size(), 4L * size(), Simulation.configOf(settings)));
         Subject.began(SwimWords.run(this.simulation.trace()));
     }
 
@@ -311,8 +313,17 @@ public final class Cluster {
                     .map(invariant -> invariant.failure(broken.sentence()))
                     .orElseThrow(() -> broken);
         } catch (BudgetExhausted endless) {
-            throw new RuleBroken(
-                    "G6.no-flood", "a run of at most " + settings.eventBudget() + " events", endless.getMessage());
+            throw flood(endless);
         }
+    }
+
+    /** A timer that runs in each millisecond would use up the time of the whole grade. */
+    static CausalChain.Limits limits(int members, long backlog, GossipConfig config) {
+        boolean tinyTimeout = config.probeTimeout().compareTo(Duration.ofMillis(2)) < 0;
+        return new CausalChain.Limits(members, backlog, tinyTimeout ? 1 : 2);
+    }
+
+    static RuleBroken flood(BudgetExhausted endless) {
+        return new RuleBroken("G6.no-flood", "timers and messages that come to an end", endless.getMessage());
     }
 }

@@ -1,6 +1,7 @@
 package gossipkit.tests.swim.harness;
 
 import gossipkit.net.Address;
+import gossipkit.sim.BudgetExhausted;
 import gossipkit.sim.ProtocolCrash;
 import gossipkit.sim.ProtocolFactory;
 import gossipkit.sim.SettingsText;
@@ -20,6 +21,7 @@ import gossipkit.tests.protocol.LoneTrace;
 import gossipkit.tests.protocol.PendingTimers;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +47,7 @@ public final class SoloMember {
 
     private final Peer self;
     private final GossipConfig config;
-    private final PendingTimers timers = new PendingTimers();
+    private final PendingTimers timers = new PendingTimers(() -> Cluster.limits(1, inputs(), config()));
     private final LoneTrace trace;
     private final MembershipProtocol protocol;
     private Supplier<Holdings> holdings = () -> ViewText.of(self().id(), allMembers());
@@ -53,6 +55,7 @@ public final class SoloMember {
     private Optional<Duration> lastTick = Optional.empty();
     private int task = Integer.MAX_VALUE;
     private boolean skippedTimer;
+    private long inputs;
 
     /**
      * @param factory makes it
@@ -105,6 +108,7 @@ public final class SoloMember {
 
     /** The host calls tick, now. */
     public Actions tick() {
+        inputs++;
         lastTick = Optional.of(now);
         return call("tick()", protocol::tick);
     }
@@ -116,6 +120,7 @@ public final class SoloMember {
 
     /** A message from that address arrives, now. */
     public Actions receive(Address from, GossipMessage message) {
+        inputs += 1 + message.updates().size();
         trace.arrives(now, from, message);
         return carryOut("handleMessage(" + Wording.nameOf(message) + ")", () -> protocol.handleMessage(from, message));
     }
@@ -166,17 +171,25 @@ public final class SoloMember {
 
     /** Time passes; the timers that are due run at their instants, in order. */
     public Actions advance(Duration howLong) {
-        Duration end = now.plus(howLong);
-        Actions actions = Actions.NONE;
-        for (Optional<PendingTimers.Timer> due = timers.takeDue(end); due.isPresent(); due = timers.takeDue(end)) {
-            now = due.get().due();
-            actions = actions.and(fire(due.get().name()));
-        }
-        setClock(end);
-        return actions;
+        List<GossipAction> actions = new ArrayList<>();
+        passUntil(now.plus(howLong), timer -> {
+            now = timer.due();
+            actions.addAll(fire(timer.name()).all());
+        });
+        return new Actions(actions);
     }
 
-    /** Sets the time since its birth, and runs no timer: for a host that takes them from {@link #timers} itself. */
+    /** Time passes, for a host that sets the clock for each timer and fires it. */
+    public void passUntil(Duration sinceBirth, Consumer<PendingTimers.Timer> host) {
+        try {
+            timers.runUntil(sinceBirth, host);
+        } catch (BudgetExhausted endless) {
+            throw Cluster.flood(endless);
+        }
+        setClock(sinceBirth);
+    }
+
+    /** Sets the time since its birth, and runs no timer. */
     public void setClock(Duration sinceBirth) {
         now = sinceBirth;
         trace.lasts(now);
@@ -186,6 +199,11 @@ public final class SoloMember {
     public void show(Supplier<Holdings> state) {
         holdings = state;
         Holdings.offer(state);
+    }
+
+    /** How many ticks, messages and claims it has got. */
+    public long inputs() {
+        return inputs;
     }
 
     /** The timers that it waits for. */

@@ -5,7 +5,6 @@ import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipMessage;
 import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.tests.Referee;
-import gossipkit.tests.protocol.PendingTimers.Timer;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.model.Call;
@@ -15,11 +14,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A member with the model beside it, and a host that keeps to what the model relies on. */
 final class WatchedMember {
+
+    /** The rules need at most two. More are allowed, but all histories together may take long with them. */
+    private static final int TIMERS_PER_INPUT = 10;
 
     private final SoloMember member;
     private final Model model;
@@ -110,18 +111,17 @@ final class WatchedMember {
     }
 
     private void passUntil(Duration end) {
-        for (Optional<Timer> due = member.timers().takeDue(end);
-                due.isPresent();
-                due = member.timers().takeDue(end)) {
-            if (!due.get().due().equals(member.now())) {
+        member.passUntil(end, timer -> {
+            if (!timer.due().equals(member.now())) {
                 settle();
-                member.setClock(due.get().due());
+                member.setClock(timer.due());
             }
-            String name = due.get().name();
-            firedTimers.add(name);
-            judge(member.fire(name), call -> model.timer(name, call, false));
-        }
-        member.setClock(end);
+            if (firedTimers.size() > TIMERS_PER_INPUT * member.inputs()) {
+                referee.endIfBlamed();
+            }
+            firedTimers.add(timer.name());
+            judge(member.fire(timer.name()), call -> model.timer(timer.name(), call, false));
+        });
         settle();
     }
 
