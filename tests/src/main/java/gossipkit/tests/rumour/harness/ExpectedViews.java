@@ -74,7 +74,6 @@ record ExpectedViews(
                         () -> "no " + Contrast.element(id) + " in " + view + why,
                         Contrast.text(ids, held.keySet()),
                         end == null ? "V1.only-what-is-held" : "E2.forgotten-when-over",
-                        "E2.forgotten-when-over",
                         "V1.only-what-is-held");
             }
         }

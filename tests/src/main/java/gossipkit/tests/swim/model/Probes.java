@@ -70,6 +70,20 @@ final class Probes {
                 .anyMatch(probe -> !probe.answered && probe.target.id().equals(id));
     }
 
+    /** Whether a probe makes that member a suspect now. */
+    boolean hasFailed(MemberId id, Call call) {
+        return probes.values().stream()
+                .anyMatch(probe -> probe.target.id().equals(id)
+                        && probe.isUnchangedIn(view)
+                        && !probe.answered
+                        && hasEnded(probe, call));
+    }
+
+    private boolean hasEnded(Probe probe, Call call) {
+        return call.isAtLeast(config.probeInterval(), probe.start)
+                || isTimedOut(probe, call) && probe.relayCandidatesIn(view).isEmpty();
+    }
+
     /** The member has suspected another one on its own: what that breaks, if anything. */
     Optional<Reason> suspected(MemberId id, Call call) {
         Reason broken = changedSincePing(id).orElse(Clause.P5_ONLY_AFTER_FAILED_PROBE.since("no probe of it is open"));
@@ -78,15 +92,14 @@ final class Probes {
             if (!probe.target.id().equals(id) || !probe.isUnchangedIn(view)) {
                 continue;
             }
-            boolean timeout = isTimedOut(probe, call);
-            boolean over = call.isAtLeast(config.probeInterval(), probe.start);
             if (probe.answered) {
                 broken = (probe.answeredAfterTimeout ? Clause.P6_ACK_AFTER_TIMEOUT : Clause.P6_ACK_ENDS_PROBE)
                         .since("a valid Ack has answered " + probe);
-            } else if (over || timeout && probe.relayCandidatesIn(view).isEmpty()) {
+            } else if (hasEnded(probe, call)) {
                 probe.timeoutHandled = true;
                 return Optional.empty();
-            } else if (timeout && call.actions().sends(PingReq.class).isEmpty()) {
+            } else if (isTimedOut(probe, call)
+                    && call.actions().sends(PingReq.class).isEmpty()) {
                 probe.timeoutHandled = true;
                 broken = Clause.P4_RELAYS_ARE_ASKED.since("at probeTimeout the member has to send PingReqs, and wait");
             } else if (!explained) {

@@ -129,6 +129,10 @@ final class SuspicionTimers {
         return Active.suspicionTime(config, size - 1);
     }
 
+    boolean hasRunOut(MemberId id, Call call) {
+        return running.containsKey(id) && running.get(id).isDue(call);
+    }
+
     /** Whether the suspect may be declared dead now. */
     boolean allowsDeath(MemberId id, Call call) {
         Timer timer = running.get(id);
@@ -159,8 +163,8 @@ final class SuspicionTimers {
                 (restarted.contains(timer) ? Clause.T4 : Clause.T3_SUSPECT_DIES)
                         .note(
                                 referee,
-                                timer.claim().id() + " DEAD, since the timer of its suspicion has fired (scheduled at "
-                                        + ViewText.time(timer.start()) + ", with the delay "
+                                timer.claim().id() + " DEAD, since its suspicion is over (it began at "
+                                        + ViewText.time(timer.start()) + ", and lasts "
                                         + Wording.ofAny(timer.delay()) + ")"
                                         + (restarted.contains(timer)
                                                 ? "; hearing the suspicion again must not start a new timer"

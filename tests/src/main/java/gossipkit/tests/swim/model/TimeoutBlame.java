@@ -23,7 +23,7 @@ record TimeoutBlame(GossipConfig config, View view, Probes probes, SuspicionTime
         MemberId id = step.id();
         if (step.isFound(MemberState.SUSPECT)) {
             return probes.suspected(id, call)
-                    .map(reason -> relayed.contains(id)
+                    .map(reason -> relayed.contains(id) && reason.clause() == Clause.P5_ONLY_AFTER_FAILED_PROBE
                             ? Clause.P7_RELAY_DOES_NOT_PROBE.since(
                                     "a Ping that the member has only relayed is no reason to suspect")
                             : reason);
@@ -36,6 +36,15 @@ record TimeoutBlame(GossipConfig config, View view, Probes probes, SuspicionTime
                 .map(old -> Clause.T3_TIMER_OF_ONE_SUSPICION.since(
                         end + "; now only the older timer for " + Wording.of(old) + " is due"))
                 .orElse(Clause.T3_NOT_TOO_EARLY.since(end)));
+    }
+
+    /** The state that a failed probe or the end of a suspicion gives that member now, if one does. */
+    Optional<MemberState> dueState(Difference difference, Call call) {
+        if (difference.isExpected(MemberState.SUSPECT) && suspicions.hasRunOut(difference.id(), call)) {
+            return Optional.of(MemberState.DEAD);
+        }
+        return Optional.of(MemberState.SUSPECT)
+                .filter(due -> difference.isExpected(MemberState.ALIVE) && probes.hasFailed(difference.id(), call));
     }
 
     /** A change that no tick or timer may ever make. */
@@ -58,8 +67,16 @@ record TimeoutBlame(GossipConfig config, View view, Probes probes, SuspicionTime
             return difference.isInTimeOnly()
                     ? Clause.M2_LAST_UPDATE.since("the claim about it last changed then")
                     : Clause.M2_CONTENT_STAYS.since("a tick or a timer changes only the state");
+        } else if (difference.isExpected(MemberState.DEAD)
+                && hasJustChanged(difference, call)
+                && !difference.isFound(MemberState.SUSPECT)) {
+            return Clause.T3_ONLY_STATE_CHANGES.since("the end of a suspicion makes it DEAD, at the same incarnation");
         }
         return difference.isFound(MemberState.DEAD) ? ofDeath(difference, call) : ofSuspicion(difference);
+    }
+
+    private static boolean hasJustChanged(Difference difference, Call call) {
+        return difference.expected().orElseThrow().lastUpdate().equals(call.now());
     }
 
     private String retention(Member gone) {
@@ -72,7 +89,7 @@ record TimeoutBlame(GossipConfig config, View view, Probes probes, SuspicionTime
         if (old.isPresent()) {
             return Clause.T3_TIMER_OF_ONE_SUSPICION.since(
                     "the suspicion " + Wording.of(old.get()) + ", whose timer is due now, is over");
-        } else if (difference.isExpected(MemberState.ALIVE) && probes.isProbing(difference.id())) {
+        } else if (View.isActive(difference.expected().orElseThrow()) && probes.isProbing(difference.id())) {
             return Clause.T1.since("a failed probe can only make it SUSPECT, never DEAD");
         }
         return Clause.T3_ONLY_STATE_CHANGES.since("only a SUSPECT member becomes DEAD, and at the same incarnation");

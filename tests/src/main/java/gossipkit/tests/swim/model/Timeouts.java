@@ -46,11 +46,13 @@ final class Timeouts {
         for (Difference step : steps) {
             blame.ofStep(step, call, relayed)
                     .ifPresent(reason -> step.report(staleTimer ? STALE : reason, view, referee));
-            MemberUpdate old = step.expected().orElseThrow().toUpdate();
-            MemberState state = step.found().orElseThrow().state();
-            beliefs.adopt(
-                    new MemberUpdate(old.id(), state, old.incarnation(), old.address(), old.metadata()), call.now());
-            replaced.add(old);
+            replaced.add(adopt(step, step.found().orElseThrow().state(), call));
+        }
+        for (Difference wrong : differences) {
+            // A wrong change may stand in place of a step that is due. Then that step is what the report expects.
+            if (!staleTimer && !isOwnStep(wrong) && !wrong.isInContentOnly()) {
+                blame.dueState(wrong, call).ifPresent(state -> replaced.add(adopt(wrong, state, call)));
+            }
         }
         if (!differences.isEmpty()) {
             Difference.between(view, call.view())
@@ -59,6 +61,13 @@ final class Timeouts {
         }
         suspicions.judgeTimers(call, sizeBefore - view.clusterSize(), referee);
         return replaced;
+    }
+
+    /** Moves a member of the model to that state, and returns the claim that this replaces. */
+    private MemberUpdate adopt(Difference difference, MemberState state, Call call) {
+        MemberUpdate old = difference.expected().orElseThrow().toUpdate();
+        beliefs.adopt(new MemberUpdate(old.id(), state, old.incarnation(), old.address(), old.metadata()), call.now());
+        return old;
     }
 
     private boolean isOwnStep(Difference difference) {
