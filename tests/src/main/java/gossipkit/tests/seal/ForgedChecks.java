@@ -75,6 +75,7 @@ public class ForgedChecks {
     @Property(tries = 5)
     @Check(rules = "S2")
     void nothingCanBeChanged(@ForAll Change change) {
+        Symptoms.demandOldSignatureRefused();
         Scene scene = Scene.begin(SealConfig.defaults());
         ObservedGate alice = scene.gate(ALICE);
         alice.demand(Verdict.ACCEPTED, BOB, scene.message(BOB, "node3 is up"));

@@ -10,6 +10,7 @@ import gossipkit.seal.SealConfig;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.Subject;
+import gossipkit.tests.seal.harness.Forgery;
 import gossipkit.tests.seal.harness.Inbox;
 import gossipkit.tests.seal.harness.Inbox.Field;
 import gossipkit.tests.seal.harness.Inbox.Packet;
@@ -18,11 +19,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 import net.jqwik.api.Example;
 
 /**
- * What a gate is for. In the runs that decide the pass, all messages are fresh, and fewer than any rate. No luck is
- * involved, since the rules prescribe each verdict.
+ * What a gate is for. In the runs that decide the pass, each true message is fresh when it first comes, and traffic
+ * stays below all rates. So a gate without tasks 7 and 8 passes them. No luck is involved, since the rules prescribe each
+ * verdict.
  */
 @Checks(Checks.GUARANTEES)
 public class Guarantees {
@@ -33,21 +36,30 @@ public class Guarantees {
     private static final SealConfig LIMITED = CONFIG.withPeerRate(4).withTotalRate(12);
     private static final int SECOND_MILLIS = 1_000;
     private static final int FLOOD = 20;
+    private static final String LONG_TEXT = "node3 is up. ".repeat(25);
 
     /** A small window, the usual one, and one with more numbers than a long has bits. */
     private static final List<Integer> WINDOWS = List.of(8, 64, 80);
 
-    /** After two messages of bob's, his last one leaps over the window. Then nearly a window of late ones follows. */
     @Example
     @Check(rules = {})
     void everyTrueMessageGetsIn() {
+        overtake();
+        for (Duration maxAge : List.of(CONFIG.maxAge(), Duration.ofMillis(900), AMPLE.maxAge())) {
+            delay(maxAge);
+        }
+        keepSending();
+    }
+
+    /** After two messages of bob's, his last one leaps over the window. Then a window of late ones follows. */
+    private static void overtake() {
         Random random = new Random(Subject.seedFor("seal order"));
         for (int window : WINDOWS) {
             Inbox inbox = new Inbox(AMPLE.withWindow(window));
             inbox.start(BOB);
             inbox.pass(2 * AMPLE.maxAge().toMillis());
             List<Packet> ofBob = seal(inbox, BOB, window + 3);
-            List<Packet> all = new ArrayList<>(ofBob.subList(4, ofBob.size()));
+            List<Packet> all = new ArrayList<>(ofBob.subList(3, ofBob.size()));
             Collections.reverse(all);
             all.addAll(seal(inbox, CAROL, 3));
             Collections.shuffle(all.subList(1, all.size()), random);
@@ -56,12 +68,38 @@ public class Guarantees {
         }
     }
 
+    /** Delay and clock difference together stay within nine tenths of maxAge. */
+    private static void delay(Duration maxAge) {
+        long most = maxAge.toMillis() * 9 / 10;
+        Inbox inbox = Inbox.withRealDate(CONFIG.withMaxAge(maxAge).withCluster("caf\u00e9"));
+        Packet slow = inbox.seal(BOB, "node1 is up");
+        inbox.pass(most);
+        inbox.demandAccepted(BOB, inbox.seal(BOB, ""));
+        inbox.demandAccepted(MALLORY, slow);
+        inbox.startAhead(CAROL, most);
+        inbox.demandAccepted(CAROL, inbox.seal(CAROL, LONG_TEXT));
+        inbox.startAhead(DAVE, -most);
+        inbox.demandAccepted(DAVE, inbox.seal(DAVE, "node2 is up"));
+    }
+
+    /** Three neighbours bring bob's messages for four seconds, each at half its rate. Each third one overtakes two. */
+    private static void keepSending() {
+        Inbox inbox = Inbox.withRealDate(CONFIG.withWindow(8).withPeerRate(12).withTotalRate(36));
+        for (int round = 0; round < 24; round++) {
+            List<Packet> burst = seal(inbox, BOB, 3);
+            inbox.demandAccepted(BOB, burst.get(2));
+            inbox.demandAccepted(CAROL, burst.get(0));
+            inbox.demandAccepted(DAVE, burst.get(1));
+            inbox.pass(SECOND_MILLIS / 6);
+        }
+    }
+
     @Example
     @Check(rules = {})
     void everyTrueMessageGetsInWithFresh() {
         Inbox inbox = new Inbox(CONFIG);
         Packet slow = inbox.seal(BOB, "node1 is up");
-        inbox.pass(CONFIG.maxAge().toMillis() - SECOND_MILLIS);
+        inbox.pass(CONFIG.maxAge().toMillis() - 1);
         inbox.demandAccepted(BOB, slow);
     }
 
@@ -77,11 +115,11 @@ public class Guarantees {
         }
     }
 
-    /** Each life of bob's lasts about a second. Alice hears its last messages. */
+    /** Two lives of bob's last about a second, and the third four weeks. Alice hears their last messages. */
     @Example
     @Check(rules = {})
     void aMemberIsHeardAfterItsRestart() {
-        Inbox inbox = new Inbox(CONFIG);
+        Inbox inbox = Inbox.withRealDate(CONFIG);
         for (int messages : List.of(5, 200)) {
             List<Packet> life = seal(inbox, BOB, messages);
             life.subList(messages - 5, messages).forEach(packet -> inbox.bring(BOB, packet));
@@ -89,6 +127,12 @@ public class Guarantees {
             inbox.restart(BOB);
             inbox.demandAccepted(CAROL, inbox.seal(BOB, "bob is back"));
         }
+        for (int week = 0; week < 4; week++) {
+            inbox.pass(Duration.ofDays(7).toMillis());
+            inbox.bring(BOB, inbox.seal(BOB, "node3 is up"));
+        }
+        inbox.restart(BOB);
+        inbox.demandAccepted(BOB, inbox.seal(BOB, "bob is back"));
     }
 
     /** Each forgery has a new number, so that only its signature gives it away. */
@@ -102,6 +146,11 @@ public class Guarantees {
         inbox.demandNoHarm(CAROL, Inbox.changed(known, Field.NUMBER));
         for (Field field : Field.values()) {
             inbox.demandNoHarm(MALLORY, Inbox.changed(inbox.seal(BOB, "node2 is up"), field));
+        }
+        Packet late = inbox.seal(BOB, LONG_TEXT);
+        inbox.bring(BOB, inbox.seal(BOB, "node3 is up"));
+        for (Forgery forgery : List.of(Forgery.END_OF_PAYLOAD, Forgery.END_OF_SIGNATURE, Forgery.NUMBER)) {
+            inbox.demandNoHarm(BOB, inbox.forged(late, forgery));
         }
         for (String signer : List.of(ALICE, CAROL, DAVE, MALLORY)) {
             inbox.pass(SECOND_MILLIS);
@@ -129,18 +178,40 @@ public class Guarantees {
                 all.subList(window, all.size()).forEach(old -> inbox.demandNoHarm(MALLORY, old));
             }
         }
+        repeatLater();
+    }
+
+    /** Bob's clock is ahead, so his messages are still fresh when alice has known them for longer than maxAge. */
+    private static void repeatLater() {
+        int pause = 20 * SECOND_MILLIS;
+        Inbox inbox = Inbox.withRealDate(CONFIG);
+        inbox.startAhead(BOB, pause);
+        List<Packet> all = new ArrayList<>(seal(inbox, BOB, 2));
+        Collections.reverse(all);
+        for (int round = 0; round < 4; round++) {
+            all.add(inbox.seal(CAROL, "carol is up"));
+            for (String neighbour : List.of(BOB, CAROL)) {
+                all.forEach(packet -> inbox.demandNoHarm(neighbour, packet));
+            }
+            inbox.pass(pause);
+            inbox.restart(CAROL);
+        }
+        inbox.demandOwnMessageRefused();
     }
 
     /** After a restart, only its age gives a repetition away. */
     @Example
     @Check(rules = {})
     void noMessageGetsInTwiceWithFresh() {
-        Inbox inbox = new Inbox(CONFIG);
-        Packet farewell = inbox.seal(BOB, "node3 leaves");
-        inbox.bring(BOB, farewell);
-        inbox.pass(2 * CONFIG.maxAge().toMillis());
-        inbox.restart(ALICE);
-        inbox.demandNoHarm(MALLORY, farewell);
+        for (Duration maxAge : List.of(CONFIG.maxAge(), Duration.ofMillis(400))) {
+            Inbox inbox = new Inbox(CONFIG.withMaxAge(maxAge));
+            inbox.pass(SECOND_MILLIS);
+            Packet farewell = inbox.seal(BOB, "node3 leaves");
+            inbox.bring(BOB, farewell);
+            inbox.pass(2 * maxAge.toMillis());
+            inbox.restart(ALICE);
+            inbox.demandNoHarm(MALLORY, farewell);
+        }
     }
 
     @Example
@@ -156,9 +227,14 @@ public class Guarantees {
     }
 
     private static void forgeFirst(Inbox inbox, int forgeries) {
-        for (Field field : List.of(Field.PAYLOAD, Field.NUMBER)) {
+        List<UnaryOperator<Packet>> changes = List.of(
+                up -> Inbox.changed(up, Field.PAYLOAD),
+                up -> Inbox.changed(up, Field.NUMBER),
+                up -> Inbox.changed(up, Field.SIGNATURE),
+                Inbox::postdated);
+        for (UnaryOperator<Packet> change : changes) {
             Packet up = inbox.seal(BOB, "node3 is up");
-            Collections.nCopies(forgeries, Inbox.changed(up, field)).forEach(copy -> inbox.bringNow(MALLORY, copy));
+            Collections.nCopies(forgeries, change.apply(up)).forEach(copy -> inbox.bringNow(MALLORY, copy));
             inbox.demandAccepted(BOB, up);
             inbox.pass(SECOND_MILLIS);
         }

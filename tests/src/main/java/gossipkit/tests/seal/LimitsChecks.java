@@ -57,6 +57,7 @@ public class LimitsChecks {
         Sealed up = scene.message(CAROL, "node4 is up");
         alice.demand(
                 Verdict.ACCEPTED, CAROL, up, found -> found == Verdict.TOO_MUCH && scene.isAcceptedAlone(CAROL, up));
+        Symptoms.demandHeardInFloods();
     }
 
     /** What she sends in bob's name is paid for by herself. */

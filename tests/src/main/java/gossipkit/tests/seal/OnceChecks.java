@@ -55,6 +55,9 @@ public class OnceChecks {
         scene.pass(TEN_SECONDS_MILLIS);
         alice.demand(Verdict.ACCEPTED, MALLORY, scene.message(BOB, "node3 is back"));
         alice.demand(Verdict.REPLAYED, MALLORY, farewell, found -> found == Verdict.ACCEPTED);
+        for (List<Integer> numbers : List.of(List.of(2), List.of(1, 2, 3))) {
+            Symptoms.demandNoSecondFarewell("A3.accepted-before", SealConfig.defaults(), numbers);
+        }
     }
 
     @Example

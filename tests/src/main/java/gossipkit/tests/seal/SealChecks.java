@@ -73,6 +73,7 @@ public class SealChecks {
             boolean isNew = today.number() != old.number() || today.timeMillis() != old.timeMillis();
             throw isNew && old.signature().size() > 0 ? broken.asSymptom() : broken;
         }
+        Symptoms.demandNewSignatures();
     }
 
     @Example

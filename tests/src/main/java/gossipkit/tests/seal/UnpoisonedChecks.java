@@ -61,6 +61,7 @@ public class UnpoisonedChecks {
             demandNotShutOut(scene, alice, up);
             alice.demand(Verdict.REPLAYED, BOB, up);
         }
+        Symptoms.demandNoPoison();
     }
 
     /** Whether the first verdict is right is asked in the next task. */

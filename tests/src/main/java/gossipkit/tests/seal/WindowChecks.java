@@ -19,6 +19,7 @@ import gossipkit.tests.seal.harness.ObservedGate;
 import gossipkit.tests.seal.harness.Scene;
 import gossipkit.tests.seal.harness.Traffic;
 import java.util.List;
+import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -49,6 +50,14 @@ public class WindowChecks {
     @Example
     @Check(rules = "A3")
     void theForgottenFarewell() {
+        if (Symptoms.refusesRepetitions()) {
+            SealConfig config = SealConfig.defaults();
+            List<Integer> many = IntStream.rangeClosed(1, 80).boxed().toList();
+            Symptoms.demandNoSecondFarewell("A3.below-the-window", config.withWindow(3), many.subList(1, 8));
+            Symptoms.demandNoSecondFarewell("A3.below-the-window", config, List.of(2, 1_000));
+            Symptoms.demandNoSecondFarewell("A3.accepted-before", config, List.of(3, 2, 10));
+            Symptoms.demandNoSecondFarewell("A3.accepted-before", config.withWindow(100), many);
+        }
         Scene scene = Scene.begin(SealConfig.defaults().withWindow(3));
         ObservedGate alice = scene.gate(ALICE);
         Sealed farewell = scene.message(BOB, "node3 leaves");

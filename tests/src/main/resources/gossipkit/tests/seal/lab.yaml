@@ -55,7 +55,8 @@ exercise:
     S2.all-fields:
       says: the signature covers the cluster, the origin, the number, the time and the payload
       hints:
-        - Look at the bytes that you pass to keys.sign and keys.verify. Which of the five fields is not among them?
+        - Look at the bytes that you pass to keys.sign and keys.verify. Are all five fields among them, in full, and is
+          each message verified?
         - S2 lists five fields. Mallory can change any field that is not signed.
         - Write cluster, origin, number, time and payload, in this order, in one method that seal and admit both call.
     S2.lengths:
@@ -132,8 +133,8 @@ exercise:
     A3.accepted-before:
       says: a message whose origin and number were accepted before is REPLAYED
       hints:
-        - Your gate accepted this number, and does not know it any more. Where do you store an accepted number, and when
-          do you drop it?
+        - This number was accepted before. Where do you store an accepted number, under which key, and when do you drop
+          it?
         - By A3, each accepted number inside the window is remembered. That includes a number that came late.
         - Keep the accepted numbers of each origin. Add each one, and drop only those that are window or more below the
           highest.
@@ -149,7 +150,8 @@ exercise:
     A3.before-token-and-signature:
       says: a repetition is REPLAYED before the gate looks at tokens or at the signature
       hints:
-        - Your gate knows this repetition, but gives another verdict first. In which order does admit ask its questions?
+        - With a true signature and enough tokens, your gate calls this repetition REPLAYED.
+          In which order does admit ask its questions?
         - A3 comes before A4 and A5. The cheap questions come first.
         - "Ask in this order: stranger, stale, replayed, token, signature."
     A3.whatever-was-refused:
@@ -168,8 +170,7 @@ exercise:
     A3.first-is-new:
       says: a new gate takes no message of another member for REPLAYED
       hints:
-        - A new gate says REPLAYED for this message. What does your window hold before its first number, and is any
-          field static?
+        - What does the window of an origin hold before its first number, and is any field static?
         - By A3, nothing is a repetition until something of its origin was accepted. Ask first, and remember the number
           afterwards.
         - Start each origin with an empty window in a field of the object. If it is empty, each number is new, also 0.
@@ -199,7 +200,8 @@ exercise:
     A5.forgery:
       says: a message whose signature does not fit its fields is FORGED
       hints:
-        - This message was changed. Do you call keys.verify for each message, with the bytes of all its fields, and use
+        - The signature does not fit this message.
+          Do you call keys.verify for each message, with the bytes of all its fields, and use
           the result?
         - By A5, the whole signature must fit the bytes of S2. An earlier true message proves nothing about this one.
         - Return FORGED unless keys.verify(message.origin(), bytes, message.signature()) is true.
@@ -247,7 +249,7 @@ exercise:
     L1.full-at-first:
       says: a new token bucket is full, and gives as many tokens at once as its rate
       hints:
-        - A bucket runs out too early, although no time has passed. With how many tokens does it start, from which rate,
+        - By the rules, both buckets still have a token. With how many tokens does a bucket start, from which rate,
           and may the last one be taken?
         - By L1 and L2, the bucket of a neighbour starts with peerRate tokens, and that of all with totalRate. A message
           costs one of each.
@@ -255,14 +257,14 @@ exercise:
     L1.tokens-come-back:
       says: a token bucket gains as many tokens in a second as its rate, evenly
       hints:
-        - Time has passed, and your bucket has too few tokens. Work out your refill for these times. Do you lose
+        - By the rules, both buckets have a token by now. Work out your refill for these times. Do you lose
           fractions, or does a product overflow?
         - By L1, tokens come all the time, and not once in each second. After a second or more, a bucket is full.
         - Count thousandths of a token in a long. Add rate * Math.min(passedMillis, 1000), up to rate * 1000.
     L1.no-more-than-the-rate:
       says: a token bucket gains no more than its rate in a second, and never holds more than its rate
       hints:
-        - Time has passed, and your bucket has too many tokens. Does your refill stop at the rate, and does it count
+        - By the rules, too little time has passed for a token. Does your refill stop at the rate, and does it count
           each millisecond only once?
         - By L1, tokens come evenly, and not all at once at a full second. A full bucket gains nothing.
         - Add rate * passedMillis / 1000 tokens, up to the rate. Then store the time of this refill.
@@ -277,7 +279,8 @@ exercise:
     L2.limit-of-a-neighbour:
       says: a message is TOO_MUCH when the neighbour that brings it has used its peerRate tokens
       hints:
-        - This neighbour has no token left. Is its bucket found by from, filled with peerRate, and one lower after each
+        - By the rules, this neighbour has no token left.
+          Is its bucket found by from, filled with peerRate, and one lower after each
           message?
         - By L2, each address has a bucket, also one on your own host. The origin of the message does not matter.
         - Keep a map from the Address in from to its bucket. Return TOO_MUCH if it has less than one token, and else
@@ -285,7 +288,8 @@ exercise:
     L2.limit-of-all:
       says: a message is TOO_MUCH when all neighbours together have used totalRate tokens
       hints:
-        - The bucket of all has no token left. Do you have such a bucket, filled with totalRate, and does each message
+        - By the rules, the bucket of all has no token left.
+          Do you have such a bucket, filled with totalRate, and does each message
           take from it?
         - By L2, there is one more bucket beside those of the neighbours. By L3, a message needs a token from both.
         - Keep one bucket of totalRate. Return TOO_MUCH if it has less than one token, and else take one.
@@ -305,6 +309,13 @@ exercise:
           all.
         - First ask both buckets whether they have a token, and keep their fractions. Take from both only if both have
           one.
+    L3.a-flood-silences-nobody:
+      says: whatever a neighbour brings, it takes no tokens of other neighbours, and no more from the bucket of all than
+        from its own
+      hints:
+        - Without mallory's messages, this failure goes away. From which buckets do they take tokens, and how many?
+        - By L2, the neighbour pays, and not the origin. By L3, a message takes a token from both buckets or from neither.
+        - Take tokens only after A1 to A3, and only if the bucket of from and the bucket of all both have one.
     R1:
       says: a call with null throws NullPointerException, and changes nothing
       hints:
@@ -375,10 +386,12 @@ guarantees:
       L3,
       S2.all-fields, S4]
     hints:
-      - Your own class has sealed each of these messages, and each comes once. Why does alice refuse one?
-      - Look at the verdict. For FORGED read S2, for REPLAYED read S3 and A3, for STALE read S1, for TOO_MUCH read L1.
+      - Your own class has sealed this message, and it comes for the first time. Why does alice refuse it?
+      - Look at the verdict. For FORGED read S2, for REPLAYED read S3 and A3, for STALE read S1 and A2, for TOO_MUCH
+        read L1 to L3.
       - Give each message the next number and the time of now, and verify the bytes that you sign. Remember numbers for
-        each origin, and accept a lower one that is new.
+        each origin, and accept a lower one that is new. Allow maxAge in both directions, in milliseconds. Let tokens
+        come back.
   a-member-is-heard-after-its-restart:
     says: a member is heard after its restart
     dependsOn: [S4]
@@ -399,21 +412,26 @@ guarantees:
     with: [fresh]
     dependsOn: [A3.own-message, A3.accepted-before, A3.below-the-window, A3.whatever-was-refused, A3.each-origin, A7]
     hints:
-      - Which number is ACCEPTED twice? What has happened between the two times?
-      - A3 refuses a repetition whoever brings it, and also after you have forgotten its number.
+      - When did alice first accept or seal this message? What has happened since?
+      - A3 refuses a repetition whoever brings it, and also after you have forgotten its number. It also refuses your own
+        messages. After a restart, only A2 can stop a repetition.
       - Remember each accepted number by its origin. Refuse it when it comes again, and refuse all that is below the
         window.
   a-forger-silences-nobody:
     says: a forger silences nobody
     with: [limits]
-    dependsOn: [A6.a-forgery-leaves-nothing, A6.a-refusal-leaves-nothing, L2.a-bucket-for-each, L3.both-or-neither]
+    dependsOn: [A6.a-forgery-leaves-nothing, A6.a-refusal-leaves-nothing, L2.a-bucket-for-each, L3.both-or-neither,
+      L3.a-flood-silences-nobody]
     hints:
       - A forgery comes first, and then the true message. Why does alice refuse the true one?
-      - By A6, a forgery changes nothing but tokens. If the forgery is ACCEPTED, read A5 and S2 first.
+      - By A6, a forgery changes nothing but tokens. If the forgery is ACCEPTED, read A5 and S2 first. For TOO_MUCH, read L2
+        and L3.
       - Verify the signature on all five fields. Only if it fits, remember the number and move the window.
 
-# No classic mistake shows only because another task was skipped.
-needs: {}
+# A course that drops one of these tasks drops its classic mistake.
+needs:
+  B: [once]
+  C: [seal]
 
 # Any one of them means "not passed".
 classicMistakes:
@@ -424,11 +442,11 @@ classicMistakes:
   B:
     name: a message that is fresh is taken for new
     rule: A3
-    symptomIn: [once.the-recorded-farewell]
+    symptomIn: [once.the-recorded-farewell, window.the-forgotten-farewell]
   C:
     name: an old signature fits a new message
     rule: S2
-    symptomIn: [seal.the-old-signature]
+    symptomIn: [seal.the-old-signature, forged.nothing-can-be-changed]
   D:
     name: one neighbour can silence all
     rule: L3

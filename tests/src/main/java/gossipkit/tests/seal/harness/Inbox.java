@@ -42,6 +42,10 @@ public final class Inbox {
 
     private static final long FAR = 1_000;
     private static final long MOMENT_MILLIS = 100;
+    private static final long HOUR_MILLIS = 3_600_000;
+
+    /** A time in 2027, which no int holds. */
+    private static final long REAL_TIME_MILLIS = 1_800_000_000_000L;
 
     /** Stands for the message of a gate that returns null. */
     private static final Sealed NOTHING = new Sealed("nobody", 0, 0, Bytes.of(), Bytes.of());
@@ -52,8 +56,17 @@ public final class Inbox {
 
     /** A new scene begins. */
     public Inbox(SealConfig config) {
-        this.scene = Scene.begin(config);
+        this(Scene.begin(config));
+    }
+
+    private Inbox(Scene scene) {
+        this.scene = scene;
         start(Scene.ALICE);
+    }
+
+    /** A new scene begins, whose clocks show a date of our time. */
+    public static Inbox withRealDate(SealConfig config) {
+        return new Inbox(new Scene(config, List.of(), REAL_TIME_MILLIS));
     }
 
     /** Time passes, for all. */
@@ -64,6 +77,11 @@ public final class Inbox {
     /** The gate of a member is made now, and not when it first seals. */
     public void start(String member) {
         gates.put(member, scene.gate(member));
+    }
+
+    /** Starts a member whose clock is ahead of alice's, or behind it if the number is negative. */
+    public void startAhead(String member, long aheadMillis) {
+        gates.put(member, scene.gateAhead(member, aheadMillis));
     }
 
     /** The process of a member ends, and a new one begins. */
@@ -103,6 +121,21 @@ public final class Inbox {
         return new Packet(message, Source.changed(field.name().toLowerCase(Locale.ROOT)));
     }
 
+    /** A message in which mallory has moved the time ahead by an hour. */
+    public static Packet postdated(Packet packet) {
+        Sealed real = packet.message;
+        long time = other(real.timeMillis(), HOUR_MILLIS);
+        return new Packet(
+                new Sealed(real.origin(), real.number(), time, real.payload(), real.signature()),
+                Source.changed("time"));
+    }
+
+    /** A message that mallory has forged in that way. */
+    public Packet forged(Packet packet, Forgery forgery) {
+        String remark = forgery.description().map(", "::concat).orElse("");
+        return new Packet(forgery.of(packet.message, Scene.MALLORY, scene), new Source(true, remark));
+    }
+
     /** So much higher, if a long can hold that. */
     private static long other(long value, long distance) {
         return value <= Long.MAX_VALUE - distance ? value + distance : value - distance;
@@ -134,6 +167,14 @@ public final class Inbox {
         String what = "alice accepts " + Tale.name(packet.message, neighbour) + packet.source.remark();
         Measurement.of(what + ". Forgeries that got in", forgeries()).demandNone();
         Measurement.of(what + ", a second time. Repetitions", repetitions()).demandNone();
+    }
+
+    /** Bob brings back what alice has sealed. It fails if she takes that for news. */
+    public void demandOwnMessageRefused() {
+        Packet own = seal(Scene.ALICE, "node4 is up");
+        bring(Scene.BOB, own);
+        Measurement.of("messages of her own that alice accepts when they come back", accepted.contains(own) ? 1 : 0)
+                .demandNone();
     }
 
     /** How many of those have never been accepted. */

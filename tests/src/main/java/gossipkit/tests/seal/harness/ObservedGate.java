@@ -98,6 +98,11 @@ public final class ObservedGate {
         return judge(from, message, ask(from, message));
     }
 
+    /** Whether the rules would accept that message now. */
+    boolean isDue(String from, Sealed message) {
+        return rules.verdicts(from, message).get(0) == Verdict.ACCEPTED;
+    }
+
     private Optional<RuleBroken> judge(String from, Sealed message, Verdict said) {
         Arrival arrival = arrival(from, message, said);
         if (said == arrival.due()) {
@@ -172,6 +177,16 @@ public final class ObservedGate {
                 .orElseGet(() -> new RuleBroken(
                         "S2.all-fields", expected + " for " + Tale.name(message, from), String.valueOf(said)));
         throw isSymptom.test(said) ? broken.asSymptom() : broken;
+    }
+
+    /** Somebody brings a true message. Fails only if an earlier, refused one makes it REPLAYED: classic mistake A. */
+    public void demandNotPoisoned(String from, Sealed message) {
+        Verdict said = ask(from, message);
+        Optional<RuleBroken> poisoned =
+                judge(from, message, said).filter(broken -> broken.rule().equals("A6"));
+        if (said == Verdict.REPLAYED && poisoned.isPresent()) {
+            throw poisoned.get().asSymptom();
+        }
     }
 
     /**

@@ -8,6 +8,8 @@ import gossipkit.seal.SealConfig;
 import gossipkit.seal.Sealed;
 import gossipkit.seal.Verdict;
 import gossipkit.tests.Subject;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * A cluster of four members, and mallory, who is none. Members whose gates are not under test are played: they sign as
- * the class under test does. There is one clock for all.
+ * the class under test does. Time passes alike for all.
  */
 public final class Scene {
 
@@ -87,14 +89,21 @@ public final class Scene {
         return new ObservedGate(keys, untoldGate(keys), this);
     }
 
-    /** The same, but the tale leaves its calls out. */
+    /** A new gate for that member, whose clock is ahead of the scene's, or behind it if the number is negative. */
+    ObservedGate gateAhead(String member, long aheadMillis) {
+        tale.noted(member, "its clock is " + Math.abs(aheadMillis) + (aheadMillis < 0 ? " ms behind" : " ms ahead"));
+        InstantSource clock = InstantSource.offset(time, Duration.ofMillis(aheadMillis));
+        return new ObservedGate(keyring(member), Subject.make(Seal.class, keyring(member), config, clock), this);
+    }
+
+    /** A new gate whose calls the tale leaves out. */
     Seal untoldGate(Keyring keys) {
         return Subject.make(Seal.class, keys, config, time);
     }
 
     /** The process of that member ends, and a new one begins. */
     public ObservedGate restart(String member) {
-        tale.restarted(member);
+        tale.noted(member, "restarts");
         return gate(member);
     }
 

@@ -69,8 +69,8 @@ final class Tale implements Run {
         add(new Event.Called(time.sinceBeginMillis(), member, call, false));
     }
 
-    void restarted(String member) {
-        add(new Event.Noted(time.sinceBeginMillis(), Optional.of(member), "restarts", true));
+    void noted(String member, String note) {
+        add(new Event.Noted(time.sinceBeginMillis(), Optional.of(member), note, true));
     }
 
     private void add(Event event) {

@@ -29,14 +29,16 @@ public final class Traffic {
         /** Something was checked without a token, or refused for want of one. */
         TOKENS;
 
-        private boolean includes(RuleBroken wrong) {
+        private boolean includes(Mistake mistake) {
             return switch (this) {
                 case ANY -> true;
-                case TRUTH -> wrong.expected().startsWith("ACCEPTED");
-                case TOKENS -> wrong.rule().matches("A4|L\\d");
+                case TRUTH -> mistake.refusesTrueMessage();
+                case TOKENS -> mistake.broken().rule().matches("A4|L\\d");
             };
         }
     }
+
+    private record Mistake(RuleBroken broken, boolean refusesTrueMessage) {}
 
     private Traffic(SealConfig config, long lowest) {
         this.lowest = lowest;
@@ -51,11 +53,15 @@ public final class Traffic {
      *     not the next message of its origin is a repetition
      */
     public static void demand(Referee referee, SealConfig config, long lowest, List<Delivery> deliveries) {
-        new Traffic(config, lowest).firstMistake(deliveries).ifPresent(wrong -> {
-            int task = gossipkit.tests.seal.harness.Concern.ofRule(wrong.rule()).task();
-            referee.note(task, wrong);
-            Scene.demandBasics();
-        });
+        new Traffic(config, lowest)
+                .firstMistake(deliveries)
+                .map(Mistake::broken)
+                .ifPresent(wrong -> {
+                    int task = gossipkit.tests.seal.harness.Concern.ofRule(wrong.rule())
+                            .task();
+                    referee.note(task, wrong);
+                    Scene.demandBasics();
+                });
     }
 
     /** The same for a check that blames its own rule, if the first wrong verdict is of that concern. */
@@ -63,20 +69,21 @@ public final class Traffic {
         new Traffic(config, lowest)
                 .firstMistake(deliveries)
                 .filter(concern::includes)
+                .map(Mistake::broken)
                 .ifPresent(wrong -> {
                     throw new RuleBroken(rule, wrong.expected(), wrong.found());
                 });
     }
 
-    private Optional<RuleBroken> firstMistake(List<Delivery> deliveries) {
+    private Optional<Mistake> firstMistake(List<Delivery> deliveries) {
         ObservedGate gate = scene.gate(Scene.ALICE);
         for (Delivery delivery : deliveries) {
             scene.pass(delivery.waitMillis());
             Sealed genuine = sealed(delivery);
-            Optional<RuleBroken> wrong =
-                    gate.judge(delivery.from(), delivery.forged() ? Scene.forged(genuine, "node3 leaves") : genuine);
+            Sealed message = delivery.forged() ? Scene.forged(genuine, "node3 leaves") : genuine;
+            Optional<RuleBroken> wrong = gate.judge(delivery.from(), message);
             if (wrong.isPresent()) {
-                return wrong;
+                return Optional.of(new Mistake(wrong.get(), gate.isDue(delivery.from(), message)));
             }
         }
         return Optional.empty();
