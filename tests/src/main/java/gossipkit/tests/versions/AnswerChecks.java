@@ -56,6 +56,8 @@ public class AnswerChecks {
         demandValue("A1", b, ONE);
         // This write leaves a gap, for which a class may have other code.
         demandNoEventOf("a", b.write(NOTHING, TWO));
+        Conflict.atOneReplica(Conflict::demandAnswerOfWrite);
+        Conflict.acrossReplicas(Conflict::demandAnswerOfWrite);
     }
 
     /** The client has seen nothing, so only the register can have put an event of another replica into its answer. */

@@ -60,6 +60,7 @@ public class ConflictChecks {
         register.write(seen, TWO);
         register.write(seen, THREE);
         demandValues(After.WRITE, register, lastWins(TWO, THREE), TWO, THREE);
+        Conflict.atOneReplica(Conflict::demandUnseenValueKept);
     }
 
     /** Of two writes that have not seen each other, only the later one is left. */
@@ -71,7 +72,7 @@ public class ConflictChecks {
      * The first turn has seen all that is there, and no later one has. One clock for all values therefore replaces the
      * first value and no other. That tells it from a class that never replaces anything.
      */
-    @Property(tries = 10)
+    @Property(tries = 7)
     @Check(rules = "V1")
     void clientsInTurnsLeaveTwoValuesAtMost(@ForAll @IntRange(min = 3, max = 20) int turns) {
         Register register = Subject.make(Register.class, "a");

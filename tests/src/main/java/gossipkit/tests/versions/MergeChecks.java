@@ -67,6 +67,34 @@ public class MergeChecks {
         // If a still tells of the first value, the mistake is not in the merge.
         boolean isReplaced = !told.values().containsValue(ONE);
         demandValues(After.MERGE, b, found -> isReplaced && found.containsAll(List.of(ONE, TWO)), TWO);
+        Conflict.atOneReplica(Conflict::demandReplacedValueDropped);
+        Conflict.acrossReplicas(Conflict::demandReplacedValueDropped);
+    }
+
+    /** Classic mistake A. A merge may take the other state, the higher id or the higher number for the later one. */
+    @Example
+    @Check(rules = "V1")
+    void aLaterWriteElsewhereReplacesNothing() {
+        for (String other : List.of("a", "c")) {
+            Register b = Subject.make(Register.class, "b");
+            Register later = Subject.make(Register.class, other);
+            b.write(NOTHING, ONE);
+            later.write(NOTHING, TWO);
+            later.write(later.read().context(), THREE);
+            b.merge(later.state());
+            demandValues(After.MERGE, b, List.of(THREE)::equals, ONE, THREE);
+        }
+        Conflict.acrossReplicas(Conflict::demandUnseenValueKept);
+    }
+
+    /** Classic mistake B. */
+    @Example
+    @Check(rules = "V1")
+    void mergedValuesAreReplacedOneByOne() {
+        Conflict.acrossReplicas(Conflict::demandSeenValueReplaced);
+        Conflict.atOneReplica(Conflict::demandSeenValueReplaced);
+        // Without this, a merge that does nothing would pass.
+        whatIsOverwrittenBeforeItArrivesNeverLives();
     }
 
     /** The second write has seen the first, and the third has seen neither. */

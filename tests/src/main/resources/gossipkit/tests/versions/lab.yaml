@@ -90,8 +90,7 @@ exercise:
     V1.merge-keeps:
       says: after a merge, a value lives if both held it, or if one held it and the other did not know its write
       hints:
-        - When does merge drop one of your values, and when does it take one of the other state? It decided wrongly for
-          the missing value.
+        - When does merge drop one of your values, and when does it take one of the other state?
         - For the missing value, ask who held it, and whether the other side's context covered its write before the
           merge.
         - Decide for all values first, and unite the contexts last. Otherwise every new value looks known and dead.
@@ -114,7 +113,7 @@ exercise:
       says: state() returns the whole context, and each living value under the name of its write
       hints:
         - Which names and which context does state() return? Is each value stored under the event that wrote it?
-        - read() was right here, and it does not show names. Look at the Dot under which write and merge store a value.
+        - read() does not show names. Look at the Dot under which write and merge store a value.
         - Store a value under the Dot of its own write, and keep that Dot in merge. Return all entries and the whole
           context.
     A1:
@@ -205,7 +204,7 @@ guarantees:
     hints:
       - Follow the missing value through the run. After which call is it gone, or where does it not arrive?
       - Only an event that has seen a write may remove its value (V1). Look at write and merge, at the numbers of your
-        events (E1), and at your answers (A1).
+        events (E1), and at your answers (A1). If the run calls delete or compare (C1), look at these too.
       - Give each write a new number. Remove a value only if seen covers it, or if another replica knows its write and
         does not hold it. Answer with nothing that the client was not shown.
   replaced-values-stay-gone:
@@ -229,17 +228,21 @@ guarantees:
 
 needs:
   guarantees: [overwrite, conflict, merge, answer]
+  A: [conflict]
+  B: [conflict]
+  D: [answer]
 
 # Any one of them means "not passed".
 classicMistakes:
   A:
     name: the last writer wins
     rule: V1
-    symptomIn: [conflict.a-write-replaces-only-what-it-has-seen, conflict.two-who-have-read-the-same-both-write]
+    symptomIn: [conflict.a-write-replaces-only-what-it-has-seen, conflict.two-who-have-read-the-same-both-write,
+      merge.a-later-write-elsewhere-replaces-nothing]
   B:
     name: one clock for all values
     rule: V1
-    symptomIn: [conflict.clients-in-turns-leave-two-values-at-most]
+    symptomIn: [conflict.clients-in-turns-leave-two-values-at-most, merge.merged-values-are-replaced-one-by-one]
   C:
     name: a merge keeps everything
     rule: V1
@@ -247,4 +250,4 @@ classicMistakes:
   D:
     name: an answer with all that the register knows
     rule: A1
-    symptomIn: [answer.an-answer-claims-nothing-that-was-not-shown]
+    symptomIn: [answer.an-answer-claims-nothing-that-was-not-shown, delete.a-delete-is-an-event-also-where-nothing-is]

@@ -7,12 +7,14 @@ import static gossipkit.tests.versions.harness.Workload.Action.WRITE;
 
 import gossipkit.tests.Draw;
 import gossipkit.tests.Scripts;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitrary;
 
 /**
- * Ordinary work of clients at a few replicas, for the guarantees. A workload has some random steps, and then one race.
+ * Ordinary work of clients at a few replicas, for the guarantees. Most workloads have random steps, and then one race.
  * The race comes last, so that no later write hides what it did.
  */
 public final class Workload {
@@ -20,7 +22,10 @@ public final class Workload {
     private static final int RACES = 5;
 
     /** Four runs for each kind of race. */
-    public static final int RUNS = 4 * RACES;
+    private static final int RANDOM_RUNS = 4 * RACES;
+
+    /** The random runs, and four fixed ones. */
+    public static final int RUNS = RANDOM_RUNS + 4;
 
     /** Replica b needs a newer state, and then a concurrent one. */
     public static final List<Step> WITH_COMPARE = List.of(
@@ -28,7 +33,9 @@ public final class Workload {
             new Step(WRITE, "Ann", "a"),
             new Step(MERGE, "a", "b"),
             new Step(WRITE, "Ann", "a"),
-            new Step(WRITE, "Bob", "b"));
+            new Step(WRITE, "Bob", "b"),
+            new Step(WRITE, "Bob", "b"),
+            new Step(MERGE, "a", "b"));
 
     /** Bob deletes what he has read elsewhere, and Ann what she has written. Neither has seen Carl's value. */
     public static final List<Step> WITH_DELETE = List.of(
@@ -40,14 +47,23 @@ public final class Workload {
             new Step(WRITE, "Carl", "a"),
             new Step(Action.DELETE, "Ann", "a"),
             new Step(MERGE, "b", "a"),
-            new Step(WRITE, "Ann", "a"));
+            new Step(WRITE, "Ann", "a"),
+            // Eve goes on from the answer of a delete.
+            new Step(Action.DELETE, "Eve", "d"),
+            new Step(WRITE, "Eve", "d"),
+            new Step(WRITE, "Eve", "d"));
 
-    /** The write after the restart needs a new name. */
+    /** A write after a restart needs a new name, also if all of the replica's own values are dead. */
     public static final List<Step> WITH_RESTART = List.of(
             new Step(WRITE, "Ann", "a"),
             new Step(MERGE, "a", "b"),
             new Step(Action.RESTART, "", "a"),
-            new Step(WRITE, "Bob", "a"));
+            new Step(WRITE, "Bob", "a"),
+            new Step(READ, "Ann", "a"),
+            new Step(WRITE, "Ann", "b"),
+            new Step(MERGE, "b", "a"),
+            new Step(Action.RESTART, "", "a"),
+            new Step(WRITE, "Carl", "a"));
 
     private static final List<String> REPLICAS = List.of("a", "b", "c");
     private static final int RANDOM_STEPS = 10;
@@ -67,8 +83,10 @@ public final class Workload {
         DELETE,
         /** A new object merges the state of the old one. */
         RESTART,
-        /** From now on, no replica merges a state that its {@code compare} calls old. */
-        COMPARE
+        /** From now on, a replica merges only states in which its {@code compare} finds news. */
+        COMPARE,
+        /** A client writes the empty value, which others may have written too. */
+        WRITE_EMPTY
     }
 
     /**
@@ -84,6 +102,47 @@ public final class Workload {
     }
 
     private static List<Step> write(Draw draw) {
+        return switch (draw.number() - RANDOM_RUNS) {
+            case 0 -> equalValues("Ann", "a");
+            case 1 -> equalValues("Carl", "b");
+            case 2 -> manyReplicas();
+            case 3 -> burst();
+            default -> randomRun(draw);
+        };
+    }
+
+    /** Bob replaces only the first of two writes of the same value. */
+    private static List<Step> equalValues(String second, String there) {
+        return List.of(
+                new Step(Action.WRITE_EMPTY, "Ann", "a"),
+                new Step(READ, "Bob", "a"),
+                new Step(Action.WRITE_EMPTY, second, there),
+                new Step(MERGE, there, "a"),
+                new Step(WRITE, "Bob", "a"),
+                new Step(READ, "Bob", "a"),
+                new Step(Action.WRITE_EMPTY, "Dora", "a"),
+                new Step(WRITE, "Bob", "a"));
+    }
+
+    /** Ann replaces the values of 12 replicas, which still have them. */
+    private static List<Step> manyReplicas() {
+        List<Step> steps = new ArrayList<>();
+        for (int number = 1; number <= 12; number++) {
+            steps.add(new Step(WRITE, "client" + number, "n" + number));
+            steps.add(new Step(MERGE, "n" + number, "a"));
+        }
+        steps.addAll(List.of(new Step(READ, "Ann", "a"), new Step(WRITE, "Ann", "a")));
+        return steps;
+    }
+
+    /** A race after so many writes that equal numbers are no longer the same {@code Long} object. */
+    private static List<Step> burst() {
+        List<Step> steps = new ArrayList<>(Collections.nCopies(130, new Step(WRITE, "Ann", "a")));
+        steps.addAll(atTwoReplicas("a", "b"));
+        return steps;
+    }
+
+    private static List<Step> randomRun(Draw draw) {
         List<Step> steps = draw.steps(RANDOM_STEPS, () -> randomStep(draw));
         List<String> replicas = twoReplicas(draw);
         steps.addAll(race(draw.number() % RACES, replicas.get(0), replicas.get(1)));

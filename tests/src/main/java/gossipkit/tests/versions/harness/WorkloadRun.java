@@ -1,6 +1,7 @@
 package gossipkit.tests.versions.harness;
 
 import gossipkit.net.Bytes;
+import gossipkit.tests.Contrast;
 import gossipkit.tests.Measurement;
 import gossipkit.tests.SharedRuns;
 import gossipkit.tests.Subject;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Plays a {@link Workload}, reads a replica after each change, and at last lets all exchange their states. It judges by
@@ -33,8 +35,8 @@ public final class WorkloadRun {
     private final SortedMap<String, Node> nodes = new TreeMap<>();
     private final Map<String, Client> clients = new HashMap<>();
     private final List<Runnable> lateMerges = new ArrayList<>();
-    private final Set<Bytes> perhapsReplaced = new HashSet<>();
-    private byte lastValue;
+    private final Set<Write> perhapsReplaced = new HashSet<>();
+    private int writes;
     private boolean compares;
 
     private WorkloadRun(Fault judged) {
@@ -48,13 +50,16 @@ public final class WorkloadRun {
         DIVERGED
     }
 
+    /** Two writes may have the same value. */
+    private record Write(int number, Bytes value) {}
+
     private static final class Client {
 
         Context seen = Context.empty();
-        final Set<Bytes> surelySeen = new HashSet<>();
+        final Set<Write> surelySeen = new HashSet<>();
 
         /** Its next write may replace these or not: an answer cannot always cover them. */
-        final Set<Bytes> written = new HashSet<>();
+        final Set<Write> written = new HashSet<>();
 
         /** How many events of each replica it has surely seen. */
         final Map<Node, Integer> upTo = new HashMap<>();
@@ -63,8 +68,8 @@ public final class WorkloadRun {
     private static final class Node {
 
         final String id;
-        final Set<Bytes> received = new HashSet<>();
-        final Set<Bytes> replaced = new HashSet<>();
+        final Set<Write> received = new HashSet<>();
+        final Set<Write> replaced = new HashSet<>();
         Register register;
         List<Bytes> held = List.of();
         int events;
@@ -72,6 +77,10 @@ public final class WorkloadRun {
         Node(String id) {
             this.id = id;
             register = Subject.make(Register.class, id);
+        }
+
+        String heldText() {
+            return held.stream().map(Contrast::element).toList().toString();
         }
     }
 
@@ -90,9 +99,10 @@ public final class WorkloadRun {
         Client client = clients.computeIfAbsent(step.from(), name -> new Client());
         switch (step.action()) {
             case READ -> clients.put(step.from(), read(node));
-            case WRITE -> {
-                Bytes value = Bytes.of(++lastValue);
-                afterEvent(client, node, node.register.write(client.seen, value), Set.of(value));
+            case WRITE, WRITE_EMPTY -> {
+                writes++;
+                Bytes value = step.action() == Workload.Action.WRITE ? Bytes.of((byte) writes) : Bytes.of();
+                afterEvent(client, node, node.register.write(client.seen, value), Set.of(new Write(writes, value)));
             }
             case DELETE -> afterEvent(client, node, node.register.delete(client.seen), Set.of());
             case MERGE -> send(node(step.from()), node).run();
@@ -109,12 +119,14 @@ public final class WorkloadRun {
     private Client read(Node node) {
         Client client = new Client();
         client.seen = inspect(node).context();
-        client.surelySeen.addAll(node.held);
+        node.received.stream()
+                .filter(write -> node.held.contains(write.value()))
+                .forEach(client.surelySeen::add);
         client.upTo.put(node, node.events);
         return client;
     }
 
-    private void afterEvent(Client client, Node node, Context answer, Set<Bytes> written) {
+    private void afterEvent(Client client, Node node, Context answer, Set<Write> written) {
         perhapsReplaced.addAll(client.surelySeen);
         perhapsReplaced.addAll(client.written);
         node.replaced.addAll(client.surelySeen);
@@ -133,8 +145,8 @@ public final class WorkloadRun {
     /** Takes the sender's state now, and returns its delivery. */
     private Runnable send(Node from, Node to) {
         RegisterState state = from.register.state();
-        Set<Bytes> received = Set.copyOf(from.received);
-        Set<Bytes> replaced = Set.copyOf(from.replaced);
+        Set<Write> received = Set.copyOf(from.received);
+        Set<Write> replaced = Set.copyOf(from.replaced);
         return () -> {
             if (!compares || isNews(state, to.register)) {
                 to.register.merge(state);
@@ -147,7 +159,7 @@ public final class WorkloadRun {
 
     private static boolean isNews(RegisterState state, Register receiver) {
         Order order = receiver.compare(state.context(), receiver.read().context());
-        return order != Order.BEFORE && order != Order.EQUAL;
+        return order == Order.AFTER || order == Order.CONCURRENT;
     }
 
     /** The first replica hears all others, and then tells them. Old states must change nothing after that. */
@@ -158,27 +170,42 @@ public final class WorkloadRun {
         lateMerges.forEach(Runnable::run);
         List<String> different = others.stream()
                 .filter(node -> !node.held.equals(first.held))
-                .map(node -> node.id + " holds " + node.held)
+                .map(node -> node.id + " holds " + node.heldText())
                 .toList();
-        note(Fault.DIVERGED, first, different, "holds " + first.held + " at the end, but %s. Replicas that differ");
+        note(
+                Fault.DIVERGED,
+                first,
+                different,
+                "holds " + first.heldText() + " at the end, but %s. Replicas that differ");
     }
 
     private Read inspect(Node node) {
         Read read = node.register.read();
         node.held = read.values();
-        Set<Bytes> lost = new TreeSet<>(node.received);
-        lost.removeIf(value -> perhapsReplaced.contains(value) || node.held.contains(value));
+        Set<Bytes> lost = values(node.received, perhapsReplaced);
+        lost.removeAll(node.held);
         note(Fault.LOST, node, lost, "lacks %s, which no client has replaced or deleted. Lost values");
-        List<Bytes> stale = node.held.stream().filter(node.replaced::contains).toList();
+        Set<Bytes> stale = values(node.replaced, Set.of());
+        stale.removeAll(values(node.received, node.replaced));
+        stale.retainAll(node.held);
         note(Fault.STALE, node, stale, "holds %s, which a client has replaced or deleted. Such values");
         return read;
     }
 
+    private static Set<Bytes> values(Set<Write> writes, Set<Write> except) {
+        return writes.stream()
+                .filter(write -> !except.contains(write))
+                .map(Write::value)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
     private void note(Fault fault, Node node, Collection<?> found, String format) {
         if (!found.isEmpty() && faults.add(fault) && fault == judged) {
-            String setting = compares ? "this run merges no state that compare calls BEFORE or EQUAL. Then " : "";
+            String setting =
+                    compares ? "this run merges only states that compare calls AFTER or CONCURRENT. Then " : "";
+            Object first = found.iterator().next();
             String what = setting + "replica " + node.id + " "
-                    + format.formatted(found.iterator().next());
+                    + format.formatted(Bytes.of().equals(first) ? "the empty value" : first);
             Measurement.of(what, found.size()).demandNone();
         }
     }

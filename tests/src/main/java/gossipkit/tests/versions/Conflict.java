@@ -1,0 +1,139 @@
+package gossipkit.tests.versions;
+
+import static gossipkit.tests.Demands.demandNoSymptom;
+import static gossipkit.tests.versions.harness.Values.NOTHING;
+import static gossipkit.tests.versions.harness.Values.ONE;
+import static gossipkit.tests.versions.harness.Values.THREE;
+import static gossipkit.tests.versions.harness.Values.TWO;
+
+import gossipkit.net.Bytes;
+import gossipkit.tests.Subject;
+import gossipkit.versions.Context;
+import gossipkit.versions.Dot;
+import gossipkit.versions.Read;
+import gossipkit.versions.Register;
+import gossipkit.versions.RegisterState;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Replica b holds 01, which a client has seen, and 02, which it has not. Each classic mistake can show here. The demands
+ * look only for its symptom, and leave other wrong results to other checks.
+ *
+ * @param seen what the client has seen
+ */
+record Conflict(Register b, Context seen) {
+
+    /** Conflicts of few and many values that need no merge. */
+    static void atOneReplica(Consumer<Conflict> demand) {
+        play("b", "b", 0, demand);
+        play("b", "b", 10, demand);
+    }
+
+    /** Conflicts in which one value or both have come from other replicas. */
+    static void acrossReplicas(Consumer<Conflict> demand) {
+        play("b", "a", 0, demand);
+        play("a", "b", 0, demand);
+        play("a", "c", 0, demand);
+    }
+
+    private static void play(String originOfOne, String originOfTwo, int furtherValues, Consumer<Conflict> demand) {
+        Register b = Subject.make(Register.class, "b");
+        put(ONE, originOfOne, b);
+        Context seen = b.read().context();
+        put(TWO, originOfTwo, b);
+        for (int value = 0; value < furtherValues; value++) {
+            b.write(NOTHING, Bytes.of((byte) (0x10 + value)));
+        }
+        if (seen.upTo(originOfOne) == 1 && b.read().values().containsAll(List.of(ONE, TWO))) {
+            demand.accept(new Conflict(b, seen));
+        }
+    }
+
+    private static void put(Bytes value, String origin, Register b) {
+        if (origin.equals("b")) {
+            b.write(NOTHING, value);
+        } else {
+            Register other = Subject.make(Register.class, origin);
+            other.write(NOTHING, value);
+            b.merge(other.state());
+        }
+    }
+
+    /** Mistake A. */
+    void demandUnseenValueKept() {
+        b.write(seen, THREE);
+        List<Bytes> found = b.read().values();
+        demandNoSymptom("V1.write-keeps", found.equals(List.of(THREE)), "02 in b, since no write has seen it", found);
+    }
+
+    /** Mistake B. Unlike a class that never replaces anything, it lets a client that has seen all values replace them. */
+    void demandSeenValueReplaced() {
+        b.write(seen, THREE);
+        Read read = b.read();
+        if (read.values().containsAll(List.of(ONE, TWO, THREE))) {
+            b.write(read.context(), Bytes.of((byte) 4));
+            demandNoSymptom(
+                    "V1.write-replaces",
+                    b.read().values().size() == 1,
+                    "no 01 in b after the write of 03, which has seen it",
+                    read.values());
+        }
+    }
+
+    /** Mistake C. Replica d replaces 01, and then each side merges the state of the other. */
+    void demandReplacedValueDropped() {
+        Register d = Subject.make(Register.class, "d");
+        d.write(seen, THREE);
+        RegisterState old = b.state();
+        RegisterState news = d.state();
+        if (news.context().vector().entrySet().containsAll(seen.vector().entrySet())) {
+            demandNoUnion(b, news);
+            demandNoUnion(d, old);
+        }
+    }
+
+    private static void demandNoUnion(Register register, RegisterState other) {
+        register.merge(other);
+        List<Bytes> found = register.read().values();
+        demandNoSymptom(
+                "V1.merge-removes",
+                found.containsAll(List.of(ONE, TWO, THREE)),
+                "no 01 in " + register + ", since the write of 03 has seen it",
+                found);
+    }
+
+    /** Mistake D in {@code write}. */
+    void demandAnswerOfWrite() {
+        demandNothingUnseen(b.write(seen, THREE));
+    }
+
+    /** Mistake D in {@code delete}. */
+    void demandAnswerOfDelete() {
+        long before = b.read().context().upTo("b");
+        Context answer = b.delete(seen);
+        // If the delete has taken the name of the write of 02, its number is wrong and not its answer.
+        if (b.read().context().upTo("b") > before) {
+            demandNothingUnseen(answer);
+        }
+    }
+
+    /** A call that leaves 01 alive may be a stub, so its answer says nothing. */
+    private void demandNothingUnseen(Context answer) {
+        Map<Dot, Bytes> values = b.state().values();
+        boolean coversTwo = answer != null
+                && values.keySet().stream()
+                        .filter(dot -> values.get(dot).equals(TWO) && !covers(seen, dot))
+                        .anyMatch(dot -> covers(answer, dot));
+        demandNoSymptom(
+                "A1.nothing-unseen",
+                coversTwo && !values.containsValue(ONE),
+                "an answer without the write of 02, which this client was never shown",
+                answer);
+    }
+
+    private static boolean covers(Context context, Dot dot) {
+        return dot.number() <= context.upTo(dot.replica());
+    }
+}
