@@ -77,6 +77,7 @@ public class AddWinsChecks {
         a.merge(news);
         // The bread shows that a takes the news of b, and refuses only what it has once removed.
         demandElements("M1", a, Set.of("bread")::equals, "bread", "milk");
+        Symptoms.demandNewAddsArrive();
     }
 
     /** Whichever of the two adds a merge might forget, the removal of the other one shows it. */

@@ -72,6 +72,7 @@ public class AnyOrderChecks {
             b.merge(milk);
             demandElements("M2", b, Set.of("bread")::equals, "bread", "milk");
         }
+        Symptoms.demandLateAddsArrive();
     }
 
     @Example
@@ -108,10 +109,10 @@ public class AnyOrderChecks {
         SetReplica after = Subject.make(SetReplica.class, "a");
         before.add("milk");
         after.merge(added(SECOND, "bread", before.add("bread")));
-        after.add("salt");
+        Symptoms.demandNumberAbove(2, after);
         SetState state = after.state();
-        boolean follows = "salt".equals(state.alive().get(new Dot("a", 3)));
-        demand("E3", follows, "a:3=salt alive in a, which has seen a:2", state);
+        boolean follows = state.alive().containsKey(new Dot("a", 3));
+        demand("E3", follows, "a:3 alive in a, which has seen a:2", state);
     }
 
     @Property(tries = Scripts.TRIES)

@@ -20,7 +20,6 @@ import gossipkit.tests.sets.harness.Step.Action;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -102,6 +101,7 @@ public class MergeChecks {
             throw removalUntold(news);
         }
         demand("M1.dead-dot-dies", !found.contains("milk"), "no milk in a after b has removed it", "it is still there");
+        Symptoms.demandRemovalsArrive();
     }
 
     private static RuleBroken removalUntold(SetState ofB) {
@@ -130,6 +130,7 @@ public class MergeChecks {
         a.add("milk");
         a.remove("milk");
         demandNewNumber(a);
+        Symptoms.demandNewNumbers();
     }
 
     @Example
@@ -144,16 +145,12 @@ public class MergeChecks {
         demandNewNumber(after);
     }
 
-    /** The replica has seen a:1, and adds bread. */
+    /** The replica has seen a:1, and adds an element. */
     private static void demandNewNumber(SetReplica a) {
         SetState before = a.state();
-        SetState delta = a.add("bread");
-        SetState after = a.state();
-        boolean usedAgain = Stream.of(delta, after)
-                .anyMatch(state -> state != null && "bread".equals(state.alive().get(FIRST)));
-        demandNoSymptom("E3", usedAgain, "the dot a:2 for bread, since milk had a:1", "a:1 once more");
-        demandSeen("M1.seen-dots-are-kept", a + " before it adds bread", before, FIRST);
-        demandSeen("E3", a.toString(), after, SECOND);
+        Symptoms.demandNumberAbove(1, a);
+        demandSeen("M1.seen-dots-are-kept", a + " before its last add", before, FIRST);
+        demandSeen("E3", a.toString(), a.state(), SECOND);
     }
 
     private static void demandSeen(String rule, String replica, SetState state, Dot dot) {

@@ -67,7 +67,7 @@ exercise:
       hints:
         - Does add always store its element under a new dot, also if that element is there already or was removed
           before?
-        - If state() shows the new dot alive, the mistake is in elements(). Compare texts with equals.
+        - If state() shows a dot alive for each element, look at elements(). Compare texts with equals.
         - Let each add make a new dot that is alive, whatever happened to the element before. Change no dot of another
           element.
     E2.old-dots-die:
@@ -108,8 +108,7 @@ exercise:
     M1.new-dot-lives:
       says: a dot that is alive on one side and not dead on the other is alive after merge
       hints:
-        - When does merge take a dot that is alive in the other state, and when does it drop one of your own? It decided
-          wrongly for this one.
+        - When does merge take a dot that is alive in the other state, and when does it drop one of your own?
         - Decide by dot, not by element. A dot is dead on one side only if that side has seen it, before this merge, and
           does not have it alive.
         - Take each alive dot that you have not seen. Drop one of yours only if other.seen(dot) and it is not alive
@@ -134,7 +133,7 @@ exercise:
     M1.elements-follow:
       says: after merge, elements() returns the elements that have a dot alive
       hints:
-        - state() is right here. Does elements() use the same fields, or a second collection that merge does not update?
+        - Does elements() use the same fields as state(), or a second collection that merge does not update?
         - One element may have several dots. It stays in the set until the last of them dies.
         - Build the result anew in each call, from the elements of all dots that are alive.
     M2:
@@ -155,7 +154,7 @@ exercise:
     M3.no-news-is-false:
       says: the result of merge is false if it changed nothing
       hints:
-        - Why does merge take this state for news? The replica knew all of it before.
+        - Why does merge take this state for news? The replica had been told all of it before.
         - "Look at what sets your result to true: an equal count, a dot that the clock covers already, or Long objects
           compared with ==."
         - Return true only where a dot was unseen, an alive dot died, or a count was lower than the other one.
@@ -284,8 +283,9 @@ guarantees:
       - Keep increments and decrements for each replica. A merge keeps the larger count, and counter() is the difference
         of the sums.
 
-# No classic mistake shows only because another task was skipped.
-needs: {}
+# A course that drops this task drops its classic mistake.
+needs:
+  D: [merge]
 
 # Any one of them means "not passed".
 classicMistakes:
@@ -307,3 +307,4 @@ classicMistakes:
     symptomIn:
       - merge.the-number-of-a-removed-add-is-not-used-again
       - merge.after-a-restart-no-number-is-used-again
+      - any_order.the-next-number-follows-the-highest-in-the-cloud

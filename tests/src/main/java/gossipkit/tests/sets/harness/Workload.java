@@ -7,7 +7,7 @@ import java.util.List;
 import net.jqwik.api.Arbitrary;
 
 /**
- * Ordinary work at a few replicas, for the guarantees. A workload has some random steps, and then one race about
+ * Ordinary work at a few replicas, for the guarantees. Most workloads have some random steps, and then one race about
  * other elements. Each race is played with whole states, and with deltas alone.
  */
 public final class Workload {
@@ -15,7 +15,10 @@ public final class Workload {
     private static final int RACES = 8;
 
     /** Four runs for each race. */
-    public static final int RUNS = 4 * RACES;
+    private static final int RANDOM_RUNS = 4 * RACES;
+
+    /** The random runs, and two fixed ones. */
+    public static final int RUNS = RANDOM_RUNS + 2;
 
     private static final List<String> REPLICAS = List.of("a", "b", "c");
     private static final int RANDOM_STEPS = 4;
@@ -55,7 +58,38 @@ public final class Workload {
 
     /** The same workloads for all guarantees of a grade. */
     public static Arbitrary<List<Step>> any() {
-        return Scripts.of("sets workload", draw -> new Workload(draw.number() % RUNS >= RUNS / 2).write(draw));
+        return Scripts.of("sets workload", draw -> switch (draw.number() - RANDOM_RUNS) {
+            case 0 -> new Workload(true).similarElements();
+            case 1 -> new Workload(true).burst();
+            default -> new Workload(draw.number() % RANDOM_RUNS >= RANDOM_RUNS / 2).write(draw);
+        });
+    }
+
+    private List<Step> similarElements() {
+        List.of("", "Milk", MILK, "milk powder").forEach(element -> add("n1", element));
+        add("n10", "");
+        remove("n1", MILK);
+        remove("n10", "");
+        return steps;
+    }
+
+    /** Replica b misses most of a burst, and restarts with the gaps. Then deltas and whole states mix. */
+    private List<Step> burst() {
+        step(Action.RELAY, "a", "");
+        for (int number = 1; number <= 12; number++) {
+            add("a", "item" + number);
+            if (number % 4 == 0) {
+                tell("a", "b");
+            }
+        }
+        remove("b", "item8");
+        step(Action.RESTART, "b", "");
+        step(Action.SEND_STATE, "b", "");
+        tell("b", "a");
+        remove("a", "item10");
+        add("a", MILK);
+        step(Action.SEND_STATE, "a", "");
+        return steps;
     }
 
     private List<Step> write(Draw draw) {

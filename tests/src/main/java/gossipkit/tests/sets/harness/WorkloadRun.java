@@ -2,6 +2,7 @@ package gossipkit.tests.sets.harness;
 
 import gossipkit.sets.SetReplica;
 import gossipkit.sets.SetState;
+import gossipkit.tests.Contrast;
 import gossipkit.tests.Measurement;
 import gossipkit.tests.SharedRuns;
 import gossipkit.tests.Subject;
@@ -163,8 +164,8 @@ public final class WorkloadRun {
         lost.removeAll(node.held);
         Set<String> stale = node.heard.surelyRemoved(removals);
         stale.retainAll(node.held);
-        note(Fault.LOST, node.name + " lacks " + lost + ", whose add no remove has seen. Lost", lost.size());
-        note(Fault.STALE, node.name + " holds " + stale + " after the removal. Such elements", stale.size());
+        note(Fault.LOST, node.name + " lacks " + text(lost) + ", whose add no remove has seen. Lost", lost.size());
+        note(Fault.STALE, node.name + " holds " + text(stale) + " after the removal. Such elements", stale.size());
         if (node.heard.surely().equals(node.heard.perhaps())) {
             long counter = node.replica.counter();
             long total = node.heard.count(Action.INCREMENT) - node.heard.count(Action.DECREMENT);
@@ -177,10 +178,14 @@ public final class WorkloadRun {
     private void demandAgreement(Node first) {
         List<String> others = nodes.values().stream()
                 .filter(node -> !node.held.equals(first.held))
-                .map(node -> node.name + " holds " + node.held)
+                .map(node -> node.name + " holds " + text(node.held))
                 .toList();
-        String what = "after all messages arrived, " + first.name + " holds " + first.held + ", but ";
+        String what = "after all messages arrived, " + first.name + " holds " + text(first.held) + ", but ";
         note(Fault.DIVERGED, what + String.join(" and ", others) + ". Replicas that differ", others.size());
+    }
+
+    private static String text(Set<String> elements) {
+        return elements.stream().map(Contrast::element).toList().toString();
     }
 
     private void note(Fault fault, String what, long count) {

@@ -1,0 +1,163 @@
+package gossipkit.tests.sets;
+
+import static gossipkit.tests.Demands.demandNoSymptom;
+
+import gossipkit.sets.Dot;
+import gossipkit.sets.SetReplica;
+import gossipkit.sets.SetState;
+import gossipkit.tests.Subject;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Looks for the classic mistakes in several states of replica a. Its messages are written here, so that no mistake of a
+ * sender is taken for one of these. Other wrong results are left to other checks.
+ */
+final class Symptoms {
+
+    private static final String MILK = "milk";
+    private static final String BREAD = "bread";
+
+    private Symptoms() {}
+
+    /** Mistake A. The removal is in a clock or a cloud, and a has news of its own, or none. */
+    static void demandRemovalsArrive() {
+        for (String adder : List.of("a", "b")) {
+            Dot milk = new Dot(adder, 1);
+            Dot bread = new Dot("c", 1);
+            SetState inCloud = state(Map.of(bread, BREAD), Map.of(), Set.of(milk, bread));
+            SetState inClock = state(Map.of(bread, BREAD), Map.of(adder, 1L, "c", 1L), Set.of());
+            for (SetState removal : List.of(inCloud, inClock, removed(milk))) {
+                for (List<String> own : List.of(List.<String>of(), List.of("salt", "tea"))) {
+                    SetReplica a = withMilkOf(adder);
+                    own.forEach(a::add);
+                    demandMilkRemoved(a, milk, removal);
+                }
+            }
+        }
+    }
+
+    private static void demandMilkRemoved(SetReplica a, Dot milk, SetState removal) {
+        if (MILK.equals(a.state().alive().get(milk))) {
+            a.merge(removal);
+            // The bread of this older state tells a union from a merge that does nothing.
+            a.merge(state(Map.of(milk, MILK, new Dot("d", 1), BREAD), Map.of(), Set.of(milk, new Dot("d", 1))));
+            Set<String> found = a.elements();
+            demandNoSymptom(
+                    "M1.dead-dot-dies",
+                    found.containsAll(List.of(MILK, BREAD)),
+                    "no milk in a, which has merged a state in which " + milk + " is dead",
+                    "it is there");
+        }
+    }
+
+    /** Mistake B. Replica a has removed the milk, once or twice, or has heard of its removal. Then its first adder or another adds it. */
+    static void demandNewAddsArrive() {
+        Consumer<SetReplica> remove = a -> a.remove(MILK);
+        List<Consumer<SetReplica>> removals =
+                List.of(remove, remove.andThen(remove), a -> a.merge(removed(new Dot("b", 1))));
+        for (Dot again : List.of(new Dot("b", 2), new Dot("c", 1))) {
+            for (Consumer<SetReplica> removal : removals) {
+                demandNoSymptom(
+                        "M1.new-dot-lives",
+                        takesAfterRemoval(removal, again, BREAD) && !takesAfterRemoval(removal, again, MILK),
+                        "milk in a, since no remove has seen " + again,
+                        "no milk");
+            }
+        }
+    }
+
+    /** With bread, this is the control: a replica that refuses bread too has another mistake. */
+    private static boolean takesAfterRemoval(Consumer<SetReplica> removal, Dot dot, String element) {
+        SetReplica a = withMilkOf("b");
+        removal.accept(a);
+        a.merge(added(dot, element));
+        return a.elements().contains(element);
+    }
+
+    /** Mistake C. An add is overtaken by one add, by a far one, by a removal, or by many adds. */
+    static void demandLateAddsArrive() {
+        List<List<SetState>> overtakers = List.of(
+                List.of(added(new Dot("b", 3), BREAD)),
+                List.of(added(new Dot("b", 200), BREAD)),
+                List.of(removed(new Dot("b", 3))),
+                IntStream.range(3, 23)
+                        .mapToObj(number -> added(new Dot("b", number), "item" + number))
+                        .toList());
+        if (takesLateAdd(List.of())) {
+            for (List<SetState> deltas : overtakers) {
+                demandNoSymptom(
+                        "M2", !takesLateAdd(deltas), "tea in a, which had not been told of b:2 before", "no tea");
+            }
+        }
+    }
+
+    /** The calls while the gap is open give the class a chance to tidy up. */
+    private static boolean takesLateAdd(List<SetState> overtakers) {
+        SetReplica a = withMilkOf("b");
+        overtakers.forEach(a::merge);
+        a.add("salt");
+        a.remove("salt");
+        a.state();
+        a.merge(added(new Dot("b", 2), "tea"));
+        return a.elements().contains("tea");
+    }
+
+    /** Mistake D. One of two adds has been removed, here or elsewhere, and the replica may have restarted. */
+    static void demandNewNumbers() {
+        for (int number : List.of(1, 2)) {
+            SetReplica a = withMilkOf("a");
+            a.add("tea");
+            a.remove(number == 1 ? MILK : "tea");
+            demandNumberAbove(2, a);
+            a.merge(removed(new Dot("a", 3)));
+            demandNumberAbove(3, a);
+        }
+        SetReplica restarted = Subject.make(SetReplica.class, "a");
+        restarted.merge(state(Map.of(new Dot("a", 1), MILK), Map.of("a", 12L), Set.of()));
+        if (restarted.state().seen(new Dot("a", 12))) {
+            demandNumberAbove(12, restarted);
+        }
+    }
+
+    /** Replica a has given out all numbers up to that one, and adds a new element. */
+    static void demandNumberAbove(long highest, SetReplica a) {
+        String element = "item" + (highest + 1);
+        for (SetState state :
+                Stream.of(a.add(element), a.state()).filter(Objects::nonNull).toList()) {
+            state.alive()
+                    .forEach((dot, its) -> demandNoSymptom(
+                            "E3",
+                            its.equals(element) && dot.replica().equals("a") && dot.number() <= highest,
+                            "the dot a:" + (highest + 1) + " for " + element,
+                            dot + " once more"));
+        }
+    }
+
+    private static SetReplica withMilkOf(String adder) {
+        SetReplica a = Subject.make(SetReplica.class, "a");
+        if (adder.equals("a")) {
+            a.add(MILK);
+        } else {
+            a.merge(added(new Dot(adder, 1), MILK));
+        }
+        return a;
+    }
+
+    private static SetState added(Dot dot, String element) {
+        return state(Map.of(dot, element), Map.of(), Set.of(dot));
+    }
+
+    private static SetState removed(Dot dot) {
+        return state(Map.of(), Map.of(), Set.of(dot));
+    }
+
+    private static SetState state(Map<Dot, String> alive, Map<String, Long> clock, Set<Dot> cloud) {
+        return new SetState(alive, clock, cloud, Map.of(), Map.of());
+    }
+}
