@@ -28,6 +28,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -67,13 +69,25 @@ public class DigestChecks {
     @Example
     @Check(rules = {"D1", "D2"})
     void theNextDigestHasAnotherSalt() {
-        demandNewSalts(3, MEALS);
+        demandNewSalts(3, a -> a.digest(MEALS, 0.1));
+        demandNewSalts(3, a -> a.digest(Set.of(), 0.1));
+        demandNewSalts(3, a -> a.digest(Item.setOf(Item.numbered("item", 200)), RATE));
+        List<Consumer<Sketch>> otherCalls = List.of(
+                a -> a.add(Bytes.utf8("cake")),
+                a -> a.merge(a.filter(), a.registers()),
+                a -> a.lacking(a.filter(), MEALS));
+        for (Consumer<Sketch> between : otherCalls) {
+            demandNewSalts(3, a -> {
+                between.accept(a);
+                return a.digest(MEALS, 0.1);
+            });
+        }
     }
 
     @Example
     @Check(rules = {"D1", "D2"})
     void noSaltEverComesBack() {
-        demandNewSalts(Awkward.SIZES.get(Awkward.SIZES.size() - 1), X);
+        demandNewSalts(Awkward.SIZES.get(Awkward.SIZES.size() - 1), a -> a.digest(X, 0.1));
     }
 
     /**
@@ -165,11 +179,11 @@ public class DigestChecks {
         return answer;
     }
 
-    private static void demandNewSalts(int digests, Set<Bytes> items) {
+    private static void demandNewSalts(int digests, Function<Sketch, Filter> nextDigest) {
         Sketch a = Transcript.begin(Step.SMALL).sketch("a");
         List<Long> salts = new ArrayList<>();
         while (salts.size() < digests) {
-            Digests.judgeSalt(a.digest(items, 0.1), salts).ifPresent(broken -> {
+            Digests.judgeSalt(nextDigest.apply(a), salts).ifPresent(broken -> {
                 int last = salts.size() - 1;
                 boolean asBefore = last > 0 && salts.get(last).equals(salts.get(last - 1));
                 throw asBefore ? broken.asSymptom() : broken;

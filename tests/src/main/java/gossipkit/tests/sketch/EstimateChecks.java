@@ -46,21 +46,35 @@ public class EstimateChecks {
     @Check(rules = {"E2", "E3"})
     void aFewItemsAreCountedByTheEmptyRegisters() {
         long found = estimateOf("01".repeat(10) + "00".repeat(REGISTERS - 10));
-        String expected = "estimate() of 1024 registers, of which 1014 hold 0: 10";
-        boolean isRaw = found >= 0.65 * REGISTERS && found <= 0.75 * REGISTERS;
-        demandNoSymptom("E2.used-for-small-counts", isRaw, expected, found + ", the raw estimate");
+        demandCorrected(REGISTERS, 10, found);
         if (found == 0) {
             // Either a class that does nothing, or a mistake in E2 that the other checks name.
             demand("E1", estimateOf("03".repeat(REGISTERS)) != 0, "estimate() of registers that hold 3: 5903", 0);
         }
+        for (int precision : List.of(4, 6, 10, 14, 16)) {
+            int registers = 1 << precision;
+            Sketch a = Transcript.begin(Step.SMALL.withPrecision(precision)).sketch("a");
+            demandCorrected(registers, 0, a.estimate());
+            a.add(Bytes.utf8("cake"));
+            demandCorrected(registers, 1, a.estimate());
+            int used = registers / 16;
+            demandCorrected(registers, used, estimateOf("02".repeat(used) + "00".repeat(registers - used)));
+        }
+    }
+
+    private static void demandCorrected(int registers, int used, long found) {
+        int empty = registers - used;
+        long corrected = Math.round(registers * StrictMath.log((double) registers / empty));
+        String expected = "estimate() of " + registers + " registers, of which " + empty + " hold 0: " + corrected;
+        boolean isRaw = found >= 0.65 * registers && found <= 0.77 * registers;
+        demandNoSymptom("E2.used-for-small-counts", isRaw, expected, found + ", about the raw estimate");
     }
 
     private static long estimateOf(String ranks) {
-        SketchSettings settings = Step.SMALL.withPrecision(10);
+        Registers registers = new Registers(Bytes.parse(ranks));
+        SketchSettings settings = Step.SMALL.withPrecision(registers.precision());
         Sketch a = Transcript.begin(settings).sketch("a");
-        a.merge(
-                new Filter(settings.shape(), settings.salt(), Bytes.parse("62a00b")),
-                new Registers(Bytes.parse(ranks)));
+        a.merge(new Filter(settings.shape(), settings.salt(), Bytes.parse("62a00b")), registers);
         return a.estimate();
     }
 

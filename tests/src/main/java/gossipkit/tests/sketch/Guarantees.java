@@ -43,6 +43,12 @@ public class Guarantees {
         workload().demandNoFalseNegativeWithDigest();
     }
 
+    @Example
+    @Check(rules = {})
+    void theEstimateIsNearWithDigest() {
+        workload().demandSameEstimateAfterDigest();
+    }
+
     /** The class chooses the salts. Even at a rate of 2 %, a digest hides over 25 of 200 items less than once in 10^11. */
     @Example
     @Check(

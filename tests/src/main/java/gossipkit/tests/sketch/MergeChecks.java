@@ -12,6 +12,7 @@ import gossipkit.sketch.Shape;
 import gossipkit.sketch.Sketch;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.RuleBroken;
 import gossipkit.tests.sketch.history.MergeHistories;
 import gossipkit.tests.sketch.model.Differences;
 import gossipkit.tests.sketch.model.History;
@@ -59,6 +60,29 @@ public class MergeChecks {
         boolean summed = onlyInRegisterZero(9).equals(a.registers());
         demandNoSymptom("M2", summed, "6 in register 0, the higher of 3 and 6", "9, their sum");
         demandEqual("M3.true-if-it-fits", "the result of the first merge", true, fits);
+        for (int precision : List.of(4, 10, 12)) {
+            Transcript run = Transcript.begin(Step.SMALL.withPrecision(precision));
+            Sketch own = holding(run.sketch("a"), "cake", "soup");
+            Sketch other = holding(run.sketch("b"), "soup", "tea", "milk");
+            demandNoSum(own, other.filter(), other.registers());
+            for (String rank : List.of("06", "03", "06", "0c")) {
+                demandNoSum(own, other.filter(), new Registers(Bytes.parse(rank.repeat(1 << precision))));
+            }
+        }
+    }
+
+    /** A merge with OR also gives more than the higher rank, but its count does not grow without end. */
+    private static void demandNoSum(Sketch sketch, Filter filter, Registers registers) {
+        byte[] before = sketch.registers().ranks().toArray();
+        byte[] given = registers.ranks().toArray();
+        sketch.merge(filter, registers);
+        byte[] after = sketch.registers().ranks().toArray();
+        for (int at = 0; at < Math.min(before.length, given.length); at++) {
+            if (after[at] > (before[at] | given[at]) && after[at] <= before[at] + given[at]) {
+                String expected = "the higher of " + before[at] + " and " + given[at] + " in register " + at;
+                throw new RuleBroken("M2", expected, String.valueOf(after[at])).asSymptom();
+            }
+        }
     }
 
     /** A check of its own, since a wrong rank may be too high for {@code Registers}, and a crash blames every rule. */

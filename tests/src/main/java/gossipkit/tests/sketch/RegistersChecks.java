@@ -52,11 +52,33 @@ public class RegistersChecks {
                 found != null && found.ranks().hex().matches(".*[^0].*"),
                 "a register above 0",
                 "none");
-        demandNoSymptom(
-                "H2.after-the-register-bits",
-                rankIn(found, 0) == 3 + 4,
-                "rank 3 in register 0 for x, whose first begins with the bits 0000 0010",
-                "rank 7: the 4 bits that number the register are counted too");
+        for (int precision : List.of(4, 7, 10, 16)) {
+            demandRegisterBitsNotCounted(precision, 0);
+            demandRegisterBitsNotCounted(precision, (1 << precision) - 1);
+        }
+    }
+
+    /** The register is empty at first, and then gets higher ranks. */
+    private static void demandRegisterBitsNotCounted(int precision, int register) {
+        int rest = Long.SIZE - precision;
+        List<Integer> ranks = List.of(1, 3, 30);
+        List<Item> items = ranks.stream()
+                .map(rank -> Item.chosen("x" + rank, (long) register << rest | 1L << (rest - rank) | 1, 1))
+                .toList();
+        Sketch a = Transcript.begin(Step.SMALL.withPrecision(precision), Item.hasherOf(items))
+                .sketch("a");
+        for (int rank : ranks) {
+            a.add(Bytes.utf8("x" + rank));
+            Registers found = a.registers();
+            boolean counted =
+                    found != null && found.precision() == precision && rankIn(found, register) == rank + precision;
+            demandNoSymptom(
+                    "H2.after-the-register-bits",
+                    counted,
+                    "rank " + rank + " in register " + register + " after add(x" + rank + ")",
+                    "rank " + (rank + precision) + ", as if the " + precision
+                            + " bits that number the register were counted too");
+        }
     }
 
     /** A check of its own, since a wrong rank may be too high for {@code Registers}, and a crash blames every rule. */

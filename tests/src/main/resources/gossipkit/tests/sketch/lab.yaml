@@ -140,7 +140,7 @@ exercise:
     S1.changes-nothing:
       says: shapeFor changes nothing
       hints:
-        - This is right without the calls of shapeFor. Which field does shapeFor change?
+        - This is right without the calls of shapeFor. Does shapeFor change a field?
         - shapeFor only answers a question. The sketch keeps the shape of its settings.
         - Use only local variables in shapeFor.
     S2:
@@ -151,7 +151,7 @@ exercise:
         - Compute Math.max(1, Math.round((double) bits / n * Math.log(2))).
     H1:
       hints:
-        - The rank went into another register. Do you take the highest p bits of first, unsigned, from the hash with the
+        - A register other than the item's has changed. Do you take the highest p bits of first, unsigned, from the hash with the
           salt of the settings?
         - Look for the lowest bits, for >> in place of >>>, and for second in place of first.
         - The register is (int) (hash.first() >>> (64 - p)).
@@ -190,13 +190,13 @@ exercise:
     H3.zero-at-first:
       says: there are 2^p registers, all 0 until add or merge raises them
       hints:
-        - registers() shows registers that no add or merge explains. How many do you make, and what else writes to them?
+        - How many registers do you make, and does anything but add and merge write to them?
         - Look at the size and the first values of your array, and for a static field.
         - Keep a new byte[1 << settings.precision()] in a field of the object.
     H3.the-filter-stays-right:
       says: reading the registers does not change the filter
       hints:
-        - The filter is right without the calls of registers(). What does registers() change?
+        - The filter is right without the calls of registers(). Does registers() change a field?
         - Look for an array or a list of items that the filter and the registers share.
         - Let registers() only return a copy of the ranks.
     M1.no-bit-is-lost:
@@ -208,13 +208,13 @@ exercise:
     M1.no-bit-is-added:
       says: a merge sets no bit that was clear in both filters
       hints:
-        - After the merge, the filter has something that neither filter had. How do you combine the bytes?
+        - Does the merged filter have something that neither filter had? How do you combine the bytes?
         - Look for + in place of |, and for a negative byte that is widened to an int or a long.
         - Combine with |, and mask each byte with 0xff before you shift it.
     M1.later-calls-see-it:
       says: after a merge, all methods use the merged filter
       hints:
-        - This is right without the merge. Does merge change the same bits that add, mightContain and filter() use?
+        - Does merge change the same bits that add, mightContain and filter() use?
         - Look for a kept answer or count that merge does not renew, and for a second copy of the bits.
         - Keep the bits in one field, and let merge change that field.
     M2:
@@ -227,7 +227,7 @@ exercise:
     M2.later-calls-see-it:
       says: after a merge, all methods use the merged registers
       hints:
-        - This is right without the merge. Does merge change the same registers that add and registers() use?
+        - Does merge change the same registers that add and registers() use?
         - Look for a kept value that merge does not renew, and for a second copy of the ranks.
         - Keep the ranks in one field, and let merge change that field.
     M3.true-if-it-fits:
@@ -260,7 +260,7 @@ exercise:
     E2.used-for-small-counts:
       says: if the raw estimate is at most 2.5 r and a register holds 0, the estimate is r ln(r / z)
       hints:
-        - You returned the raw estimate, although the count is small. Do you have the correction, and is its limit
+        - The count is small, but your result is near the raw estimate. Do you have the correction, and is its limit
           exactly 2.5 * r?
         - Look at both conditions, and at how you count z. Compare the raw estimate before rounding.
         - If raw <= 2.5 * r and z > 0, use r * Math.log((double) r / z).
@@ -302,7 +302,7 @@ exercise:
     E3.changes-nothing:
       says: estimate changes nothing
       hints:
-        - This is right without the calls of estimate. Which field does estimate change?
+        - This is right without the calls of estimate. Does estimate change a field?
         - Look for a sort or an assignment on the array of the registers.
         - Only read the registers, and use local variables.
     D1.shape:
@@ -341,7 +341,7 @@ exercise:
     D3.not-lacking-if-all-are-set:
       says: lacking returns no item whose positions are all set in the digest
       hints:
-        - Your answer has an item that is in the digest. Is your test reversed, or do digest and lacking use different
+        - Your answer has an item that it should not have. Is your test reversed, or do digest and lacking use different
           shapes or salts?
         - Both methods must use the shape and the salt that are in the digest, not those of the settings.
         - Compute the positions with digest.shape() and digest.salt(). Return an item only if one of them is clear.
@@ -415,7 +415,7 @@ guarantees:
     hints:
       - Does the member that added an item find it? Does it still find it after a merge, and do the others?
       - add and mightContain must use the same positions (F1, F3). filter() must tell every bit (F2), and a merge must
-        clear none (M1).
+        clear none (M1). lacking must use the shape and the salt of the digest (D3).
       - Compute the positions in one method. Combine the bits of two filters with "or", up to the last byte.
   false-positives-are-rare:
     says: false positives are about as rare as requested
@@ -423,16 +423,18 @@ guarantees:
     dependsOn: [F3.false-if-one-is-clear, M1.no-bit-is-added, D2.the-salt-moves-the-bits,
       D3.a-clear-position-means-lacking]
     hints:
-      - Is your filter too small, is it too full, or does mightContain say true too easily?
+      - Is your filter too small, is it too full, or do mightContain and lacking find an item too easily?
       - Compare shapeFor(100, 0.01) with S1 and S2. Then look at the positions (F1), and at how many must be set (F3).
       - 100 items need 959 bits and 7 hashes. Each item sets 7 positions, and mightContain is true only if all 7 are set.
   the-estimate-is-near:
     says: the estimate is near the true count
+    with: [digest]
     dependsOn: [D4, H1, H2, H3.the-higher-rank-stays, E1, E2, E3.the-registers-of-now, E3.large-counts,
       M2, M3.false-if-it-does-not-fit]
     hints:
       - Are the registers wrong, or the number that you compute from them? Try the examples of tasks 3 and 5.
-      - H1 to H3 say what the registers hold. E1 is the formula for many items, and E2 that for few.
+      - H1 to H3 and M2 say what the registers hold. E1 is the formula for many items, and E2 that for few. By D4, a digest
+        changes no register.
       - Each register keeps the highest rank, counted after its own p bits. Compute with double, and use the empty
         registers while the raw estimate is small.
   gossip-keeps-the-count:
@@ -441,7 +443,7 @@ guarantees:
     hints:
       - The members have heard of the same items as the sketch that was given them all. What else differs?
       - add and merge must treat a register alike (H3, M2), and estimate() must use the registers as they are now (E3).
-      - Both add and merge keep the higher of two ranks, even if no bit is new. Refuse a sketch with another salt (M3).
+      - Both add and merge keep the higher of two ranks, even if no bit is new. Refuse a sketch with other settings (M3).
         Compute the estimate anew in each call.
 
 # No classic mistake shows only because another task was skipped.
@@ -464,4 +466,4 @@ classicMistakes:
   D:
     name: the same salt again
     rule: D2
-    symptomIn: [digest.the-next-digest-has-another-salt]
+    symptomIn: [digest.the-next-digest-has-another-salt, digest.no-salt-ever-comes-back]

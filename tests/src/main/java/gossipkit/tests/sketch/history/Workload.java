@@ -2,6 +2,7 @@ package gossipkit.tests.sketch.history;
 
 import gossipkit.net.Bytes;
 import gossipkit.sketch.Filter;
+import gossipkit.sketch.Registers;
 import gossipkit.sketch.Shape;
 import gossipkit.sketch.Sketch;
 import gossipkit.sketch.SketchSettings;
@@ -9,14 +10,15 @@ import gossipkit.tests.Demands;
 import gossipkit.tests.Measurement;
 import gossipkit.tests.sketch.model.Item;
 import gossipkit.tests.sketch.model.Transcript;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Ordinary use of sketches, for the guarantees. It compares their answers with the true set, and only passes filters and
- * registers on.
+ * Ordinary use of sketches, for the guarantees. It compares their answers with the true set, and never looks into their
+ * filters and registers.
  *
  * @param salt of the settings, below {@link #SALTS}
  */
@@ -27,6 +29,7 @@ public record Workload(long salt) {
 
     private static final int SHARED_ITEMS = 50;
     private static final double RATE = 0.01;
+    private static final double LOW_RATE = 1e-6;
     private static final int STRANGERS = 800;
     private static final int FALSE_POSITIVES_MAX = 32;
     private static final int DIGEST_ITEMS = 200;
@@ -39,11 +42,14 @@ public record Workload(long salt) {
 
     private static final List<Integer> COUNTS = List.of(16, 60, 120, 250, 500, 750, 1000);
     private static final int COUNTED_ITEMS = 70;
+    private static final int ITEMS_PER_REGISTER = 100;
 
     /** A member that has added nothing finds all that the others have added, and so do they. */
     public void demandNoFalseNegative() {
         List<Bytes> items = items("item", SHARED_ITEMS);
-        for (SketchSettings settings : List.of(sizedFor(items), settings().withShape(TINY))) {
+        for (SketchSettings settings : List.of(
+                sizedFor(items, LOW_RATE).withSalt(Long.MIN_VALUE + salt),
+                settings().withShape(TINY))) {
             List<Sketch> members = members(Transcript.begin(settings.withPrecision(4)), items);
             members.get(0).shapeFor(1, RATE);
             demandFound(members.get(0), items.subList(0, items.size() / 2), "before any gossip, member a");
@@ -51,6 +57,10 @@ public record Workload(long salt) {
             members.get(2).mightContain(items.get(0));
             gossip(members);
             demandFound(members.get(2), items, "after two rounds of gossip, member c");
+            List<Bytes> later = items("later", 5);
+            later.forEach(members.get(2)::add);
+            gossip(members);
+            demandFound(members.get(1), later, "after more items and more gossip, member b");
         }
     }
 
@@ -65,6 +75,7 @@ public record Workload(long salt) {
         List<Bytes> items = items("item", SHARED_ITEMS);
         Sketch sketch = Transcript.begin(settings()).sketch("a");
         items.forEach(sketch::add);
+        sketch.digest(Set.of(), RATE);
         Set<Bytes> denied = lacking(sketch, 10 * RATE, items, items);
         Measurement.of("items that lacking does not find in their own digest", denied.size())
                 .demandNone();
@@ -74,13 +85,28 @@ public record Workload(long salt) {
     /** A filter of the size that the class itself chooses denies nearly all other items. */
     public void demandFewFalsePositives() {
         List<Bytes> items = items("item", 2 * SHARED_ITEMS);
-        List<Sketch> members = members(Transcript.begin(sizedFor(items)), items);
+        List<Sketch> members = members(Transcript.begin(sizedFor(items, RATE)), items);
         gossip(members);
         long found = items("other", STRANGERS).stream()
                 .filter(members.get(0)::mightContain)
                 .count();
         Measurement.of("false positives among " + STRANGERS + " other items, in a filter sized for 1 %", found)
                 .demandAtMost(FALSE_POSITIVES_MAX, "about " + Math.round(STRANGERS * RATE));
+        demandLargeFilterUsed();
+    }
+
+    /** Items must spread over all of a large filter. One merge stands in for the thousands of adds that would show it. */
+    private void demandLargeFilterUsed() {
+        Shape large = new Shape(1 << 19, 7);
+        byte[] content = new byte[large.bytes()];
+        Arrays.fill(content, 0, content.length / 8, (byte) 0xff);
+        Sketch sketch = Transcript.begin(settings().withShape(large)).sketch("a");
+        sketch.merge(new Filter(large, salt, Bytes.of(content)), sketch.registers());
+        long found = items("other", 40).stream().filter(sketch::mightContain).count();
+        Measurement.of(
+                        "false positives among 40 other items, in a filter of 2^19 bits whose first eighth is set",
+                        found)
+                .demandAtMost(20, "about 0");
     }
 
     /** A digest hides few other items, although an earlier one was made of these. */
@@ -100,29 +126,64 @@ public record Workload(long salt) {
 
     /** The estimate is within a quarter of the true count, from few items to many. */
     public void demandNearEstimates() {
-        Sketch sketch = Transcript.begin(settings().withShape(TINY).withPrecision(PRECISION))
+        demandNearEstimates(PRECISION, COUNTS);
+        demandNearEstimates(12, List.of(0, 16));
+        demandNearEstimates(16, List.of(16));
+        List.of(4, 5, 6, 10, 16).forEach(this::demandNearLargeEstimate);
+    }
+
+    /**
+     * No register is empty, so only the raw estimate can count. One merge stands in for the adds: after n items each, a
+     * share of exp(-n / 2^k) of the registers holds at most k.
+     */
+    private void demandNearLargeEstimate(int precision) {
+        byte[] ranks = new byte[1 << precision];
+        int register = 0;
+        for (byte rank = 1; register < ranks.length; rank++) {
+            int end = (int) Math.round(ranks.length * StrictMath.exp(-Math.scalb((double) ITEMS_PER_REGISTER, -rank)));
+            Arrays.fill(ranks, register, end, rank);
+            register = end;
+        }
+        Sketch sketch = Transcript.begin(settings().withShape(TINY).withPrecision(precision))
+                .sketch("a");
+        sketch.merge(new Filter(TINY, salt, Bytes.parse("ffff0f")), new Registers(Bytes.of(ranks)));
+        int count = ITEMS_PER_REGISTER * ranks.length;
+        demandNear(
+                count,
+                sketch,
+                "a sketch has merged " + ranks.length + " registers that are typical of " + count + " items");
+    }
+
+    private static void demandNear(int count, Sketch sketch, String run) {
+        Measurement estimate = Measurement.of(run + ". Its estimate", sketch.estimate());
+        estimate.demandAtLeast(count - count / 4, "about " + count);
+        estimate.demandAtMost(count + count / 4, "about " + count);
+    }
+
+    private void demandNearEstimates(int precision, List<Integer> counts) {
+        Sketch sketch = Transcript.begin(settings().withShape(TINY).withPrecision(precision))
                 .sketch("a");
         // What comes again must not be counted again.
-        items("item", COUNTS.get(0)).forEach(sketch::add);
+        items("item", counts.get(0)).forEach(sketch::add);
         int added = 0;
-        for (int count : COUNTS) {
+        for (int count : counts) {
             items("item", count).subList(added, count).forEach(sketch::add);
             added = count;
-            String what =
-                    "a sketch with " + (1 << PRECISION) + " registers got " + count + " different items. Its estimate";
-            Measurement estimate = Measurement.of(what, sketch.estimate());
-            estimate.demandAtLeast(count - count / 4, "about " + count);
-            estimate.demandAtMost(count + count / 4, "about " + count);
+            demandNear(
+                    count,
+                    sketch,
+                    "a sketch with " + (1 << precision) + " registers got " + count + " different items");
         }
     }
 
     /** After gossip, each member has the estimate of one sketch that was given all items. */
     public void demandSameEstimateAfterGossip() {
         // So few registers that the estimate comes from their ranks, and not from the number of empty ones.
-        SketchSettings settings = settings().withShape(TINY).withPrecision(4);
-        List<Bytes> items = items("item", COUNTED_ITEMS);
-        Sketch foreign = Transcript.begin(settings.withSalt(salt + 1)).sketch("foreign");
-        items.forEach(foreign::add);
+        demandSameEstimateAfterGossip(settings().withShape(TINY).withPrecision(4), items("item", COUNTED_ITEMS));
+        demandSameEstimateAfterGossip(settings(), items("item", 20));
+    }
+
+    private void demandSameEstimateAfterGossip(SketchSettings settings, List<Bytes> items) {
         Transcript run = Transcript.begin(settings);
         Sketch alone = run.sketch("alone");
         items.forEach(alone::add);
@@ -132,8 +193,27 @@ public record Workload(long salt) {
         gossip(members);
         long expected = alone.estimate();
         members.forEach(member -> demandEstimate(expected, member, "two rounds of gossip"));
-        members.get(0).merge(foreign.filter(), foreign.registers());
-        demandEstimate(expected, members.get(0), "it was offered a sketch of the same items with another salt");
+        Shape shape = settings.shape();
+        for (SketchSettings other : List.of(
+                settings.withSalt(salt + 1),
+                settings.withPrecision(settings.precision() + 1),
+                settings.withShape(new Shape(shape.bits() + 1, shape.hashes())),
+                settings.withShape(new Shape(shape.bits(), shape.hashes() + 1)))) {
+            Filter filter = new Filter(
+                    other.shape(),
+                    other.salt(),
+                    Bytes.parse("01".repeat(other.shape().bytes())));
+            members.get(0).merge(filter, new Registers(Bytes.parse("09".repeat(1 << other.precision()))));
+            demandEstimate(expected, members.get(0), "it was offered a sketch with other settings");
+        }
+    }
+
+    /** The items of a digest are the host's, and do not count. */
+    public void demandSameEstimateAfterDigest() {
+        Sketch sketch = Transcript.begin(settings()).sketch("a");
+        lacking(sketch, RATE, items("item", SHARED_ITEMS), items("other", SHARED_ITEMS));
+        Measurement.of("the estimate of a sketch without items, after digest and lacking", sketch.estimate())
+                .demandNone();
     }
 
     private static void demandEstimate(long expected, Sketch member, String after) {
@@ -160,8 +240,8 @@ public record Workload(long salt) {
         }
     }
 
-    private SketchSettings sizedFor(List<Bytes> items) {
-        Shape shape = Transcript.begin(settings()).sketch("a").shapeFor(items.size(), RATE);
+    private SketchSettings sizedFor(List<Bytes> items, double rate) {
+        Shape shape = Transcript.begin(settings()).sketch("a").shapeFor(items.size(), rate);
         Demands.demand("S1", shape != null, "a shape from shapeFor", "null");
         return settings().withShape(shape);
     }
