@@ -24,6 +24,8 @@ class DataLabSymptomsTest {
     @CsvSource({
         "last-writer-wins, A",
         "blind-write-overwrites, A",
+        "number-from-the-client, A",
+        "merge-is-a-union, A",
         "nothing-is-ever-replaced, ''",
         "the-dead-are-not-mentioned, ''"
     })

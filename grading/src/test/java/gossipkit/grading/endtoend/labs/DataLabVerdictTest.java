@@ -40,12 +40,26 @@ class DataLabVerdictTest {
             sketch | Math.max(1, hashes) | 1 | false-positives-are-rare
             sketch | -n * StrictMath.log( | -n * StrictMath.log10( | false-positives-are-rare
             sketch | alpha() * r * r | r * r | the-estimate-is-near
+            sketch | 1.0, -rank | 1.0, rank | the-estimate-is-near
             sketch | digest.salt() | settings.salt() | added-items-are-found-with-digest
             repair | Long.toString(entry.version()) | "" | every-write-reaches-all-replicas
             repair | .stream().map(held | .stream().limit(1).map(held | every-write-reaches-all-replicas
             seal | number <= end() | number < end() | no-message-gets-in-twice
             seal | accepted.last() - size | accepted.last() - size / 2 | every-true-message-gets-in
             seal | Number = clock.millis() | Number = clock.millis() / 10 | a-member-is-heard-after-its-restart
+            seal | maxAge().toMillis() | maxAge().toSeconds() | every-true-message-gets-in
+            seal | config.maxAge().toMillis() | 30 | every-true-message-gets-in
+            seal | config.maxAge().toMillis() | 30_000 | every-true-message-gets-in
+            seal | Math.abs(message.timeMillis() | Math.abs((int) message.timeMillis() | every-true-message-gets-in
+            seal | (isStale(message)) | (message.timeMillis() > clock.millis()) | every-true-message-gets-in
+            seal | level + gained | level | every-true-message-gets-in
+            seal | (isReplayed(message)) | (isReplayed(message) && !from.host().equals(message.origin())) | no-message-gets-in-twice
+            seal | message.origin().equals(keys.self()) | false | no-message-gets-in-twice
+            versions | living.put(write, value); | if (!living.containsValue(value)) living.put(write, value); | no-write-is-lost
+            versions | seen.upTo(event.replica()) == event.number() - 1 | (Long) seen.upTo(event.replica()) == (Long) (event.number() - 1) | replaced-values-stay-gone
+            sets | its.equals(element) | its.equalsIgnoreCase(element) | no-add-is-lost
+            sketch | filter.salt(), | (int) filter.salt(), | added-items-are-found
+            sketch | SketchSettings(filter.shape() | SketchSettings(settings.shape() | gossip-keeps-the-count
             """)
     void aBugBreaksTheGuaranteeThatItDefeats(String lab, String before, String after, String name) throws Ungradable {
         CheckCatalogue catalogue = CheckCatalogue.of(Labs.of(lab));
