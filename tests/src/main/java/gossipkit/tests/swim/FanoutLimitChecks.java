@@ -52,7 +52,6 @@ public class FanoutLimitChecks {
     @Property(tries = 10)
     @Check(rules = "G3")
     void aTickInABigClusterStaysWithinTheFanout(@ForAll @IntRange(min = 2, max = 40) int first) {
-        demandNoFanoutThatGrows();
         SoloMember member = SoloMember.start(TERSE);
         List<Peer> others = Peer.numbers(first, first + 9);
         member.learns(others);
@@ -72,20 +71,10 @@ public class FanoutLimitChecks {
                 "messages to " + contacted);
     }
 
-    /** Classic mistake D. A fixed number of messages too many, or too few, is another mistake. */
-    private static void demandNoFanoutThatGrows() {
-        int few = messagesOfATick(10);
-        int many = messagesOfATick(40);
-        demandNoSymptom(
-                "G3.at-most-fanout",
-                many > few && many > 2 * TERSE.fanout(),
-                "3 messages in a tick with fanout 3, however large the cluster is",
-                few + " messages with 10 others, and " + many + " with 40");
-    }
-
-    private static int messagesOfATick(int others) {
-        SoloMember member = SoloMember.start(TERSE).among(Peer.numbers(2, others + 1));
-        return member.tick().sends().size();
+    @Example
+    @Check(rules = "G3")
+    void theFanoutDoesNotGrowWithTheCluster() {
+        Growth.MESSAGES.demandNone();
     }
 
     @Property(tries = 15)
@@ -135,6 +124,7 @@ public class FanoutLimitChecks {
     @Example
     @Check(rules = {"G1", "G3"})
     void messagesDoNotGrowWithTheNews() {
+        Growth.UPDATES.demandNone();
         int largest = largestMessage(40);
         demand(
                 "G3.news-is-sent",
@@ -142,13 +132,7 @@ public class FanoutLimitChecks {
                 "messages with updates, since 40 new members were merged",
                 "no message with an update");
         // One too many is another mistake, and has checks of its own.
-        if (largest > 6) {
-            int later = largestMessage(80);
-            String expected = "at most maxPiggyback = 3 updates in a message, however many are queued";
-            String found = largest + " in one message with 40 queued, and " + later + " with 80";
-            demandNoSymptom("G1.max-piggyback", later > largest, expected, found);
-            throw new RuleBroken("G1.max-piggyback", expected, found);
-        }
+        demand("G1.max-piggyback", largest <= 6, "at most maxPiggyback = 3 updates in a message", largest + " in one message");
     }
 
     /** How many updates the fullest message has, of a tick, the PingReqs after it, and an Ack. */

@@ -79,6 +79,17 @@ public class IndirectProbeChecks {
         }
     }
 
+    /** Classic mistake A, in other probes than the first. */
+    @Example
+    @Check(rules = "P4")
+    void nobodyIsSuspectedWithoutRelays() {
+        FailedProbes.play(TASK, probe -> demandNoSymptom(
+                "P4.relays-are-asked",
+                probe.hadCandidate() && !probe.askedRelay(),
+                "PingReqs for " + probe.target() + " before it is suspected",
+                "no PingReq to a relay, and " + probe.target() + " " + probe.state()));
+    }
+
     @Property(tries = 20)
     @Check(rules = "P4")
     void relaysAreDistinctAliveOthers(

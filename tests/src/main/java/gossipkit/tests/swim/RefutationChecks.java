@@ -94,6 +94,12 @@ public class RefutationChecks {
         return member.receive(Peer.number(2), Peer.gossip(member.self().suspect(incarnation)));
     }
 
+    @Example
+    @Check(rules = "S1")
+    void everyRefutationHasAHigherIncarnation() {
+        Accusations.demandHigherIncarnations();
+    }
+
     /** The messages that can carry a rumour. */
     public enum Carrier {
         PING,

@@ -1,5 +1,6 @@
 package gossipkit.tests.swim;
 
+import net.jqwik.api.Example;
 import static gossipkit.tests.swim.harness.Demands.demand;
 import static gossipkit.tests.swim.harness.Demands.demandNoSymptom;
 
@@ -219,6 +220,18 @@ public class SuspicionTimeoutChecks {
                 reported,
                 "a MembershipChange of the crashed node" + members + " to SUSPECT",
                 "none");
+    }
+
+    /** Classic mistake C. A suspicion that is only too short is another mistake. */
+    @Example
+    @Check(rules = "T1")
+    void noFailedProbeSkipsTheSuspicion() {
+        FailedProbes.play(TASK, probe -> demandNoSymptom(
+                "T1",
+                probe.state() == MemberState.DEAD && probe.actions().changes().stream()
+                        .noneMatch(change -> change.member().equals(probe.target().id()) && change.newState() == MemberState.SUSPECT),
+                probe.target() + " SUSPECT after a Ping without an Ack",
+                probe.target() + " DEAD, and no report of a suspicion"));
     }
 
     @Property(tries = Histories.COUNT)

@@ -923,6 +923,13 @@ exercise:
         - Look at the loop in tick that sends Gossip. How many receivers does it take, and does it count the Ping?
         - The number must not depend on the size of the cluster or of the queue (G3).
         - After the Ping, send Gossip to at most config.fanout() - 1 other members.
+    G3.no-growth:
+      says: the settings limit how many messages a call and its timers send, however large the cluster is
+      hints:
+        - Look at the call that is named above, and at the timers after it. How do they choose their receivers?
+        - Look for a loop over all members or all news, and for a limit that is computed from their number (G3, G4, P4).
+        - A tick and an announcement contact at most fanout members, and a probe asks at most indirectProbes relays.
+          News about others waits for the next tick.
     G3.fanout-is-used:
       says: while updates are queued, a tick sends Gossip until it has contacted min(fanout, candidates) members
       hints:
@@ -1593,19 +1600,22 @@ classicMistakes:
   A:
     name: no indirect probe
     rule: P4
-    symptomIn: [indirect_probe.silence-asks-the-relays]
+    symptomIn: [indirect_probe.silence-asks-the-relays, indirect_probe.nobody-is-suspected-without-relays]
   B:
     name: a refutation without a higher incarnation
     rule: S1
-    symptomIn: [refutation.suspicion-of-oneself-is-refuted]
+    symptomIn: [refutation.suspicion-of-oneself-is-refuted, refutation.every-refutation-has-a-higher-incarnation]
   C:
     name: no SUSPECT state
     rule: T1
-    symptomIn: [suspicion_timeout.everybody-suspects-a-crashed-member]
+    symptomIn: [suspicion_timeout.everybody-suspects-a-crashed-member,
+      suspicion_timeout.no-failed-probe-skips-the-suspicion]
   D:
     name: a fanout that grows with the cluster
     rule: G3
-    symptomIn: [fanout_limit.a-tick-in-a-big-cluster-stays-within-the-fanout]
+    # The second check marked the symptom up to release 1.3.0, whose cached grades keep their verdict.
+    symptomIn: [fanout_limit.the-fanout-does-not-grow-with-the-cluster,
+      fanout_limit.a-tick-in-a-big-cluster-stays-within-the-fanout]
   E:
     name: messages without a bound
     rule: G1

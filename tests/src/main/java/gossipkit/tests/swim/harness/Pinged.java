@@ -1,5 +1,6 @@
 package gossipkit.tests.swim.harness;
 
+import java.util.stream.Stream;
 import static gossipkit.tests.swim.harness.Demands.demand;
 
 import gossipkit.swim.GossipAction.Send;
@@ -33,6 +34,12 @@ public record Pinged(Peer target, long seq) {
             throw new RuleBroken(rule, "a Ping to one of the members", actions.toString());
         }
         return new Pinged(target.get(), ((Ping) pings.get(0).message()).seq());
+    }
+
+    /** Each Ping to one of the peers. */
+    public static Stream<Pinged> all(Actions actions) {
+        return actions.sends(Ping.class).stream()
+                .flatMap(send -> Peer.at(send.to()).map(peer -> new Pinged(peer, ((Ping) send.message()).seq())).stream());
     }
 
     /** The Ack that answers it. */

@@ -1,0 +1,118 @@
+package gossipkit.tests.swim;
+
+import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.swim.harness.Actions;
+import gossipkit.swim.MemberState;
+import java.util.Map;
+import gossipkit.tests.swim.harness.SoloMember;
+import java.util.function.Function;
+import gossipkit.tests.swim.harness.Peer;
+import java.util.Collections;
+import gossipkit.tests.RuleBroken;
+import gossipkit.tests.swim.harness.Wording;
+import java.util.List;
+import gossipkit.swim.GossipConfig;
+import static gossipkit.tests.swim.harness.Demands.demandNoSymptom;
+import gossipkit.tests.swim.RefutationChecks.Carrier;
+
+/**
+ * For classic mistake B: one member is accused several times in the same way.
+ *
+ * @param ahead how far each accusation is above the member's incarnation, as after a restart
+ * @param before what happens before each accusation
+ */
+record Accusations(int others, Carrier carrier, MemberState state, int ahead, Function<SoloMember, Actions> before) {
+
+    private static final Peer ACCUSER = Peer.number(2);
+
+    /** The incarnations at which the member said that it is ALIVE: in the call, and in the period after it. */
+    private record Answer(MemberUpdate accusation, List<Long> atOnce, List<Long> later) {
+
+        boolean loses(List<Long> said) {
+            return !said.isEmpty() && Collections.max(said) <= accusation.incarnation();
+        }
+    }
+
+    static void demandHigherIncarnations() {
+        Function<SoloMember, Actions> nothing = member -> Actions.NONE;
+        for (MemberState state : List.of(MemberState.SUSPECT, MemberState.DEAD, MemberState.LEFT, MemberState.ALIVE)) {
+            for (Carrier carrier : Carrier.values()) {
+                new Accusations(4, carrier, state, 0, nothing).judge(1, 2);
+            }
+            new Accusations(4, Carrier.SYNC, state, 1, member -> member.bootstrap(List.of(ACCUSER.address()))).judge(1, 2);
+            new Accusations(4, Carrier.GOSSIP, state, 1000, nothing).judge(1, 2);
+        }
+        List<Function<SoloMember, Actions>> pasts = List.of(
+                nothing,
+                SoloMember::nextTick,
+                member -> member.answeredTicks(12),
+                member -> member.receive(Peer.number(3), Peer.gossip(ACCUSER.suspect(0))),
+                member -> member.receive(Peer.number(3), Peer.gossip(ACCUSER.dead(0))),
+                member -> member.updateMetadata("role", "leader"));
+        for (int others : List.of(0, 1, 40)) {
+            pasts.forEach(past -> new Accusations(others, Carrier.PING, MemberState.SUSPECT, 0, past).judge(1, 2));
+        }
+        new Accusations(4, Carrier.GOSSIP, MemberState.SUSPECT, 0, nothing).judge(3, 4, 6, 17, 130);
+    }
+
+    /**
+     * A member that ignores an accusation makes another mistake, but may still send its old claim. So an answer counts
+     * as a refutation only if the same run without the last accusation gives another one.
+     */
+    private void judge(int... counts) {
+        for (int count : counts) {
+            Answer answer = play(count, true);
+            if (answer.loses(answer.atOnce()) || answer.loses(answer.later())) {
+                Answer unaccused = play(count, false);
+                boolean waits = answer.atOnce().equals(unaccused.atOnce());
+                List<Long> said = waits ? answer.later() : answer.atOnce();
+                if (answer.loses(said) && !answer.equals(unaccused)) {
+                    // A report draws the last run.
+                    play(count, true);
+                    throw new RuleBroken(
+                            "S1.one-above-the-claim",
+                            "node1 ALIVE@" + (answer.accusation().incarnation() + 1) + " to refute " + Wording.of(answer.accusation()),
+                            "node1 ALIVE@" + Collections.max(said) + ", which does not win over that claim").asSymptom();
+                }
+            }
+        }
+    }
+
+    private Answer play(int count, boolean withLastAccusation) {
+        SoloMember member = SoloMember.start(GossipConfig.defaults().withSuspicionMultiplier(1000)).forTask(6);
+        if (others > 0) {
+            member.learns(Peer.numbers(2, others + 1));
+        }
+        for (int earlier = 1; earlier < count; earlier++) {
+            deliver(member, prepare(member));
+        }
+        MemberUpdate accusation = prepare(member);
+        List<Long> atOnce = said(member, withLastAccusation ? deliver(member, accusation) : deliver(member), accusation);
+        if (atOnce.stream().anyMatch(said -> said > accusation.incarnation())) {
+            return new Answer(accusation, atOnce, List.of());
+        }
+        Actions later = member.advance(member.config().probeInterval()).and(member.tick());
+        return new Answer(accusation, atOnce, said(member, later, accusation));
+    }
+
+    /** Returns the next accusation. An ALIVE claim is one only if it has other content (S4). */
+    private MemberUpdate prepare(SoloMember member) {
+        Actions.ifWritten(() -> before.apply(member));
+        Peer self = member.self();
+        Map<String, String> metadata = state == MemberState.ALIVE
+                ? Map.of("life", "earlier")
+                : member.ownClaim().map(MemberUpdate::metadata).orElse(Map.of());
+        return new MemberUpdate(self.id(), state, member.incarnation() + ahead, self.address(), metadata);
+    }
+
+    private Actions deliver(SoloMember member, MemberUpdate... claims) {
+        return member.receive(ACCUSER, carrier.message(member.self(), ACCUSER, claims));
+    }
+
+    private static List<Long> said(SoloMember member, Actions actions, MemberUpdate accusation) {
+        return actions.transmissionsAbout(member.self()).stream()
+                .filter(claim -> claim.state() == MemberState.ALIVE && !claim.equals(accusation))
+                .map(MemberUpdate::incarnation)
+                .toList();
+    }
+}

@@ -1,0 +1,144 @@
+package gossipkit.tests.swim;
+
+import gossipkit.tests.swim.harness.SoloMember;
+import java.util.function.Consumer;
+import gossipkit.swim.Member;
+import java.util.List;
+import java.time.Duration;
+import gossipkit.net.Address;
+import java.util.Set;
+import java.util.HashSet;
+import gossipkit.swim.MemberId;
+import java.util.Optional;
+import gossipkit.tests.swim.harness.Peer;
+import gossipkit.tests.swim.harness.Pinged;
+import gossipkit.tests.swim.harness.Actions;
+import gossipkit.swim.MemberState;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import gossipkit.swim.GossipConfig;
+import gossipkit.swim.GossipMessage.Ping;
+import gossipkit.swim.GossipMessage.PingReq;
+
+/** For classic mistakes A and C: lets probes fail early and late, among few and many, and while other things happen. */
+final class FailedProbes {
+
+    /**
+     * A probe after which its target is no longer ALIVE.
+     *
+     * @param actions those from the tick with the Ping until the target's state changed
+     * @param hadCandidate whether another member is ALIVE, and so could have relayed
+     * @param askedRelay whether a third member got a PingReq in a probe of the target since that last became ALIVE
+     */
+    record Failure(Peer target, MemberState state, Actions actions, boolean hadCandidate, boolean askedRelay) {}
+
+    private static final GossipConfig PATIENT = GossipConfig.defaults().withSuspicionMultiplier(1000);
+    private static final int PROBES = 10;
+
+    private final SoloMember member;
+    private final List<Peer> others;
+    private final Consumer<Failure> judge;
+    private final Set<MemberId> relayed = new HashSet<>();
+    private Actions lastTick;
+    private long incarnation;
+
+    private FailedProbes(int task, GossipConfig config, int others, Consumer<Failure> judge) {
+        this.others = Peer.numbers(2, others + 1);
+        this.member = SoloMember.start(config).forTask(task).among(this.others);
+        this.judge = judge;
+    }
+
+    /** No run has indirectProbes 1, where one relay too few would look like no indirect probe. */
+    static void play(int task, Consumer<Failure> judge) {
+        new FailedProbes(task, PATIENT, 5, judge).play(130);
+        new FailedProbes(task, PATIENT, 1, judge).play(0);
+        new FailedProbes(task, PATIENT, 2, judge).play(0);
+        new FailedProbes(task, PATIENT.withIndirectProbes(5).withProbeTimeout(Duration.ofMillis(800)), 4, judge).play(0);
+        new FailedProbes(task, PATIENT.withIndirectProbes(2).withProbeInterval(Duration.ofSeconds(3)), 3, judge).play(0);
+        new FailedProbes(task, PATIENT.withMaxPiggyback(2), 130, judge).play(0);
+    }
+
+    private void play(int calmPeriods) {
+        lastTick = member.tick();
+        Pinged.in(lastTick, "P1.one-ping-per-tick");
+        for (int probe = 0; probe < PROBES; probe++) {
+            fail(target -> Actions.NONE);
+        }
+        for (int period = 0; period <= calmPeriods; period++) {
+            answer();
+        }
+        Peer extra = Peer.number(others.size() + 2);
+        fail(target -> Actions.NONE);
+        fail(target -> member.receive(target, target.ping(1)));
+        fail(target -> member.receive(extra, extra.pingReq(1, target.another())));
+        fail(target -> member.receive(extra, extra.ack(0)));
+        fail(target -> member.receive(extra, Peer.gossip(member.accusation())));
+        // Among fewer, a member that draws its relays before it filters them might be left with none.
+        if (others.size() > 3) {
+ for (MemberState state : MemberState.values()) {
+                fail(target -> member.receive(target.another(), Peer.gossip(extra.claim(state, 0))));
+            }
+        }
+    }
+
+    private Optional<Pinged> ping() {
+        return Pinged.all(lastTick).findFirst();
+    }
+
+    private void answer() {
+        ping().ifPresent(ping -> member.receive(ping.target(), ping.ack()));
+        lastTick = member.nextTick();
+    }
+
+    /** Leaves a Ping to an ALIVE member unanswered. Before that, all that were suspected refute. */
+    private void fail(Function<Peer, Actions> meanwhile) {
+        Set<MemberId> alive = alive();
+        List<Peer> suspects = others.stream().filter(peer -> !alive.contains(peer.id())).toList();
+        if (!suspects.isEmpty()) {
+            member.learns(suspects, ++incarnation);
+            suspects.forEach(peer -> relayed.remove(peer.id()));
+        }
+        if (ping().filter(ping -> suspects.contains(ping.target())).isPresent()) {
+            answer();
+        }
+        for (int skipped = 0; skipped < 2 && target().isEmpty(); skipped++) {
+            answer();
+        }
+        target().ifPresent(target -> {
+            Actions actions = lastTick.and(Actions.ifWritten(() -> meanwhile.apply(target)))
+                    .and(member.advance(member.config().probeTimeout()));
+            boolean judged = judgeIfFailed(target, actions);
+            lastTick = member.nextTick();
+            if (!judged) {
+                judgeIfFailed(target, actions.and(lastTick));
+            }
+        });
+    }
+
+    private Optional<Peer> target() {
+        return ping().map(Pinged::target)
+                .filter(peer -> others.contains(peer) && alive().contains(peer.id()));
+    }
+
+    private boolean judgeIfFailed(Peer target, Actions actions) {
+        if (actions.sends(PingReq.class).stream().anyMatch(send -> isRelay(send.to(), target))) {
+            relayed.add(target.id());
+        }
+        Optional<MemberState> state = member.state(target).filter(held -> held != MemberState.ALIVE);
+        state.ifPresent(held -> judge.accept(new Failure(
+                target, held, actions, !alive().isEmpty(), relayed.contains(target.id()))));
+        return state.isPresent();
+    }
+
+    private boolean isRelay(Address address, Peer target) {
+        return !address.equals(target.address()) && !address.equals(member.self().address());
+    }
+
+    /** The others that are ALIVE in the view. */
+ private Set<MemberId> alive() {
+ return member.allMembers().stream()
+                .filter(one -> one.state() == MemberState.ALIVE && !one.id().equals(member.self().id()))
+                .map(Member::id)
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,126 @@
+package gossipkit.tests.swim;
+
+import java.util.function.BiConsumer;
+import gossipkit.tests.swim.harness.Actions;
+import java.util.Optional;
+import java.util.stream.Stream;
+import gossipkit.sim.ProtocolCrash;
+import gossipkit.tests.SharedRuns;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.List;
+import gossipkit.swim.GossipConfig;
+import static gossipkit.tests.swim.harness.Demands.demandNoSymptom;
+import java.util.IntSummaryStatistics;
+
+/**
+ * Classic mistakes D and E: an amount that grows with the cluster. If a {@link CallTour} of a large cluster finds too
+ * much, two smaller clusters tell growth from a limit that is only too high.
+ */
+enum Growth {
+    /** Mistake D. */
+    MESSAGES("G3.no-growth", "messages", 64) {
+        @Override
+        int amount(Actions actions) {
+            // A few messages for each of many changes at once are no wider fanout.
+            long changes = actions.changes().stream().filter(change -> change.oldState().isPresent()).count();
+            return changes > 3 ? 0 : actions.sends().size();
+        }
+
+        /** More with a wide fanout, since there the smaller clusters run out of news, and would hide a fixed excess. */
+        @Override
+        int tolerated(GossipConfig config) {
+            return config.fanout() * config.fanout() + config.indirectProbes() + 1;
+        }
+    },
+    /** Mistake E. */
+    UPDATES("G1.max-piggyback", "updates in one message", 160) {
+        @Override
+        int amount(Actions actions) {
+            return actions.sends().stream()
+                    .filter(send -> !Actions.isWholeView(send))
+                    .mapToInt(send -> send.message().updates().size())
+                    .max()
+                    .orElse(0);
+        }
+
+        @Override
+        int tolerated(GossipConfig config) {
+            return config.maxPiggyback() + 2;
+        }
+    };
+
+    private static final int FEW = 36;
+    private static final int MANY = 260;
+
+    private record Tour(GossipConfig config, int others, int calmPeriods) {}
+
+    /**
+     * The first finds a flood before it reaches the step limit. Under the lowest settings, slow growth stands out. Under
+     * high ones, the queue runs empty.
+     */
+    private static final List<Tour> TOURS = List.of(
+            new Tour(GossipConfig.defaults(), 80, 0),
+ new Tour(GossipConfig.defaults(), MANY, 0),
+            new Tour(GossipConfig.defaults().withFanout(1).withIndirectProbes(1).withMaxPiggyback(1), MANY, 100),
+            new Tour(GossipConfig.defaults().withFanout(5).withMaxPiggyback(30), MANY, 40));
+
+    private final String clause;
+    private final String unit;
+    private final int middleSize;
+
+    Growth(String clause, String unit, int middleSize) {
+        this.clause = clause;
+        this.unit = unit;
+        this.middleSize = middleSize;
+    }
+
+    abstract int amount(Actions actions);
+
+    abstract int tolerated(GossipConfig config);
+
+    void demandNone() {
+        for (Tour tour : TOURS) {
+            SharedRuns.judge(this, tour, () -> judge(tour));
+        }
+    }
+
+    /** Returns the amounts that were too high in the large cluster. */
+    private Set<Growth> judge(Tour tour) {
+        Set<Growth> tooHigh = EnumSet.noneOf(Growth.class);
+        Optional<ProtocolCrash> crash = play(tour, tour.others(), (call, actions) -> Stream.of(values())
+                .filter(one -> one.amount(actions) > one.tolerated(tour.config()))
+                .forEach(tooHigh::add));
+        if (tooHigh.contains(this)) {
+            compareSizes(tour);
+        }
+        if (crash.isPresent()) {
+            throw crash.get();
+        }
+        return tooHigh;
+    }
+
+    /** Plays the large cluster last, and stops at the symptom, so that the report draws that call. */
+    private void compareSizes(Tour tour) {
+        int ofFew = largest(tour, FEW);
+        int ofMiddle = largest(tour, middleSize);
+        // A fifth more may be chance: random draws repeat a member more often among few.
+        int limit = Math.max(tolerated(tour.config()), Math.max(ofFew + ofFew / 5, ofMiddle));
+        play(tour, tour.others(), (call, actions) -> demandNoSymptom(
+                clause,
+                amount(actions) > limit,
+                "a number of " + unit + " that does not grow with the cluster",
+                amount(actions) + " " + unit + " after " + call + ", in a run that began with " + tour.others()
+                        + " other members; at most " + ofFew + " in the same run with " + FEW));
+    }
+
+    private int largest(Tour tour, int others) {
+        IntSummaryStatistics amounts = new IntSummaryStatistics();
+        play(tour, others, (call, actions) -> amounts.accept(amount(actions)));
+        return Math.max(0, amounts.getMax());
+    }
+
+    private static Optional<ProtocolCrash> play(Tour tour, int others, BiConsumer<String, Actions> observer) {
+        return new CallTour(tour.config(), others, observer).play(tour.calmPeriods());
+    }
+}
