@@ -1,19 +1,18 @@
 package gossipkit.tests.swim;
 
-import gossipkit.swim.MemberUpdate;
-import gossipkit.tests.swim.harness.Actions;
-import gossipkit.swim.MemberState;
-import java.util.Map;
-import gossipkit.tests.swim.harness.SoloMember;
-import java.util.function.Function;
-import gossipkit.tests.swim.harness.Peer;
-import java.util.Collections;
-import gossipkit.tests.RuleBroken;
-import gossipkit.tests.swim.harness.Wording;
-import java.util.List;
 import gossipkit.swim.GossipConfig;
-import static gossipkit.tests.swim.harness.Demands.demandNoSymptom;
+import gossipkit.swim.MemberState;
+import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.RuleBroken;
 import gossipkit.tests.swim.RefutationChecks.Carrier;
+import gossipkit.tests.swim.harness.Actions;
+import gossipkit.tests.swim.harness.Peer;
+import gossipkit.tests.swim.harness.SoloMember;
+import gossipkit.tests.swim.harness.Wording;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 
 /**
  * For classic mistake B: one member is accused several times in the same way.
@@ -39,7 +38,8 @@ record Accusations(int others, Carrier carrier, MemberState state, int ahead, Fu
             for (Carrier carrier : Carrier.values()) {
                 new Accusations(4, carrier, state, 0, nothing).judge(1, 2);
             }
-            new Accusations(4, Carrier.SYNC, state, 1, member -> member.bootstrap(List.of(ACCUSER.address()))).judge(1, 2);
+            new Accusations(4, Carrier.SYNC, state, 1, member -> member.bootstrap(List.of(ACCUSER.address())))
+                    .judge(1, 2);
             new Accusations(4, Carrier.GOSSIP, state, 1000, nothing).judge(1, 2);
         }
         List<Function<SoloMember, Actions>> pasts = List.of(
@@ -70,16 +70,19 @@ record Accusations(int others, Carrier carrier, MemberState state, int ahead, Fu
                     // A report draws the last run.
                     play(count, true);
                     throw new RuleBroken(
-                            "S1.one-above-the-claim",
-                            "node1 ALIVE@" + (answer.accusation().incarnation() + 1) + " to refute " + Wording.of(answer.accusation()),
-                            "node1 ALIVE@" + Collections.max(said) + ", which does not win over that claim").asSymptom();
+                                    "S1.one-above-the-claim",
+                                    "node1 ALIVE@" + (answer.accusation().incarnation() + 1) + " to refute "
+                                            + Wording.of(answer.accusation()),
+                                    "node1 ALIVE@" + Collections.max(said) + ", which does not win over that claim")
+                            .asSymptom();
                 }
             }
         }
     }
 
     private Answer play(int count, boolean withLastAccusation) {
-        SoloMember member = SoloMember.start(GossipConfig.defaults().withSuspicionMultiplier(1000)).forTask(6);
+        SoloMember member = SoloMember.start(GossipConfig.defaults().withSuspicionMultiplier(1000))
+                .forTask(6);
         if (others > 0) {
             member.learns(Peer.numbers(2, others + 1));
         }
@@ -87,7 +90,8 @@ record Accusations(int others, Carrier carrier, MemberState state, int ahead, Fu
             deliver(member, prepare(member));
         }
         MemberUpdate accusation = prepare(member);
-        List<Long> atOnce = said(member, withLastAccusation ? deliver(member, accusation) : deliver(member), accusation);
+        List<Long> atOnce =
+                said(member, withLastAccusation ? deliver(member, accusation) : deliver(member), accusation);
         if (atOnce.stream().anyMatch(said -> said > accusation.incarnation())) {
             return new Answer(accusation, atOnce, List.of());
         }

@@ -1,21 +1,20 @@
 package gossipkit.tests.swim;
 
-import java.util.function.BiConsumer;
-import gossipkit.tests.swim.harness.Actions;
-import java.util.Optional;
-import gossipkit.swim.MemberState;
 import gossipkit.sim.ProtocolCrash;
-import java.time.Duration;
+import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage;
-import gossipkit.tests.swim.harness.SoloMember;
+import gossipkit.swim.MemberState;
+import gossipkit.tests.swim.RefutationChecks.Carrier;
+import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Pinged;
+import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.harness.Wording;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import gossipkit.swim.GossipConfig;
-import gossipkit.tests.swim.RefutationChecks.Carrier;
-import gossipkit.swim.GossipMessage.Ping;
 
 /** Takes one member through every kind of call: with much news, after many periods, and among many failed members. */
 final class CallTour {
@@ -70,6 +69,7 @@ final class CallTour {
         }
         call("a tick", () -> answerPings(member.tick()));
         everyMessage();
+        call("updateMetadata", () -> member.updateMetadata("role", "follower"));
         call("updateMetadata", () -> member.updateMetadata("role", "leader"));
         call("bootstrap with one seed", () -> member.bootstrap(List.of(SENDER.address())));
         call("a tick", () -> answerPings(member.tick()));
@@ -110,7 +110,8 @@ final class CallTour {
 
     /** Answers three at most, so that a member that pings everybody costs few calls. */
     private Actions answerPings(Actions actions) {
-        return Pinged.all(actions).limit(3)
+        return Pinged.all(actions)
+                .limit(3)
                 .map(ping -> member.receive(ping.target(), ping.ack()))
                 .reduce(actions, Actions::and);
     }
@@ -120,6 +121,9 @@ final class CallTour {
     }
 
     private void observe(String words, Actions actions) {
-        observer.accept(words, actions.and(Actions.ifWritten(() -> member.advance(member.config().probeInterval()))));
+        observer.accept(
+                words,
+                actions.and(
+                        Actions.ifWritten(() -> member.advance(member.config().probeInterval()))));
     }
 }

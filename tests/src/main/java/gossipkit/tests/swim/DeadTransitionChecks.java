@@ -169,7 +169,12 @@ public class DeadTransitionChecks {
                 Invariants.noDeathBut(members).asSymptom());
         cluster.introduceAll().demandAllAlive("M1.new-member-is-stored");
         try {
-            cluster.runForSeconds(10).act(running -> running.crash(members)).runForSeconds(40);
+            cluster.runForSeconds(10).act(running -> running.crash(members));
+            // In half of the runs, the crashed member has raised its incarnation before.
+            for (int viewer = 1; pair != hasty && viewer < members; viewer++) {
+                cluster.tell(viewer, Peer.gossip(Peer.number(members).alive(3)));
+            }
+            cluster.runForSeconds(40);
         } catch (RuleBroken death) {
             throw ofFalseDeath.addedTo(death);
         }

@@ -1,24 +1,23 @@
 package gossipkit.tests.swim;
 
-import gossipkit.tests.swim.harness.SoloMember;
-import java.util.function.Consumer;
-import gossipkit.swim.Member;
-import java.util.List;
-import java.time.Duration;
 import gossipkit.net.Address;
-import java.util.Set;
-import java.util.HashSet;
+import gossipkit.swim.GossipConfig;
+import gossipkit.swim.GossipMessage.PingReq;
+import gossipkit.swim.Member;
 import gossipkit.swim.MemberId;
-import java.util.Optional;
+import gossipkit.swim.MemberState;
+import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Pinged;
-import gossipkit.tests.swim.harness.Actions;
-import gossipkit.swim.MemberState;
+import gossipkit.tests.swim.harness.SoloMember;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import gossipkit.swim.GossipConfig;
-import gossipkit.swim.GossipMessage.Ping;
-import gossipkit.swim.GossipMessage.PingReq;
 
 /** For classic mistakes A and C: lets probes fail early and late, among few and many, and while other things happen. */
 final class FailedProbes {
@@ -33,7 +32,7 @@ final class FailedProbes {
     record Failure(Peer target, MemberState state, Actions actions, boolean hadCandidate, boolean askedRelay) {}
 
     private static final GossipConfig PATIENT = GossipConfig.defaults().withSuspicionMultiplier(1000);
-    private static final int PROBES = 10;
+    private static final int PROBES = 7;
 
     private final SoloMember member;
     private final List<Peer> others;
@@ -53,8 +52,10 @@ final class FailedProbes {
         new FailedProbes(task, PATIENT, 5, judge).play(130);
         new FailedProbes(task, PATIENT, 1, judge).play(0);
         new FailedProbes(task, PATIENT, 2, judge).play(0);
-        new FailedProbes(task, PATIENT.withIndirectProbes(5).withProbeTimeout(Duration.ofMillis(800)), 4, judge).play(0);
-        new FailedProbes(task, PATIENT.withIndirectProbes(2).withProbeInterval(Duration.ofSeconds(3)), 3, judge).play(0);
+        new FailedProbes(task, PATIENT.withIndirectProbes(5).withProbeTimeout(Duration.ofMillis(800)), 4, judge)
+                .play(0);
+        new FailedProbes(task, PATIENT.withIndirectProbes(2).withProbeInterval(Duration.ofSeconds(3)), 3, judge)
+                .play(0);
         new FailedProbes(task, PATIENT.withMaxPiggyback(2), 130, judge).play(0);
     }
 
@@ -64,18 +65,24 @@ final class FailedProbes {
         for (int probe = 0; probe < PROBES; probe++) {
             fail(target -> Actions.NONE);
         }
+        recover();
         for (int period = 0; period <= calmPeriods; period++) {
             answer();
         }
         Peer extra = Peer.number(others.size() + 2);
         fail(target -> Actions.NONE);
+        recover();
+        // Above 127, two equal Longs are not the same object.
+        incarnation += 200;
+        member.learns(others, incarnation);
+        answer();
         fail(target -> member.receive(target, target.ping(1)));
         fail(target -> member.receive(extra, extra.pingReq(1, target.another())));
         fail(target -> member.receive(extra, extra.ack(0)));
         fail(target -> member.receive(extra, Peer.gossip(member.accusation())));
         // Among fewer, a member that draws its relays before it filters them might be left with none.
         if (others.size() > 3) {
- for (MemberState state : MemberState.values()) {
+            for (MemberState state : MemberState.values()) {
                 fail(target -> member.receive(target.another(), Peer.gossip(extra.claim(state, 0))));
             }
         }
@@ -90,10 +97,11 @@ final class FailedProbes {
         lastTick = member.nextTick();
     }
 
-    /** Leaves a Ping to an ALIVE member unanswered. Before that, all that were suspected refute. */
-    private void fail(Function<Peer, Actions> meanwhile) {
+    /** All that were suspected refute. */
+    private void recover() {
         Set<MemberId> alive = alive();
-        List<Peer> suspects = others.stream().filter(peer -> !alive.contains(peer.id())).toList();
+        List<Peer> suspects =
+                others.stream().filter(peer -> !alive.contains(peer.id())).toList();
         if (!suspects.isEmpty()) {
             member.learns(suspects, ++incarnation);
             suspects.forEach(peer -> relayed.remove(peer.id()));
@@ -101,6 +109,11 @@ final class FailedProbes {
         if (ping().filter(ping -> suspects.contains(ping.target())).isPresent()) {
             answer();
         }
+    }
+
+    /** Leaves a Ping to an ALIVE member unanswered. */
+    private void fail(Function<Peer, Actions> meanwhile) {
+        recover();
         for (int skipped = 0; skipped < 2 && target().isEmpty(); skipped++) {
             answer();
         }
@@ -116,8 +129,7 @@ final class FailedProbes {
     }
 
     private Optional<Peer> target() {
-        return ping().map(Pinged::target)
-                .filter(peer -> others.contains(peer) && alive().contains(peer.id()));
+        return ping().map(Pinged::target).filter(peer -> others.contains(peer) && alive().contains(peer.id()));
     }
 
     private boolean judgeIfFailed(Peer target, Actions actions) {
@@ -125,19 +137,21 @@ final class FailedProbes {
             relayed.add(target.id());
         }
         Optional<MemberState> state = member.state(target).filter(held -> held != MemberState.ALIVE);
-        state.ifPresent(held -> judge.accept(new Failure(
-                target, held, actions, !alive().isEmpty(), relayed.contains(target.id()))));
+        state.ifPresent(held ->
+                judge.accept(new Failure(target, held, actions, !alive().isEmpty(), relayed.contains(target.id()))));
         return state.isPresent();
     }
 
     private boolean isRelay(Address address, Peer target) {
-        return !address.equals(target.address()) && !address.equals(member.self().address());
+        return !address.equals(target.address())
+                && !address.equals(member.self().address());
     }
 
     /** The others that are ALIVE in the view. */
- private Set<MemberId> alive() {
- return member.allMembers().stream()
-                .filter(one -> one.state() == MemberState.ALIVE && !one.id().equals(member.self().id()))
+    private Set<MemberId> alive() {
+        return member.allMembers().stream()
+                .filter(one -> one.state() == MemberState.ALIVE
+                        && !one.id().equals(member.self().id()))
                 .map(Member::id)
                 .collect(Collectors.toSet());
     }

@@ -2,7 +2,6 @@ package gossipkit.tests.swim;
 
 import static gossipkit.tests.swim.harness.Demands.demand;
 import static gossipkit.tests.swim.harness.Demands.demandEqual;
-import static gossipkit.tests.swim.harness.Demands.demandNoSymptom;
 
 import gossipkit.sim.ScheduleSearch;
 import gossipkit.sim.SimulationSettings;
@@ -14,7 +13,6 @@ import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.MemberState;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
-import gossipkit.tests.RuleBroken;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Cluster;
 import gossipkit.tests.swim.harness.Invariants;
@@ -132,7 +130,11 @@ public class FanoutLimitChecks {
                 "messages with updates, since 40 new members were merged",
                 "no message with an update");
         // One too many is another mistake, and has checks of its own.
-        demand("G1.max-piggyback", largest <= 6, "at most maxPiggyback = 3 updates in a message", largest + " in one message");
+        demand(
+                "G1.max-piggyback",
+                largest <= 6,
+                "at most maxPiggyback = 3 updates in a message",
+                largest + " in one message");
     }
 
     /** How many updates the fullest message has, of a tick, the PingReqs after it, and an Ack. */

@@ -1,21 +1,23 @@
 package gossipkit.tests.swim;
 
-import java.util.function.BiConsumer;
-import gossipkit.tests.swim.harness.Actions;
-import java.util.Optional;
-import java.util.stream.Stream;
-import gossipkit.sim.ProtocolCrash;
-import gossipkit.tests.SharedRuns;
-import java.util.EnumSet;
-import java.util.Set;
-import java.util.List;
-import gossipkit.swim.GossipConfig;
 import static gossipkit.tests.swim.harness.Demands.demandNoSymptom;
+
+import gossipkit.sim.ProtocolCrash;
+import gossipkit.swim.GossipConfig;
+import gossipkit.tests.SharedRuns;
+import gossipkit.tests.swim.harness.Actions;
+import java.util.EnumSet;
 import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
- * Classic mistakes D and E: an amount that grows with the cluster. If a {@link CallTour} of a large cluster finds too
- * much, two smaller clusters tell growth from a limit that is only too high.
+ * Classic mistakes D and E: an amount that grows with the cluster. If a {@link CallTour} finds too much, tours of
+ * other sizes tell growth from a limit that is only too high.
  */
 enum Growth {
     /** Mistake D. */
@@ -23,14 +25,15 @@ enum Growth {
         @Override
         int amount(Actions actions) {
             // A few messages for each of many changes at once are no wider fanout.
-            long changes = actions.changes().stream().filter(change -> change.oldState().isPresent()).count();
+            long changes = actions.changes().stream()
+                    .filter(change -> change.oldState().isPresent())
+                    .count();
             return changes > 3 ? 0 : actions.sends().size();
         }
 
-        /** More with a wide fanout, since there the smaller clusters run out of news, and would hide a fixed excess. */
         @Override
         int tolerated(GossipConfig config) {
-            return config.fanout() * config.fanout() + config.indirectProbes() + 1;
+            return config.fanout() + config.indirectProbes() + 1;
         }
     },
     /** Mistake E. */
@@ -53,17 +56,14 @@ enum Growth {
     private static final int FEW = 36;
     private static final int MANY = 260;
 
-    private record Tour(GossipConfig config, int others, int calmPeriods) {}
+    /** @param drains whether it has a calm period for each member, which empties the queue under the default settings */
+    private record Tour(GossipConfig config, int others, boolean drains) {}
 
-    /**
-     * The first finds a flood before it reaches the step limit. Under the lowest settings, slow growth stands out. Under
-     * high ones, the queue runs empty.
-     */
+    /** Under the lowest settings, slow growth stands out, and a large cluster costs least. */
     private static final List<Tour> TOURS = List.of(
-            new Tour(GossipConfig.defaults(), 80, 0),
- new Tour(GossipConfig.defaults(), MANY, 0),
-            new Tour(GossipConfig.defaults().withFanout(1).withIndirectProbes(1).withMaxPiggyback(1), MANY, 100),
-            new Tour(GossipConfig.defaults().withFanout(5).withMaxPiggyback(30), MANY, 40));
+            new Tour(GossipConfig.defaults(), 80, true),
+            new Tour(GossipConfig.defaults().withFanout(4).withIndirectProbes(2).withMaxPiggyback(2), 80, false),
+            new Tour(GossipConfig.defaults().withFanout(1).withIndirectProbes(1).withMaxPiggyback(1), MANY, false));
 
     private final String clause;
     private final String unit;
@@ -85,12 +85,15 @@ enum Growth {
         }
     }
 
-    /** Returns the amounts that were too high in the large cluster. */
+    /** Returns the amounts that were too high. */
     private Set<Growth> judge(Tour tour) {
         Set<Growth> tooHigh = EnumSet.noneOf(Growth.class);
-        Optional<ProtocolCrash> crash = play(tour, tour.others(), (call, actions) -> Stream.of(values())
-                .filter(one -> one.amount(actions) > one.tolerated(tour.config()))
-                .forEach(tooHigh::add));
+        Optional<ProtocolCrash> crash = play(
+                tour,
+                tour.others(),
+                (call, actions) -> Stream.of(values())
+                        .filter(one -> one.amount(actions) > one.tolerated(tour.config()))
+                        .forEach(tooHigh::add));
         if (tooHigh.contains(this)) {
             compareSizes(tour);
         }
@@ -106,12 +109,18 @@ enum Growth {
         int ofMiddle = largest(tour, middleSize);
         // A fifth more may be chance: random draws repeat a member more often among few.
         int limit = Math.max(tolerated(tour.config()), Math.max(ofFew + ofFew / 5, ofMiddle));
-        play(tour, tour.others(), (call, actions) -> demandNoSymptom(
-                clause,
-                amount(actions) > limit,
-                "a number of " + unit + " that does not grow with the cluster",
-                amount(actions) + " " + unit + " after " + call + ", in a run that began with " + tour.others()
-                        + " other members; at most " + ofFew + " in the same run with " + FEW));
+        // The smaller size first: among many, a flood may reach the step limit before it can be counted.
+        for (int others : new TreeSet<>(List.of(tour.others(), MANY))) {
+            play(
+                    tour,
+                    others,
+                    (call, actions) -> demandNoSymptom(
+                            clause,
+                            amount(actions) > limit,
+                            "a number of " + unit + " that does not grow with the cluster",
+                            amount(actions) + " " + unit + " after " + call + ", in a run that began with " + others
+                                    + " other members; at most " + ofFew + " in the same run with " + FEW));
+        }
     }
 
     private int largest(Tour tour, int others) {
@@ -121,6 +130,6 @@ enum Growth {
     }
 
     private static Optional<ProtocolCrash> play(Tour tour, int others, BiConsumer<String, Actions> observer) {
-        return new CallTour(tour.config(), others, observer).play(tour.calmPeriods());
+        return new CallTour(tour.config(), others, observer).play(tour.drains() ? others : 0);
     }
 }

@@ -2,11 +2,13 @@ package gossipkit.tests.swim;
 
 import static gossipkit.tests.swim.harness.Scenario.CRASHES;
 import static gossipkit.tests.swim.harness.Scenario.CUTS;
+import static gossipkit.tests.swim.harness.Scenario.FAST;
 import static gossipkit.tests.swim.harness.Scenario.IDLE;
 import static gossipkit.tests.swim.harness.Scenario.LEAVE;
 import static gossipkit.tests.swim.harness.Scenario.METADATA;
 import static gossipkit.tests.swim.harness.Scenario.PAUSES;
 import static gossipkit.tests.swim.harness.Scenario.RESTARTS;
+import static gossipkit.tests.swim.harness.Scenario.SLOW;
 import static gossipkit.tests.swim.harness.Scenario.demandNo;
 
 import gossipkit.swim.GossipConfig;
@@ -38,24 +40,25 @@ public class Guarantees {
             falseAlarm = Joins.FALSE_ALARM)
     void everyJoinIsNoticedWithMetadataPropagation() {
         Joins.demandCompleteViews(2, GossipConfig.defaults().withMaxPiggyback(3));
+        demandNo(Harm.STALE_METADATA, METADATA);
     }
 
     @Example
     @Check(rules = {})
     void everyCrashIsNoticed() {
-        demandNo(Harm.MISSED_CRASH, CRASHES, RESTARTS);
+        demandNo(Harm.MISSED_CRASH, CRASHES, RESTARTS, SLOW);
     }
 
     @Example
     @Check(rules = {})
     void falseSuspicionsAreRare() {
-        demandNo(Harm.FALSE_SUSPICIONS, CUTS);
+        demandNo(Harm.FALSE_SUSPICIONS, CUTS, SLOW, FAST);
     }
 
     @Example
     @Check(rules = {})
     void noRunningMemberIsDeclaredDead() {
-        demandNo(Harm.FALSE_DEATH, PAUSES, CUTS, CRASHES, RESTARTS);
+        demandNo(Harm.FALSE_DEATH, PAUSES, CUTS, CRASHES, RESTARTS, SLOW, FAST);
     }
 
     @Example
@@ -73,7 +76,7 @@ public class Guarantees {
     @Example
     @Check(rules = {})
     void aRestartedMemberComesBack() {
-        demandNo(Harm.EXCLUSION, RESTARTS);
+        demandNo(Harm.EXCLUSION, RESTARTS, SLOW);
     }
 
     @Example
@@ -85,7 +88,7 @@ public class Guarantees {
     @Example
     @Check(rules = {})
     void theClusterFallsQuiet() {
-        demandNo(Harm.NOISE, PAUSES, CRASHES, RESTARTS);
+        demandNo(Harm.NOISE, PAUSES, CRASHES, RESTARTS, SLOW);
     }
 
     @Example

@@ -83,11 +83,13 @@ public class IndirectProbeChecks {
     @Example
     @Check(rules = "P4")
     void nobodyIsSuspectedWithoutRelays() {
-        FailedProbes.play(TASK, probe -> demandNoSymptom(
-                "P4.relays-are-asked",
-                probe.hadCandidate() && !probe.askedRelay(),
-                "PingReqs for " + probe.target() + " before it is suspected",
-                "no PingReq to a relay, and " + probe.target() + " " + probe.state()));
+        FailedProbes.play(
+                TASK,
+                probe -> demandNoSymptom(
+                        "P4.relays-are-asked",
+                        probe.hadCandidate() && !probe.askedRelay(),
+                        "PingReqs for " + probe.target() + " before it is suspected",
+                        "no PingReq to a relay, and " + probe.target() + " " + probe.state()));
     }
 
     @Property(tries = 20)

@@ -1,6 +1,5 @@
 package gossipkit.tests.swim;
 
-import net.jqwik.api.Example;
 import static gossipkit.tests.swim.harness.Demands.demand;
 import static gossipkit.tests.swim.harness.Demands.demandNoSymptom;
 
@@ -23,6 +22,7 @@ import gossipkit.tests.swim.history.Scene;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -226,12 +226,17 @@ public class SuspicionTimeoutChecks {
     @Example
     @Check(rules = "T1")
     void noFailedProbeSkipsTheSuspicion() {
-        FailedProbes.play(TASK, probe -> demandNoSymptom(
-                "T1",
-                probe.state() == MemberState.DEAD && probe.actions().changes().stream()
-                        .noneMatch(change -> change.member().equals(probe.target().id()) && change.newState() == MemberState.SUSPECT),
-                probe.target() + " SUSPECT after a Ping without an Ack",
-                probe.target() + " DEAD, and no report of a suspicion"));
+        FailedProbes.play(
+                TASK,
+                probe -> demandNoSymptom(
+                        "T1",
+                        probe.state() == MemberState.DEAD
+                                && probe.actions().changes().stream()
+                                        .noneMatch(change -> change.member()
+                                                        .equals(probe.target().id())
+                                                && change.newState() == MemberState.SUSPECT),
+                        probe.target() + " SUSPECT after a Ping without an Ack",
+                        probe.target() + " DEAD, and no report of a suspicion"));
     }
 
     @Property(tries = Histories.COUNT)

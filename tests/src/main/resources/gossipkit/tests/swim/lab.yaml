@@ -142,7 +142,7 @@ exercise:
     M1.greater-claim-wins:
       says: a claim with a greater (incarnation, state) replaces the entry in the view; ALIVE < SUSPECT < DEAD < LEFT
       hints:
-        - Your merge did not store a claim that wins. Look at how it compares two claims, and whether it reaches this
+        - Does your merge store a claim that wins? Look at how it compares two claims, and whether it reaches this
           update of this kind of message.
         - Compare the incarnations first, as long values, and then the states. Look for a return that skips updates
           (M1).
@@ -150,8 +150,8 @@ exercise:
     M1.other-claim-loses:
       says: a claim whose (incarnation, state) is not greater does not replace the entry in the view
       hints:
-        - Your merge stored a claim that does not win. Look at how it compares the incarnation and the state of two
-          claims.
+        - Can your merge store a claim that does not win? Look at how it compares the incarnation and the state of
+          two claims.
         - No state wins at a lower incarnation. At the same incarnation, ALIVE < SUSPECT < DEAD < LEFT (M1).
         - Store a claim about a known member only if claim.supersedes(held.toUpdate()).
     M1.stored-as-claimed:
@@ -159,8 +159,7 @@ exercise:
       hints:
         - Look at the entry that handleMessage stores. Does it take both the state and the incarnation from the winning
           claim?
-        - The view has a pair that no claim of this message has. Look for a field that is kept, raised or converted (M1,
-          M2).
+        - Look for a field that is kept, raised or converted (M1, M2).
         - Build the new Member from the id, state, incarnation, address and metadata of the winning claim, and change no
           other entry.
     M1.views-converge:
@@ -210,7 +209,7 @@ exercise:
       says: a claim that wins is queued, and so is a change that the member makes itself
       hints:
         - >-
-          No tick has sent this update. Find the call that put it into the view: does that code also put it into the
+          Find the call that put this update into the view: does that code also put it into the
           queue?
         - Check the merge for each kind of message and claim, and your own changes to SUSPECT and DEAD (M4).
         - Store and queue in one method, and use it for every change. Leave out only a member that was DEAD or LEFT when
@@ -234,7 +233,7 @@ exercise:
     M4.reported-once:
       says: each change of state is reported only once
       hints:
-        - Which two places add a MembershipChange for this change? Or is one list of actions added twice?
+        - Do two places add a MembershipChange for this change? Or is one list of actions added twice?
         - Check the merge, the code that calls it, and how the returned list is put together (M4).
         - "Report a change in one place only: where you store it."
     M4.no-other-report:
@@ -302,7 +301,7 @@ exercise:
       says: a member refutes a claim that it is SUSPECT, DEAD or LEFT at its own incarnation or a higher one
       hints:
         - >-
-          Your incarnation did not change. Look at the condition under which a claim about yourself is refuted: which
+          Look at the condition under which a claim about yourself is refuted: which
           states, incarnations and messages pass it?
         - Check the comparison with your own incarnation, the test for your own id, and that all updates are merged
           (S1).
@@ -447,7 +446,7 @@ exercise:
       hints:
         - Look at what tick does at the end of its list. Does it shuffle the list that it then uses, with the given
           random?
-        - The order is the same in every pass, so no new random numbers reach it (P1).
+        - Do new random numbers reach the shuffle in each pass (P1)?
         - When a pass ends, shuffle the list with random before you take the first member.
     P1.no-other-ping:
       says: a member sends a Ping only in a tick, or as the relay of a PingReq
@@ -505,8 +504,8 @@ exercise:
     P4.relays-are-asked:
       says: at probeTimeout without a valid Ack, the member sends PingReqs, and does not suspect the target yet
       hints:
-        - No PingReq was sent. Does tick schedule a timer of probeTimeout, and which condition keeps handleTimer from
-          asking the relays?
+        - Does tick schedule a timer of probeTimeout? Which condition can keep handleTimer from sending PingReqs, and
+          to whom do they go?
         - Check that the probe is still open then, that a SUSPECT target counts too, and how you find candidates (P4).
         - Schedule probeTimeout with each Ping. When it fires and the probe is open, send PingReqs to ALIVE others, and
           keep the probe open.
@@ -556,7 +555,7 @@ exercise:
       says: the relays are a random choice among all candidates
       hints:
         - Look at how handleTimer picks its relays. Does it use random before it cuts the list?
-        - Some members are never asked, whatever the random numbers are (P4).
+        - Each candidate must have a chance to be asked (P4).
         - Shuffle all candidates with random, and then take the first indirectProbes of them.
     P4.broken-link-is-bridged:
       says: nobody is suspected when only the link between two members is broken, since relays answer
@@ -638,7 +637,7 @@ exercise:
       says: a probe goes on after an Ack that has another seq or another from
       hints:
         - >-
-          The probe did not go on after an Ack that does not fit it. If it goes on when no Ack comes at all, look at
+          If the probe goes on when no Ack comes at all, look at
           handleMessage for an Ack: does it compare both seq and from?
         - Check that a probe is removed only after both comparisons (P6). If so, look at the timers of the probe (P4,
           P5).
@@ -851,7 +850,7 @@ exercise:
     G1.one-update-per-member:
       says: a message has at most one update about each member
       hints:
-        - Which two places put an update about this member into the message? Look at the compulsory claim and the queue,
+        - Do two places put an update about this member into the message? Look at the compulsory claim and the queue,
           and at duplicates in the queue.
         - A claim that you add for its receiver, or about yourself, may also be queued (G1, G2).
         - Collect the updates of a message in a map by member id, and keep only one entry for each member in the queue.
@@ -883,8 +882,8 @@ exercise:
     G2.often-enough:
       says: an update stays queued until it has been sent 3 x L(n) times
       hints:
-        - This update left the queue too early, or never got into it. Look at where it is queued, where its counter goes
-          up, and where it is removed.
+        - Does this update get into the queue, and stay there long enough? Look at where it is queued, where its
+          counter goes up, and where it is removed.
         - Check the limit, updates that do not fit into a message, messages that are not sent, and the count of a newer
           claim (G2).
         - Each new claim starts at 0. Add 1 only for a message that is sent with it. Remove it at 3 x L(n), with L(n) =
@@ -908,7 +907,7 @@ exercise:
         else
       hints:
         - Look at the updates of the Ping that tick builds. Does it take any from the queue?
-        - This update was in the queue, because a later message carries it. The Ping had room for it (G2).
+        - A Ping that has room must take updates from the queue (G2).
         - Put the compulsory claims into each Ping, and then add queued updates, up to maxPiggyback.
     G2.news-spreads:
       says: new metadata reaches nearly all members of a cluster
@@ -953,12 +952,12 @@ exercise:
       says: the receivers of a tick's Gossip are a random choice among all candidates
       hints:
         - Look at how tick picks the receivers of its Gossip. Does it use random before it cuts the list?
-        - Some members never get Gossip, whatever the random numbers are (G3).
+        - Each candidate must have a chance to get Gossip (G3).
         - In each tick, shuffle all candidates with random, and then take the first ones.
     G3.news-is-sent:
       says: a member passes on what it has learned, with the Ping and the Gossip of its ticks
       hints:
-        - No message has updates. Does your merge queue the winning claims, and does tick send them with its Ping and
+        - Does your merge queue the winning claims, and does tick send them with its Ping and
           with Gossip?
         - Look at where the queue is filled (M4), and where it is read (G2, G3).
         - Queue each winning claim. In tick, put queued updates into the Ping, and send Gossip while more are queued.
@@ -1001,7 +1000,7 @@ exercise:
       hints:
         - Look at how the call that is named above picks the receivers of its Gossip. Does it use random before it cuts
           the list?
-        - Some members never get Gossip, whatever the random numbers are (G4).
+        - Each candidate must have a chance to get Gossip (G4).
         - For each announcement, shuffle all candidates with random, and then take the first ones.
     G4.news-arrives:
       says: in a cluster of three, the new metadata of a member reaches both others at once
@@ -1032,7 +1031,7 @@ exercise:
     G5.one-message-per-address:
       says: one call sends at most one message to each address
       hints:
-        - Which two places send a message to this address in the last call? Look at whether the Gossip leaves out who
+        - Do two places send a message to this address in the last call? Look at whether the Gossip leaves out who
           gets another message.
         - The pinged member gets no Gossip in that tick. An answer carries the refutation, so its receiver gets no
           Gossip (G5, S2).
@@ -1538,8 +1537,9 @@ guarantees:
     dependsOn: [J1.each-seed-once, J2, M1.new-member-is-stored, M4.winner-is-queued, G1.sync-has-own-claim,
       G1.sync-has-whole-view, G2.news-spreads]
     hints:
-      - All members ask node1 for its view. How does an early member hear of one that asks later?
+      - How does a member hear of one that joins later, and of what that one says about itself?
       - Follow the claim of a newcomer from its SyncRequest (J1, J2) into your queue (M4), and into your Pings (G2).
+        From task 8 on, follow its metadata too (K1, M2, S1).
       - Merge the updates of every message, and queue each claim that wins. Pings carry what is queued, and an update
         stays queued until it has been sent 3 x L(n) times.
   every-crash-is-noticed:
@@ -1551,42 +1551,44 @@ guarantees:
       - Follow it from a Ping (P1) to the suspicion (P5), and from the timer (T2) to the death (T3). Then look for an
         old claim that brings it back (M1).
       - Ping every member in turn, and suspect one that is silent for a period. Each suspicion gets one timer, which
-        makes the suspect DEAD. Only a higher incarnation makes it ALIVE again.
+        makes the suspect DEAD. Only a higher incarnation makes it ALIVE again. Reports (M4) and queries (V1) follow
+        the view.
   false-suspicions-are-rare:
     says: lost messages rarely make a running member a suspect
     dependsOn: [P4.relays-are-asked, P4.broken-link-is-bridged, P5.not-too-early, P5.only-after-failed-probe,
       P5.no-suspect-without-loss, P6.ack-ends-probe, P6.ack-after-timeout, P7.relay-does-not-probe]
     hints:
-      - On two links, each Ping or its Ack is lost. Which other way can the answer take, and how long do you wait?
+      - When a link loses a Ping or its Ack, which other way can the answer take, and how long do you wait?
       - Follow a probe from probeTimeout (P4) through a relay (P7) to the forwarded Ack (P6). When do you suspect (P5)?
       - At probeTimeout, ask the relays and keep the probe open. One Ack through any relay ends it. Suspect the target
-        only if no valid Ack has come after a whole probeInterval.
+        only if no valid Ack has come after a whole probeInterval. Read the times from config, and report the end of a
+        suspicion too (M4).
   no-running-member-is-declared-dead:
     says: no running member is declared dead
     with: [metadata_propagation, leave]
     dependsOn: [T1, T3.not-too-early, T3.timer-of-one-suspicion, T3.no-death-without-loss, M6.only-dead-or-left,
       S1.paused-member-comes-back, S1.refutation-reaches-all, S6]
     hints:
-      - A member that pauses is suspected. How long does it have to refute, and who hears the refutation?
+      - Why was that member taken for dead? If it was a suspect, how long did it have to refute, and who heard that?
       - Follow the suspicion (T1, T2) to the suspect (T6), and its refutation (S1) to all others (M1, G2). What does the
         old timer do then (T3)?
       - Wait the whole time of T2. The suspect raises its incarnation, and everybody passes that on. A timer makes a
-        member DEAD only if it is still SUSPECT at that incarnation.
+        member DEAD only if it is still SUSPECT at that incarnation. A member that leaves is LEFT, not DEAD (L1).
   a-restarted-member-comes-back:
     says: a member that restarts is taken back
     with: [leave]
     dependsOn: [L3, S4.restart-raises-incarnation]
     hints:
-      - The new process starts at incarnation 0, and the others hold it DEAD. How does it learn that, and what wins?
+      - The new process starts at incarnation 0, and the others may remember the old one. Which claim wins, and how?
       - Look at the Sync that answers it (J2, T7), at its refutation (S1), and at how the others merge that (M1, L3).
-      - The Sync tells the member that it is DEAD. It refutes that like a suspicion, and ALIVE at the higher incarnation
-        replaces DEAD in every view.
+      - The Sync tells the member its old claim. It refutes that like a suspicion, and ALIVE at the higher incarnation
+        replaces it in every view. Reports (M4) and queries (V1) follow the view.
   the-cluster-falls-quiet:
     says: when nothing happens, the cluster falls quiet
     with: [metadata_propagation, leave, fanout_limit]
     dependsOn: [G6, T3.crash-is-noticed, L3]
     hints:
-      - Look at the end of the run. Which change or which message comes again and again, and what causes it?
+      - Look at the end of the run. Which change or which message still comes, and what causes it?
       - An old claim must cause nothing, about another member (M3) or about you (S3, S4). An Ack ends its probe (P6).
       - Queue and report only a claim that wins. Raise your incarnation only against a wrong claim. From task 8 on,
         retire each update after 3 x L(n) sends.

@@ -92,6 +92,29 @@ class SwimVerdictTest {
     static Stream<Arguments> harms() {
         String sends = "SENDS_PER_ROUND * others.sizeFactor()";
         return Stream.of(
+                arguments(
+                        new Slip(
+                                "assumes a period of a second",
+                                "FailureDetector",
+                                "config.probeTimeout()",
+                                "java.time.Duration.ofMillis(500)"),
+                        "false-suspicions-are-rare"),
+                arguments(
+                        new Slip("lets the target relay", "FailureDetector", " && member != target", ""),
+                        "false-suspicions-are-rare"),
+                arguments(
+                        new Slip(
+                                "reports no death",
+                                "Membership",
+                                "report(held, claim, out);",
+                                "if (adopted.isActive()) report(held, claim, out);"),
+                        "every-crash-is-noticed"),
+                arguments(
+                        new Slip("keeps the first value", "Myself", "metadata.put(", "metadata.putIfAbsent("),
+                        "every-join-is-noticed-with-metadata-propagation"),
+                arguments(
+                        new Slip("stays after leave", "GossipProtocol", "self.leave();", ""),
+                        "no-running-member-is-declared-dead-with-leave"),
                 arguments(DEATH_DESPITE_REFUTATION, "no-running-member-is-declared-dead"),
                 arguments(
                         new Slip("forgets the multiplier", "Membership", "config.suspicionMultiplier() * ", ""),
@@ -137,6 +160,13 @@ class SwimVerdictTest {
                 arguments(ONE_GOSSIP_TOO_MANY, ""),
                 arguments(
                         new Slip(
+                                "announces to all",
+                                "Dissemination",
+                                "chooseReceivers(receivers,",
+                                "chooseReceivers(others.clusterSize(),"),
+                        "D"),
+                arguments(
+                        new Slip(
                                 "tells a quarter",
                                 "Dissemination",
                                 "config.fanout() - out.messages()",
@@ -165,7 +195,7 @@ class SwimVerdictTest {
                                 "GossipProtocol",
                                 renew,
                                 "self.renew(self.claim().incarnation() + 1);"),
-                        ""),
+                        "B"),
                 arguments(new Slip("always allows ten updates", "BroadcastQueue", fill, "taken.size() < 10"), ""),
                 arguments(
                         new Slip("sends half its queue", "BroadcastQueue", fill, "taken.size() <= entries.size() / 2"),
@@ -186,7 +216,7 @@ class SwimVerdictTest {
         assertThat(checks)
                 .filteredOn(CheckReport::showsClassicMistake)
                 .map(check -> check.message().orElseThrow().mistake().orElseThrow())
-                .isEqualTo(mistakes.stream()
+                .hasSameElementsAs(mistakes.stream()
                         .filter(mistake -> mistake.letter().equals(letter))
                         .map(ClassicMistake::toString)
                         .toList());

@@ -1,17 +1,17 @@
 package gossipkit.grading.endtoend.oracle;
 
-import java.util.List;
-import gossipkit.swim.MemberId;
-import gossipkit.swim.Member;
-import java.util.TreeMap;
-import gossipkit.swim.MembershipProtocol;
-import java.util.Optional;
-import java.util.Map;
-import gossipkit.swim.MemberState;
-import gossipkit.swim.GossipAction;
-import java.util.TreeSet;
-import java.util.Set;
 import gossipkit.sim.SwimInvariant;
+import gossipkit.swim.GossipAction;
+import gossipkit.swim.Member;
+import gossipkit.swim.MemberId;
+import gossipkit.swim.MemberState;
+import gossipkit.swim.MembershipProtocol;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** What the applications above the members of a {@link SwimOracle} see, in reported changes and in queries. */
 final class SwimApplications implements SwimInvariant {
@@ -34,8 +34,10 @@ final class SwimApplications implements SwimInvariant {
                 messages++;
             } else if (action instanceof GossipAction.MembershipChange change) {
                 reportsOf(step.member()).put(change.member(), change.newState());
-                boolean alarm = change.newState() == MemberState.DEAD || calm && change.newState() == MemberState.SUSPECT;
-                require(!alarm || excused.contains(change.member()),
+                boolean alarm =
+                        change.newState() == MemberState.DEAD || calm && change.newState() == MemberState.SUSPECT;
+                require(
+                        !alarm || excused.contains(change.member()),
                         step.member() + " reports the running " + change.member() + " " + change.newState());
             }
         }
@@ -62,9 +64,12 @@ final class SwimApplications implements SwimInvariant {
     }
 
     void requireGone(MemberId observer, MembershipProtocol protocol, MemberId gone) {
-        require(protocol.allMembers().stream().noneMatch(one -> one.id().equals(gone) && isActive(one.state())),
+        require(
+                protocol.allMembers().stream().noneMatch(one -> one.id().equals(gone) && isActive(one.state())),
                 observer + " still has " + gone + " in its view");
-        require(!protocol.isAlive(gone) && !aliveIds(protocol).contains(gone), observer + " answers that " + gone + " is alive");
+        require(
+                !protocol.isAlive(gone) && !aliveIds(protocol).contains(gone),
+                observer + " answers that " + gone + " is alive");
         require(!isActive(reportsOf(observer).get(gone)), observer + " has not reported that " + gone + " is gone");
     }
 
@@ -72,8 +77,12 @@ final class SwimApplications implements SwimInvariant {
         List<MemberId> alive = aliveIds(protocol);
         for (MemberId other : all) {
             if (!other.equals(observer)) {
-                require(alive.contains(other) && protocol.isAlive(other), observer + " answers that " + other + " is not alive");
-                require(reportsOf(observer).get(other) == MemberState.ALIVE, observer + " has not reported that " + other + " is alive");
+                require(
+                        alive.contains(other) && protocol.isAlive(other),
+                        observer + " answers that " + other + " is not alive");
+                require(
+                        reportsOf(observer).get(other) == MemberState.ALIVE,
+                        observer + " has not reported that " + other + " is alive");
             }
         }
     }

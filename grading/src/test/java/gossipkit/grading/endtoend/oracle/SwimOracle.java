@@ -1,22 +1,23 @@
 package gossipkit.grading.endtoend.oracle;
 
-import java.util.stream.IntStream;
-import gossipkit.sim.SimulationSettings;
-import gossipkit.swim.MembershipProtocol;
-import java.util.Optional;
-import java.util.SplittableRandom;
-import java.util.Collections;
 import gossipkit.sim.Simulation;
-import java.util.List;
-import java.util.TreeMap;
-import java.util.Random;
-import gossipkit.swim.MemberId;
+import gossipkit.sim.SimulationSettings;
 import gossipkit.swim.GossipConfig;
-import java.util.Map;
-import java.util.ArrayList;
-import java.time.InstantSource;
+import gossipkit.swim.MemberId;
+import gossipkit.swim.MembershipProtocol;
 import gossipkit.tests.Subject;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
 /** A cluster with random settings lives through faults in random order, and must know its members after each. */
 final class SwimOracle implements OutcomeOracle {
 
@@ -31,8 +32,16 @@ final class SwimOracle implements OutcomeOracle {
     public Optional<String> findHarm(long seed, boolean laterTasks) {
         start(seed);
         Map<String, Runnable> episodes = new TreeMap<>(Map.of(
-                "crashes", this::crashes, "a quick restart", this::quickRestart, "pauses", this::pauses,
-                "loss", this::loss, "a bad link", this::badLink));
+                "crashes",
+                this::crashes,
+                "a quick restart",
+                this::quickRestart,
+                "pauses",
+                this::pauses,
+                "loss",
+                this::loss,
+                "a bad link",
+                this::badLink));
         if (laterTasks) {
             episodes.put("metadata", this::metadata);
             episodes.put("a leave", this::leave);
@@ -45,7 +54,8 @@ final class SwimOracle implements OutcomeOracle {
             episodes.get(episode).run();
             settle();
             if (applications.firstHarm().isPresent()) {
-                return Optional.of(applications.firstHarm().get() + ", after " + episode + "; " + size + " members, " + config);
+                return Optional.of(
+                        applications.firstHarm().get() + ", after " + episode + "; " + size + " members, " + config);
             }
         }
         return Optional.empty();
@@ -59,8 +69,14 @@ final class SwimOracle implements OutcomeOracle {
         int timeout = period * random.nextInt(2, 8) / 10;
         // A refutation has the time to reach everybody, even if only Pings carry it.
         int multiplier = settlingPeriods * period / timeout / 2;
-        config = new GossipConfig(Duration.ofMillis(period), Duration.ofMillis(timeout), random.nextInt(1, 5), multiplier,
-                random.nextInt(2, 5), random.nextInt(3, 11), Duration.ofMillis(4L * settlingPeriods * period));
+        config = new GossipConfig(
+                Duration.ofMillis(period),
+                Duration.ofMillis(timeout),
+                random.nextInt(1, 5),
+                multiplier,
+                random.nextInt(2, 5),
+                random.nextInt(3, 11),
+                Duration.ofMillis(4L * settlingPeriods * period));
         int latencyMax = Math.min(timeout / 2, (period - timeout) / 4) - 1;
         SimulationSettings settings = SimulationSettings.of(size, seed)
                 .withConfig(config)
@@ -70,9 +86,15 @@ final class SwimOracle implements OutcomeOracle {
                 .withEventBudget(300_000);
         applications = new SwimApplications();
         cluster = new Simulation(
-                (id, address, own, dice, clock) -> Subject.make(MembershipProtocol.class, id, address, own, dice,
+                (id, address, own, dice, clock) -> Subject.make(
+                        MembershipProtocol.class,
+                        id,
+                        address,
+                        own,
+                        dice,
                         InstantSource.offset(clock, Duration.ofSeconds(random.nextInt(100_000)))),
-                settings, List.of(applications));
+                settings,
+                List.of(applications));
     }
 
     private void joins() {
@@ -81,7 +103,9 @@ final class SwimOracle implements OutcomeOracle {
             run(random.nextInt(1, 3));
         }
         run(settlingPeriods);
-        int missing = running().stream().mapToInt(node -> size - cluster.node(node).allMembers().size()).sum();
+        int missing = running().stream()
+                .mapToInt(node -> size - cluster.node(node).allMembers().size())
+                .sum();
         applications.require(missing < size, missing + " entries are missing in the views");
     }
 
@@ -145,7 +169,9 @@ final class SwimOracle implements OutcomeOracle {
         run(settlingPeriods);
         for (int node : running()) {
             Optional<Map<String, String>> seen = cluster.node(node).metadata(cluster.id(writer));
-            applications.require(seen.equals(Optional.of(Map.of("role", "leader", "zone", "a"))), "node" + node + " sees the metadata " + seen);
+            applications.require(
+                    seen.equals(Optional.of(Map.of("role", "leader", "zone", "a"))),
+                    "node" + node + " sees the metadata " + seen);
         }
     }
 

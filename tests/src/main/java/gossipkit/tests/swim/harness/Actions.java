@@ -1,7 +1,6 @@
 package gossipkit.tests.swim.harness;
 
 import gossipkit.sim.ProtocolCrash;
-import java.util.function.Supplier;
 import gossipkit.swim.GossipAction;
 import gossipkit.swim.GossipAction.MembershipChange;
 import gossipkit.swim.GossipAction.ScheduleTimer;
@@ -15,6 +14,7 @@ import gossipkit.swim.MemberUpdate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**

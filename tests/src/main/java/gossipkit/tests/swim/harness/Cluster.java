@@ -299,8 +299,12 @@ public final class Cluster {
     }
 
     List<Member> members(int viewer) {
+        return ask(viewer, "allMembers()", protocol -> List.copyOf(protocol.allMembers()));
+    }
+
+    <T> T ask(int viewer, String text, Function<MembershipProtocol, T> query) {
         MembershipProtocol protocol = simulation.node(viewer);
-        return Guard.call(simulation.name(viewer), "allMembers()", () -> List.copyOf(protocol.allMembers()));
+        return Guard.call(simulation.name(viewer), text, () -> query.apply(protocol));
     }
 
     private <T> T guarded(Supplier<T> part) {

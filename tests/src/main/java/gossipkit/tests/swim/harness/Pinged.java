@@ -1,6 +1,5 @@
 package gossipkit.tests.swim.harness;
 
-import java.util.stream.Stream;
 import static gossipkit.tests.swim.harness.Demands.demand;
 
 import gossipkit.swim.GossipAction.Send;
@@ -9,6 +8,7 @@ import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.tests.RuleBroken;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The one Ping that some actions hold.
@@ -39,7 +39,8 @@ public record Pinged(Peer target, long seq) {
     /** Each Ping to one of the peers. */
     public static Stream<Pinged> all(Actions actions) {
         return actions.sends(Ping.class).stream()
-                .flatMap(send -> Peer.at(send.to()).map(peer -> new Pinged(peer, ((Ping) send.message()).seq())).stream());
+                .flatMap(send ->
+                        Peer.at(send.to()).map(peer -> new Pinged(peer, ((Ping) send.message()).seq())).stream());
     }
 
     /** The Ack that answers it. */

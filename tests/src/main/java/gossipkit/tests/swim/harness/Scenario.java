@@ -19,6 +19,10 @@ public enum Scenario {
     PAUSES(4, ScenarioScripts::pauses),
     /** A member crashes and restarts twice. */
     RESTARTS(4, ScenarioScripts::restarts),
+    /** A long period, and a network that is as slow as the settings allow, and duplicates messages. */
+    SLOW(3, steps -> new ThreeMembers(steps).refutationsCutCrashAndRestart()),
+    /** A period of less than a second. */
+    FAST(3, steps -> new ThreeMembers(steps).refutationsAndCut()),
     /** Task 8: a member changes its metadata, and pauses. */
     METADATA(3, ScenarioScripts::metadata),
     /** Task 9: a member leaves, and restarts. */
@@ -41,7 +45,9 @@ public enum Scenario {
         /** A restarted member is not part of the cluster again. */
         EXCLUSION,
         /** Long after the last fault, the cluster is still busy. */
-        NOISE
+        NOISE,
+        /** The others do not know what a member says about itself. */
+        STALE_METADATA
     }
 
     private final int members;
@@ -66,6 +72,23 @@ public enum Scenario {
     /** Without latency, no pause falls between a Ping and its Ack, after which a correct class may suspect anybody. */
     private SimulationSettings settings() {
         SimulationSettings settings = WholeRuns.settings(name(), members).withConfig(CONFIG);
-        return this == PAUSES || this == METADATA ? settings.withLatency(Duration.ZERO, Duration.ZERO) : settings;
+        return switch (this) {
+            case PAUSES, METADATA -> settings.withLatency(Duration.ZERO, Duration.ZERO);
+            case SLOW ->
+                settings.withConfig(frugal(2000, 700, 20))
+                        .withLatency(Duration.ofMillis(260), Duration.ofMillis(320))
+                        .withDuplication(0.2);
+            case FAST -> settings.withConfig(frugal(400, 100, 50));
+            default -> settings;
+        };
+    }
+
+    private static GossipConfig frugal(int intervalMillis, int timeoutMillis, int multiplier) {
+        return CONFIG.withProbeTimeout(Duration.ofMillis(timeoutMillis))
+                .withProbeInterval(Duration.ofMillis(intervalMillis))
+                .withSuspicionMultiplier(multiplier)
+                .withIndirectProbes(1)
+                .withFanout(2)
+                .withMaxPiggyback(3);
     }
 }

@@ -1,17 +1,16 @@
 package gossipkit.tests.swim.harness;
 
 import gossipkit.sim.Simulation;
-import gossipkit.swim.Member;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
-import gossipkit.swim.MembershipProtocol;
 import gossipkit.tests.swim.Active;
 import gossipkit.tests.swim.harness.Scenario.Harm;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** What happens in each {@link Scenario}, and what the cluster has to reach after each fault. */
@@ -21,7 +20,7 @@ final class ScenarioScripts {
     private static final int PATIENCE_SECONDS = 60;
 
     /** Longer than a suspicion, than the retention, and than several passes through the probe list. */
-    private static final int LONG_SECONDS = 22;
+    static final int LONG_SECONDS = 22;
 
     /** With one update in each tick, four members need 27 s to pass on what they know of each other. */
     private static final Duration DRAINED = Duration.ofSeconds(32);
@@ -47,6 +46,10 @@ final class ScenarioScripts {
         this.watched = watched;
         this.cluster = watched.cluster().runForSeconds(1);
         this.last = cluster.size();
+    }
+
+    WatchedCluster watched() {
+        return watched;
     }
 
     void crashes() {
@@ -85,14 +88,20 @@ final class ScenarioScripts {
             simulation.cut(1, 2);
             simulation.cut(3, 2);
         });
-        cluster.runForSeconds(LONG_SECONDS);
-        List<MemberId> all = watched.suspicions();
+        demandFewSuspicions(
+                LONG_SECONDS, "the messages of node1 and node3 to node2 were lost, but node4 and node5 could relay");
+    }
+
+    void demandFewSuspicions(int periods, String fault) {
+        int before = watched.suspicions().size();
+        cluster.runFor(watched.period().multipliedBy(periods));
+        List<MemberId> all = watched.suspicions().stream().skip(before).toList();
         if (all.size() > SUSPICIONS_MAX) {
             watched.blame(
                     Harm.FALSE_SUSPICIONS,
                     all.get(0),
-                    "the messages of node1 and node3 to node2 were lost, but node4 and node5 could relay. Running members were suspected "
-                            + all.size() + " times in " + LONG_SECONDS + " s (a correct solution: 0; allowed: at most "
+                    fault + ". Running members were suspected "
+                            + all.size() + " times in " + periods + " periods (a correct solution: 0; allowed: at most "
                             + SUSPICIONS_MAX + ")");
         }
     }
@@ -135,12 +144,25 @@ final class ScenarioScripts {
 
     void metadata() {
         cluster.introduceAll();
+        cluster.act(simulation -> simulation.updateMetadata(last, "zone", "a"));
         for (String role : List.of("follower", "leader")) {
             cluster.act(simulation -> simulation.updateMetadata(last, "role", role))
                     .runForSeconds(2);
         }
         pause();
         settle();
+        Map<String, String> known = cluster.ask(
+                1,
+                "metadata(" + id(last) + ")",
+                member -> member.metadata(id(last)).orElse(Map.of()));
+        if (!known.equals(Map.of("role", "leader", "zone", "a"))) {
+            watched.blame(
+                    Harm.STALE_METADATA,
+                    id(last),
+                    id(last)
+                            + " joined, set zone=a, role=follower and role=leader, and paused. But in the end, node1 has the metadata "
+                            + new TreeMap<>(known) + " for it");
+        }
         if (cluster.carriesNewsInNext(QUIET_SECONDS)) {
             watched.blame(
                     Harm.NOISE,
@@ -155,7 +177,10 @@ final class ScenarioScripts {
         watched.inject(
                 id(last) + " had called leave(), and its process still ran", simulation -> simulation.leave(last));
         cluster.runForSeconds(RETURN_SECONDS);
-        watched.crash(last);
+        watched.inject(
+                id(last) + " had called leave(), and its process ended " + RETURN_SECONDS + " s later",
+                simulation -> simulation.crash(last));
+        watched.await(PATIENCE_SECONDS, () -> unawareOf(last).isEmpty());
         restart(1);
         settle();
     }
@@ -170,7 +195,7 @@ final class ScenarioScripts {
         cluster.act(simulation -> simulation.deliver(from, to, Peer.gossip(claim)));
     }
 
-    private void crash(int node) {
+    void crash(int node) {
         watched.crash(node);
         watched.await(PATIENCE_SECONDS, () -> unawareOf(node).isEmpty());
         demand(
@@ -178,20 +203,10 @@ final class ScenarioScripts {
                 node,
                 unawareOf(node)
                         .map(belief -> id(node) + " crashed at least " + PATIENCE_SECONDS + " s ago, but " + belief));
-        int viewer = watched.running().get(0);
-        cluster.act(simulation -> {
-            MembershipProtocol member = simulation.node(viewer);
-            if (member.isAlive(id(node))
-                    || member.aliveMembers().stream().map(Member::id).anyMatch(id(node)::equals)) {
-                watched.blame(
-                        Harm.MISSED_CRASH,
-                        id(node),
-                        belief(viewer, node) + ", but its isAlive() or aliveMembers() still counts that member");
-            }
-        });
+        watched.demandApplicationsKnow(Harm.MISSED_CRASH, node);
     }
 
-    private void restart(int seed) {
+    void restart(int seed) {
         watched.restart(last);
         cluster.act(simulation -> simulation.join(last, seed));
         Supplier<Optional<String>> anyGap = () -> watched.running().stream()
@@ -204,6 +219,7 @@ final class ScenarioScripts {
                 anyGap.get()
                         .map(belief ->
                                 id(last) + " restarted and joined again " + RETURN_SECONDS + " s ago, but " + belief));
+        watched.running().forEach(node -> watched.demandApplicationsKnow(Harm.EXCLUSION, node));
     }
 
     /** Returns just before the member wakes up. */
@@ -221,7 +237,7 @@ final class ScenarioScripts {
         cluster.runFor(time);
     }
 
-    private void settle() {
+    void settle() {
         cluster.runForSeconds(LONG_SECONDS);
         demandQuiet((long) last * LOAD_MAX * QUIET_SECONDS);
     }
@@ -240,7 +256,8 @@ final class ScenarioScripts {
                     Harm.NOISE,
                     id(watched.running().get(0)),
                     when + "sent " + sent + " messages in " + QUIET_SECONDS + " s (a correct solution: "
-                            + 2 * members * QUIET_SECONDS + "; allowed: at most " + messagesMax + ")");
+                            + 2 * members * Duration.ofSeconds(QUIET_SECONDS).dividedBy(watched.period())
+                            + "; allowed: at most " + messagesMax + ")");
         }
     }
 
@@ -257,7 +274,7 @@ final class ScenarioScripts {
                 .map(viewer -> belief(viewer, node));
     }
 
-    private boolean allBelieveAlive(int node) {
+    boolean allBelieveAlive(int node) {
         return watched.running().stream()
                 .filter(viewer -> viewer != node)
                 .allMatch(viewer -> watched.belief(viewer, node).equals(Optional.of(MemberState.ALIVE)));

@@ -3,6 +3,7 @@ package gossipkit.tests.swim.harness;
 import gossipkit.sim.Simulation;
 import gossipkit.sim.SimulationSettings;
 import gossipkit.swim.GossipAction.MembershipChange;
+import gossipkit.swim.GossipConfig;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
@@ -34,17 +35,21 @@ final class WatchedCluster {
     private final Harm judged;
     private final Set<Harm> found = EnumSet.noneOf(Harm.class);
     private final Cluster cluster;
+    private final GossipConfig config;
     private final Map<MemberId, Map<MemberId, MemberUpdate>> views = new TreeMap<>();
+    private final Map<MemberId, Map<MemberId, MemberState>> reported = new TreeMap<>();
     private final Set<MemberId> crashed = new TreeSet<>();
     private final Set<MemberId> left = new TreeSet<>();
     private final List<MemberId> suspicions = new ArrayList<>();
     private String circumstances = "no message was lost";
     private long messages;
     private long changes;
+    private long ticks;
 
     /** @param judged the harm that ends the run with a {@link GuaranteeBroken}; the others are only noted */
     WatchedCluster(SimulationSettings settings, Harm judged) {
         this.judged = judged;
+        this.config = Simulation.configOf(settings);
         this.cluster = new Cluster(settings, Invariants.watching(this::watch));
     }
 
@@ -53,6 +58,7 @@ final class WatchedCluster {
         Map<MemberId, MemberUpdate> after = new TreeMap<>();
         step.protocol().allMembers().forEach(member -> after.put(member.id(), member.toUpdate()));
         views.put(step.member(), after);
+        ticks += step.isTick() ? 1 : 0;
         if (step.isLeave()) {
             left.add(step.member());
         }
@@ -61,6 +67,7 @@ final class WatchedCluster {
         Actions actions = new Actions(step.actions());
         for (MembershipChange change : actions.changes()) {
             changes++;
+            reported.computeIfAbsent(step.member(), any -> new TreeMap<>()).put(change.member(), change.newState());
             if (change.oldState().filter(Active::is).isPresent() && !Active.is(change.newState())) {
                 watchRemoval(step, change.member(), Optional.of(change.newState()));
             }
@@ -104,9 +111,46 @@ final class WatchedCluster {
     /** @throws GuaranteeBroken if that harm is the one that is judged */
     void blame(Harm harm, MemberId about, String sentence) {
         if (harm == judged) {
-            throw new GuaranteeBroken(sentence, about.value());
+            String settings = config.equals(Scenario.CONFIG)
+                    ? ""
+                    : ". In this run, probeInterval is " + period().toMillis() + " ms, probeTimeout "
+                            + config.probeTimeout().toMillis() + " ms, and indirectProbes " + config.indirectProbes();
+            throw new GuaranteeBroken(sentence + settings, about.value());
         }
         found.add(harm);
+    }
+
+    /** An application sees a member through reported changes and queries, so these must agree with each view. */
+    void demandApplicationsKnow(Harm harm, int node) {
+        MemberId id = Peer.number(node).id();
+        for (int viewer : running()) {
+            belief(viewer, node)
+                    .filter(state -> viewer != node && state != MemberState.SUSPECT)
+                    .ifPresent(state -> contradiction(viewer, id, state)
+                            .ifPresent(words -> blame(
+                                    harm,
+                                    id,
+                                    Peer.number(viewer) + " believes " + id + " " + state + ", but " + words)));
+        }
+    }
+
+    private Optional<String> contradiction(int viewer, MemberId id, MemberState state) {
+        if (reported.getOrDefault(Peer.number(viewer).id(), Map.of()).get(id) != state) {
+            return Optional.of("it has not reported the last change to that state with a MembershipChange");
+        }
+        boolean alive = state == MemberState.ALIVE;
+        if (cluster.ask(viewer, "isAlive(" + id + ")", member -> member.isAlive(id)) != alive) {
+            return Optional.of("its isAlive() returns " + !alive);
+        }
+        boolean listed = cluster.ask(viewer, "aliveMembers()", member -> List.copyOf(member.aliveMembers())).stream()
+                .anyMatch(member -> member.id().equals(id));
+        return listed == alive
+                ? Optional.empty()
+                : Optional.of("its aliveMembers() " + (listed ? "has" : "lacks") + " that member");
+    }
+
+    Duration period() {
+        return config.probeInterval();
     }
 
     Set<Harm> found() {
@@ -133,6 +177,7 @@ final class WatchedCluster {
         crashed.remove(id);
         left.remove(id);
         views.remove(id);
+        reported.remove(id);
         inject(id + " had restarted", simulation -> simulation.restart(node));
     }
 
@@ -142,6 +187,12 @@ final class WatchedCluster {
         for (long slice = 0; slice < slices && !condition.getAsBoolean(); slice++) {
             cluster.runFor(SLICE);
         }
+    }
+
+    /** Returns at most a tenth of a second after the next tick of any member. */
+    void awaitTick() {
+        long before = ticks;
+        await(ScenarioScripts.LONG_SECONDS, () -> ticks > before);
     }
 
     /** The numbers of the members that have not crashed. */
