@@ -11,7 +11,6 @@ import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
@@ -110,7 +109,7 @@ enum Growth {
         // A fifth more may be chance: random draws repeat a member more often among few.
         int limit = Math.max(tolerated(tour.config()), Math.max(ofFew + ofFew / 5, ofMiddle));
         // The smaller size first: among many, a flood may reach the step limit before it can be counted.
-        for (int others : new TreeSet<>(List.of(tour.others(), MANY))) {
+        for (int others : List.of(100, MANY)) {
             play(
                     tour,
                     others,

@@ -59,14 +59,8 @@ final class ScenarioScripts {
         }
         crash(last);
         cluster.runForSeconds(2);
-        tell(2, 1, Peer.number(last).alive(0));
-        demand(
-                Harm.MISSED_CRASH,
-                last,
-                unawareOf(last)
-                        .map(belief -> id(last)
-                                + " had crashed and was declared dead. Then a late message with its old claim arrived, and now "
-                                + belief));
+        watched.running().forEach(node -> cluster.tell(node, Peer.gossip(Peer.number(last).alive(0))));
+        demandStillDead();
 
         // The accuser of node1 crashes too, so the others must end a suspicion that they have only heard of.
         watched.crash(1);
@@ -76,9 +70,15 @@ final class ScenarioScripts {
         crash(1);
 
         // Now the sequence numbers pass 127, above which two equal Longs are not the same object.
-        cluster.runForSeconds(PATIENCE_SECONDS);
+        watched.await(PATIENCE_SECONDS, () -> unawareOf(last).isPresent());
+        demandStillDead();
         settle();
         crash(4);
+    }
+
+    private void demandStillDead() {
+        String story = " had crashed and was declared dead. Then late messages with its old claim arrived, and now ";
+        demand(Harm.MISSED_CRASH, last, unawareOf(last).map(belief -> id(last) + story + belief));
     }
 
     /** Each probe across a cut has three relays, of which two get through. */
