@@ -1550,9 +1550,8 @@ guarantees:
       - The crashed member answers nothing. Who pings it, who suspects it, and what ends the suspicion?
       - Follow it from a Ping (P1) to the suspicion (P5), and from the timer (T2) to the death (T3). Then look for an
         old claim that brings it back (M1).
-      - Ping every member in turn, and suspect one that is silent for a period. Each suspicion gets one timer, which
-        makes the suspect DEAD. Only a higher incarnation makes it ALIVE again. Reports (M4) and queries (V1) follow
-        the view.
+      - Suspect a member that is silent for a period; one timer then makes it DEAD. Report each change, and neither
+        store nor queue an older claim.
   false-suspicions-are-rare:
     says: lost messages rarely make a running member a suspect
     dependsOn: [P4.relays-are-asked, P4.broken-link-is-bridged, P5.not-too-early, P5.only-after-failed-probe,
@@ -1560,9 +1559,8 @@ guarantees:
     hints:
       - When a link loses a Ping or its Ack, which other way can the answer take, and how long do you wait?
       - Follow a probe from probeTimeout (P4) through a relay (P7) to the forwarded Ack (P6). When do you suspect (P5)?
-      - At probeTimeout, ask the relays and keep the probe open. One Ack through any relay ends it. Suspect the target
-        only if no valid Ack has come after a whole probeInterval. Read the times from config, and report the end of a
-        suspicion too (M4).
+      - At probeTimeout, ask the relays and keep the probe open. Suspect only after probeInterval without a valid Ack.
+        Read both from config, and report each change.
   no-running-member-is-declared-dead:
     says: no running member is declared dead
     with: [metadata_propagation, leave]
@@ -1572,8 +1570,8 @@ guarantees:
       - Why was that member taken for dead? If it was a suspect, how long did it have to refute, and who heard that?
       - Follow the suspicion (T1, T2) to the suspect (T6), and its refutation (S1) to all others (M1, G2). What does the
         old timer do then (T3)?
-      - Wait the whole time of T2. The suspect raises its incarnation, and everybody passes that on. A timer makes a
-        member DEAD only if it is still SUSPECT at that incarnation. A member that leaves is LEFT, not DEAD (L1).
+      - Wait the whole time of T2, and pass refutations on. A timer makes a member DEAD only if it is still SUSPECT at
+        that incarnation. One that leaves is LEFT.
   a-restarted-member-comes-back:
     says: a member that restarts is taken back
     with: [leave]
@@ -1581,7 +1579,7 @@ guarantees:
     hints:
       - The new process starts at incarnation 0, and the others may remember the old one. Which claim wins, and how?
       - Look at the Sync that answers it (J2, T7), at its refutation (S1), and at how the others merge that (M1, L3).
-      - The Sync tells the member its old claim. It refutes that like a suspicion, and ALIVE at the higher incarnation
+      - The Sync tells the member its old claim. It refutes that, and ALIVE at the higher incarnation
         replaces it in every view. Reports (M4) and queries (V1) follow the view.
   the-cluster-falls-quiet:
     says: when nothing happens, the cluster falls quiet

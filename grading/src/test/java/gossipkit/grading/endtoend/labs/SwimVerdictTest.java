@@ -115,7 +115,13 @@ class SwimVerdictTest {
                 arguments(
                         new Slip("stays after leave", "GossipProtocol", "self.leave();", ""),
                         "no-running-member-is-declared-dead-with-leave"),
-arguments(new Slip("passes old claims on", "Membership", "!claim.supersedes(held.claim())) {", "!claim.supersedes(held.claim())) { queue.add(claim);"), "every-crash-is-noticed"),
+                arguments(
+                        new Slip(
+                                "passes old claims on",
+                                "Membership",
+                                "!claim.supersedes(held.claim())) {",
+                                "!claim.supersedes(held.claim())) { queue.add(claim);"),
+                        "every-crash-is-noticed"),
                 arguments(DEATH_DESPITE_REFUTATION, "no-running-member-is-declared-dead"),
                 arguments(
                         new Slip("forgets the multiplier", "Membership", "config.suspicionMultiplier() * ", ""),

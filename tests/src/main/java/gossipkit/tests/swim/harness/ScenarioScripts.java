@@ -59,7 +59,9 @@ final class ScenarioScripts {
         }
         crash(last);
         cluster.runForSeconds(2);
-        watched.running().forEach(node -> cluster.tell(node, Peer.gossip(Peer.number(last).alive(0))));
+        watched.running()
+                .forEach(
+                        node -> cluster.tell(node, Peer.gossip(Peer.number(last).alive(0))));
         demandStillDead();
 
         // The accuser of node1 crashes too, so the others must end a suspicion that they have only heard of.
