@@ -2,7 +2,6 @@ package gossipkit.tests.broadcast;
 
 import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.Demands.demandEqual;
-import static gossipkit.tests.Demands.demandNoSymptom;
 import static gossipkit.tests.broadcast.harness.Messages.PRUNE;
 import static gossipkit.tests.broadcast.harness.Messages.gossip;
 
@@ -23,9 +22,7 @@ import gossipkit.tests.broadcast.harness.Member;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -111,7 +108,7 @@ public class DeliveryChecks {
     @Example
     @Check(rules = {"B1", "B3"})
     void aRestartedMemberTakesNewNumbers() {
-        demandNumbersDoNotBeginAgain();
+        Symptoms.demandNumbersDoNotBeginAgain();
         Member member = new Member(2, 3);
         MessageId before = said(member, HELLO).id();
         member.restart(2, 3);
@@ -121,26 +118,6 @@ public class DeliveryChecks {
                 !before.equals(after),
                 "an id that the old process has not used",
                 "the id of its first message");
-    }
-
-    /** Classic mistake D. A class that gives all its messages one id makes another mistake. */
-    private static void demandNumbersDoNotBeginAgain() {
-        Member member = new Member(2);
-        Optional<MessageId> first = idIn(member.broadcast(HELLO));
-        boolean counts = !first.equals(idIn(member.broadcast(AGAIN)));
-        member.restart(2);
-        demandNoSymptom(
-                "B1.new-after-restart",
-                counts && first.isPresent() && first.equals(idIn(member.broadcast(LATER))),
-                "an id that the old process has not used",
-                "the id of its first message");
-    }
-
-    private static Optional<MessageId> idIn(Actions actions) {
-        return Stream.concat(
-                        actions.delivered().stream().map(Deliver::id),
-                        actions.messages(Gossip.class).stream().map(Gossip::id))
-                .findFirst();
     }
 
     /** 3,000 numbers of 64 bits: two are equal with a probability below 3000² / 2^65. */

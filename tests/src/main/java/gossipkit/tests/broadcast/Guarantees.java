@@ -20,10 +20,10 @@ public class Guarantees {
     private static final double EQUAL_NUMBERS = 4e-14;
 
     /** Enough for a message to go through the tree, and to be announced. Too short for a Graft. */
-    private static final Duration SOON = Duration.ofMillis(250);
+    static final Duration SOON = Duration.ofMillis(250);
 
-    /** Several times what any repair in these runs takes. */
-    private static final Duration REPAIRED = Duration.ofSeconds(5);
+    /** More than twice what any repair in these runs takes. */
+    static final Duration REPAIRED = Duration.ofSeconds(5);
 
     /** Ids of several messages travel together, and one is waiting when the first Graft arrives, after 560 ms. */
     private static final Duration BUSY = Duration.ofMillis(45);
@@ -33,6 +33,8 @@ public class Guarantees {
 
     /** If their numbers are drawn from 65,536 or fewer, two are almost surely equal. */
     private static final int MANY_MESSAGES = 1_000;
+
+    private static final String SLOW_LINKS = "when node2 crashes, and links are slower than retryTimeout";
 
     private static final BroadcastSettings SMALL_MEMORY =
             BroadcastSettings.defaults().withMaxRemembered(3);
@@ -64,6 +66,7 @@ public class Guarantees {
         ObservedCluster.after(Graph.line(2), cluster -> speak(cluster, MANY_MESSAGES, Duration.ZERO, REPAIRED))
                 .wrongDeliveries("when one of 2 members speaks " + MANY_MESSAGES + " times")
                 .demandNone();
+        CrashRuns.withSlowLinks().repeatedDeliveries(SLOW_LINKS).demandNone();
     }
 
     @Example
@@ -90,8 +93,20 @@ public class Guarantees {
                 })
                 .missingDeliveries("when node2 and node3 crash, and node4 announces the message late")
                 .demandNone();
+        CrashRuns.inABurst()
+                .missingDeliveries("when node2 crashes in a burst of 4 messages")
+                .demandNone();
+        for (int survivor : List.of(3, 5)) {
+            CrashRuns.ofAllHoldersBut(survivor)
+                    .missingDeliveries("when node2 crashes, and of 3 holders only node" + survivor + " survives")
+                    .demandNone();
+        }
+        CrashRuns.withSlowLinks().missingDeliveries(SLOW_LINKS).demandNone();
         busyAfterACrash(REPAIRED)
                 .missingDeliveries("when node2 crashes, and node1 speaks " + BUSY_MESSAGES + " times in a row")
+                .demandNone();
+        CrashRuns.inALongBurst()
+                .missingDeliveries("when node2 crashes in a burst of " + CrashRuns.BURST + " messages")
                 .demandNone();
     }
 
@@ -139,6 +154,16 @@ public class Guarantees {
                 })
                 .missingDeliveries("when node2 and node3 crash, and peerDown tells their peers")
                 .demandNone();
+        ObservedCluster.after(THREE_WAYS, cluster -> {
+                    cutTheTree(cluster);
+                    cluster.pause(4, REPAIRED.dividedBy(2));
+                    cluster.broadcast(1, SOON);
+                    cluster.crash(3);
+                    cluster.peerDown(5, 3);
+                    cluster.pass(REPAIRED);
+                })
+                .missingDeliveries("when peerDown takes the only holder of node5 away, and node4 announces late")
+                .demandNone();
     }
 
     @Example
@@ -151,6 +176,15 @@ public class Guarantees {
                     cluster.broadcast(1, REPAIRED);
                 })
                 .wrongDeliveries("when a message of node1 reaches node2 after peerDown(node1)")
+                .demandNone();
+        ObservedCluster.after(Graph.line(2), cluster -> {
+                    cluster.broadcast(1, SOON);
+                    cluster.peerDown(1, 2);
+                    cluster.restart(2);
+                    cluster.peerUp(1, 2);
+                    cluster.broadcast(1, REPAIRED);
+                })
+                .wrongDeliveries("when node2 goes down, restarts, and comes up again")
                 .demandNone();
     }
 

@@ -1,8 +1,6 @@
 package gossipkit.tests.broadcast;
 
 import static gossipkit.tests.Demands.demand;
-import static gossipkit.tests.Demands.demandNoSymptom;
-import static gossipkit.tests.broadcast.harness.Messages.PRUNE;
 import static gossipkit.tests.broadcast.harness.Messages.gossip;
 import static gossipkit.tests.broadcast.harness.Messages.graft;
 import static gossipkit.tests.broadcast.harness.Messages.iHave;
@@ -15,7 +13,6 @@ import gossipkit.broadcast.MessageId;
 import gossipkit.net.Address;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
-import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.broadcast.harness.Actions;
 import gossipkit.tests.broadcast.harness.History;
@@ -41,9 +38,6 @@ public class RepairChecks {
     private static final Duration NEXT_WAIT = BroadcastSettings.defaults().retryTimeout();
     private static final Duration MOMENT = Duration.ofMillis(1);
 
-    /** Tells a class that asks the next holder late from one that never does. */
-    private static final Duration LONG_WAIT = Duration.ofMinutes(1);
-
     @Example
     @Check(rules = {"G1", "G2"})
     void whatDoesNotComeIsAskedForAndDelivered() {
@@ -57,18 +51,10 @@ public class RepairChecks {
     @Example
     @Check(rules = {"G1", "G2"})
     void theTreeGetsTimeToBringAMessage() {
-        Member withLazyPeer = new Member(2, 3);
-        withLazyPeer.hear(3, PRUNE);
-        demandPatience(withLazyPeer);
+        Symptoms.demandPatience();
         Member member = new Member(2, 3);
-        demandPatience(member);
+        member.hear(3, iHave(gossip(1)));
         member.demandActions("G2.a-holder-is-asked", Actions.NONE.send(graft(gossip(1)), 3), member.pass(FIRST_WAIT));
-    }
-
-    /** Classic mistake B. */
-    private static void demandPatience(Member member) {
-        Actions atOnce = member.hear(3, iHave(gossip(1)));
-        demandNoSymptom("G1.no-answer", !atOnce.sent(Graft.class).isEmpty(), "no Graft yet", "a Graft at once");
     }
 
     private static Set<Address> asked(Actions found) {
@@ -78,21 +64,18 @@ public class RepairChecks {
     @Example
     @Check(rules = {"G1", "G2"})
     void ifOneHolderIsSilentTheNextIsAsked() {
+        Symptoms.demandNextHolderIsAsked();
         Member member = new Member(2, 3);
         Set<Address> asked = new HashSet<>();
         asked.addAll(asked(member.hear(2, iHave(gossip(1)))));
         asked.addAll(asked(member.hear(3, iHave(gossip(1)))));
         asked.addAll(asked(member.pass(FIRST_WAIT.multipliedBy(4))));
         demand("G2.a-holder-is-asked", !asked.isEmpty(), "a Graft 500 ms (graftTimeout) after the first IHave", "none");
-        if (asked.size() != 2) {
-            String expected = "a Graft to node2 and one to node3";
-            asked.addAll(asked(member.pass(LONG_WAIT)));
-            demandNoSymptom("G2.next-holder-is-asked", asked.size() == 1, expected, "only one of them is ever asked");
-            throw new RuleBroken(
-                    "G2.next-holder-is-asked",
-                    expected + ", 200 ms (retryTimeout) apart",
-                    "Grafts to " + member.words().of(asked) + ", too late or too many");
-        }
+        demand(
+                "G2.next-holder-is-asked",
+                asked.size() == 2,
+                "a Graft to node2 and one to node3, 200 ms (retryTimeout) apart",
+                "Grafts to " + member.words().of(asked) + " within 2 s");
     }
 
     @Example

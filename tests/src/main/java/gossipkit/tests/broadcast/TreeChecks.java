@@ -54,6 +54,7 @@ public class TreeChecks {
                 !isTold && (isLazy || hasStoppedSending(member, first)),
                 "Prune to node3, which is lazy now",
                 "no Prune to node3");
+        Symptoms.demandBothEndsAreCut();
     }
 
     /** Shows that node3 is lazy even if lazyPeers() is wrong. */

@@ -32,8 +32,7 @@ public class AdmitChecks {
     @Example
     @Check(rules = {"A2", "A4"})
     void aForgedCertificateCastsNoVote() {
-        Symptoms.demandVoteIsIgnored(
-                "A2.signature", vote -> vote.showing(Credential.FORGED), "its certificate is forged");
+        Symptoms.demandSignaturesAreVerified();
         Scene.of(echo(2), echo(3), echo(4).showing(Credential.FORGED)).demandLastMove(Aspect.READY);
         Scene.of(ready(2), ready(4).showing(Credential.FORGED)).demandLastMove(Aspect.READY);
         Scene.of(propose(4).showing(Credential.FORGED)).demandLastMove(Aspect.ECHO);
@@ -42,8 +41,7 @@ public class AdmitChecks {
     @Example
     @Check(rules = {"A1", "A4"})
     void aStrangerCastsNoVote() {
-        Symptoms.demandVoteIsIgnored(
-                "A1.sender-is-a-member", vote -> vote.from(Move.MALLORY), "its sender is no member");
+        Symptoms.demandStrangersDoNotVote();
         Scene.of(echo(2), echo(3), echo(Move.MALLORY)).demandLastMove(Aspect.READY);
         Scene.of(ready(2), ready(Move.MALLORY)).demandLastMove(Aspect.READY);
     }

@@ -4,6 +4,7 @@ import static gossipkit.tests.quorum.history.Message.echo;
 import static gossipkit.tests.quorum.history.Message.propose;
 import static gossipkit.tests.quorum.history.Message.ready;
 
+import gossipkit.quorum.Kind;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.quorum.history.Histories;
@@ -46,7 +47,7 @@ public class DeliverChecks {
     @Example
     @Check(rules = {"V1", "V2"})
     void twoReadiesOfOneMemberAreOneVote() {
-        Symptoms.demandCopiesDoNotCount(ready(4));
+        Symptoms.demandCopiesDoNotCount(Kind.READY);
         Scene.of(ready(4), ready(4)).demandLastMove(Aspect.READY);
     }
 

@@ -3,6 +3,7 @@ package gossipkit.tests.quorum;
 import static gossipkit.tests.quorum.history.Message.echo;
 import static gossipkit.tests.quorum.history.Message.propose;
 
+import gossipkit.quorum.Kind;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.quorum.history.Histories;
@@ -50,7 +51,7 @@ public class ReadyChecks {
     @Example
     @Check(rules = {"V1", "V2"})
     void threeEchoesOfOneMemberAreOneVote() {
-        Symptoms.demandCopiesDoNotCount(echo(4));
+        Symptoms.demandCopiesDoNotCount(Kind.ECHO);
         Scene.of(echo(4), echo(4), echo(4)).demandLastMove(Aspect.READY);
     }
 

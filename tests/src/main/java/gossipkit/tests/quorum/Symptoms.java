@@ -9,51 +9,95 @@ import gossipkit.quorum.Kind;
 import gossipkit.quorum.Quorum;
 import gossipkit.quorum.QuorumAction.Deliver;
 import gossipkit.quorum.QuorumMessage;
+import gossipkit.tests.SymptomSearch;
 import gossipkit.tests.protocol.Actions;
 import gossipkit.tests.protocol.LoneMember;
+import gossipkit.tests.quorum.history.Credential;
 import gossipkit.tests.quorum.history.Message;
 import gossipkit.tests.quorum.history.Move;
+import gossipkit.tests.quorum.history.Payload;
 import gossipkit.tests.quorum.history.Scene;
 import gossipkit.tests.quorum.history.Setting.Size;
 import gossipkit.tests.quorum.model.Player;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** How the classic mistakes show. No model is asked, so another slip, such as a wrong threshold, does not hide one. */
+/** How the classic mistakes show. No model is asked, so another bug, such as a wrong threshold, does not hide one. */
 final class Symptoms {
 
-    private static final int MEMBERS = 4;
+    private static final Size FOUR = new Size(4, 1);
+    private static final Size SEVEN = new Size(7, 2);
 
-    /** What node1 has returned for each move of a scene. */
+    /**
+     * What has happened at node1 before the votes come.
+     *
+     * @param slot any message in the slot of the votes
+     */
+    private record Past(Message slot, List<Move> moves) {
+
+        Message vote(Kind kind, int sender) {
+            return slot.as(kind).from(sender);
+        }
+
+        Answers then(Size size, List<? extends Move> more) {
+            Scene scene = Scene.of(
+                    Stream.of(List.of(size), moves, more).flatMap(List::stream).toArray(Move[]::new));
+            LoneMember<Quorum> member = scene.start();
+            List<Actions> all = scene.playOn(member);
+            return new Answers(member, all.subList(all.size() - more.size(), all.size()));
+        }
+
+        /** The votes of so many members, from node2 on. */
+        List<Message> votes(Kind kind, int count) {
+            return IntStream.range(2, 2 + count)
+                    .mapToObj(sender -> vote(kind, sender))
+                    .toList();
+        }
+    }
+
+    private static final Past PROPOSED = new Past(propose(2), List.of(propose(2)));
+    private static final Past NOTHING = new Past(propose(2), List.of());
+    private static final Past OWN_SLOT = new Past(propose(1), List.of(Move.broadcast(Payload.X), propose(1)));
+    private static final Past OTHER_STORY =
+            new Past(propose(2), List.of(propose(2).saying(Payload.Y), echo(1).saying(Payload.Y)));
+    private static final Past LATER_SLOT = new Past(
+            propose(2).numbered(1), List.of(ready(2).fromEach(3), propose(2).numbered(1)));
+    private static final List<Past> PASTS = List.of(PROPOSED, NOTHING, OWN_SLOT, OTHER_STORY, LATER_SLOT);
+
+    /** What node1 has returned for each move after its past. */
     private record Answers(LoneMember<Quorum> member, List<Actions> all) {
 
-        static Answers to(List<Move> moves) {
-            Scene scene = Scene.of(moves.toArray(Move[]::new));
-            LoneMember<Quorum> member = scene.start();
-            return new Answers(member, scene.playOn(member));
+        /** The moves that have brought the first Echo, the first Ready and the first delivery. */
+        List<Integer> steps() {
+            return Stream.of(
+                            firstSending(Kind.ECHO),
+                            firstSending(Kind.READY),
+                            first(actions -> !actions.ofType(Deliver.class).isEmpty()))
+                    .flatMap(Optional::stream)
+                    .toList();
         }
 
-        boolean getsReady() {
-            return all.stream().anyMatch(Symptoms::hasReady);
+        Optional<Integer> firstSending(Kind kind) {
+            return first(
+                    actions -> actions.messages(QuorumMessage.class).stream().anyMatch(sent -> sent.kind() == kind));
         }
 
-        boolean advances() {
-            return all.stream().anyMatch(Symptoms::isProgress);
+        private Optional<Integer> first(Predicate<Actions> which) {
+            return all.stream().filter(which).findFirst().map(all::indexOf);
         }
 
-        /** Whether the last move, and no earlier one, has brought a Ready or a delivery. */
         boolean advancesAtLast() {
-            return isProgress(last()) && all.subList(0, all.size() - 1).stream().noneMatch(Symptoms::isProgress);
-        }
-
-        Actions last() {
-            return all.get(all.size() - 1);
+            return steps().contains(all.size() - 1);
         }
 
         String lastText() {
-            return Player.text(member, last());
+            return Player.text(member, all.get(all.size() - 1));
         }
     }
 
@@ -61,82 +105,129 @@ final class Symptoms {
 
     /** Mistake A. One group is not enough to tell: among 13 members with f = 2, a third of n gives 5 too. */
     static void demandThresholdDependsOnSize() {
-        for (List<Move> start : List.<List<Move>>of(List.of(propose(2)), List.of())) {
-            if (echoes(start, 10, 1).advancesAtLast()) {
-                Answers answers = echoes(start, 13, 2);
-                demandNoSymptom(
-                        "Q1.not-before",
-                        answers.advancesAtLast(),
-                        "no Ready (x has 5 of the 8 Echoes that it needs)",
-                        answers.lastText());
-            }
-        }
+        SymptomSearch.inEach(PASTS, past -> demandLargerQuorum(past, new Size(10, 1), new Size(13, 2)));
+        demandLargerQuorum(PROPOSED, new Size(5, 1), new Size(7, 1));
+        demandLargerQuorum(PROPOSED, new Size(8, 2), new Size(10, 2));
     }
 
-    private static Answers echoes(List<Move> start, int members, int faults) {
-        return Answers.to(followedBy(start, new Size(members, faults), echo(2).fromEach(2 * faults + 1)));
-    }
-
-    /** Mistake B: the first vote of a member is not enough, but its copies are. */
-    static void demandCopiesDoNotCount(Move vote) {
-        List<Move> moves = List.of(propose(2), vote);
-        for (int copies = 2; copies <= MEMBERS; copies++) {
-            moves = followedBy(moves, vote);
-            Answers answers = Answers.to(moves);
+    private static void demandLargerQuorum(Past past, Size one, Size other) {
+        if (past.then(one, past.votes(Kind.ECHO, 2 * one.faults() + 1)).advancesAtLast()) {
+            int echoes = 2 * other.faults() + 1;
+            int quorum = (other.members() + other.faults()) / 2 + 1;
+            Answers answers = past.then(other, past.votes(Kind.ECHO, echoes));
             demandNoSymptom(
-                    "V1.a-copy-is-no-vote",
+                    "Q1.not-before",
                     answers.advancesAtLast(),
-                    "nothing (the last message is ignored: its sender has voted already)",
+                    "no Ready (x has " + echoes + " of the " + quorum + " Echoes that it needs)",
                     answers.lastText());
         }
     }
 
-    /** Mistake C, in a class that does act on other votes. */
-    static void demandReadiesAreJoined() {
-        boolean countsVotes = Answers.to(List.of(propose(2), echo(1), echo(2), echo(3), echo(4)))
-                .advances();
-        Answers answers = Answers.to(List.of(propose(2), ready(2), ready(3)));
-        demandNoSymptom(
-                "Q2.enough-readies",
-                countsVotes && !answers.getsReady(),
-                "Ready x in node2#0 to all after the Ready from node3 (x has 2 of the 2 Readies that it needs)",
-                answers.lastText());
+    /** Mistake B. The copies follow each other, or other messages come between them. */
+    static void demandCopiesDoNotCount(Kind kind) {
+        SymptomSearch.inEach(
+                List.of(PROPOSED, NOTHING, OWN_SLOT, LATER_SLOT),
+                past -> demandOneVoteEach(past, Collections.nCopies(4, past.vote(kind, 4))));
+        Message vote = PROPOSED.vote(kind, 4);
+        List<Message> between = List.of(
+                vote.from(1),
+                vote.from(2),
+                vote.saying(Payload.Y),
+                vote.numbered(1),
+                vote.showing(Credential.SECOND),
+                vote.as(kind == Kind.ECHO ? Kind.READY : Kind.ECHO));
+        SymptomSearch.inEach(between, other -> demandOneVoteEach(PROPOSED, List.of(vote, other, vote, other, vote)));
     }
 
-    /**
-     * Mistakes D and E: a vote that must be ignored brings a Ready or a delivery, after however many good ones. Readies
-     * come first, so that a class which has not begun to count them stops at its TODO.
-     *
-     * @param spoil makes the vote one that must be ignored
-     * @param flaw why it must
-     */
-    static void demandVoteIsIgnored(String clause, UnaryOperator<Message> spoil, String flaw) {
-        for (Message vote : List.of(ready(MEMBERS), echo(MEMBERS))) {
-            for (int good = 0; good < MEMBERS; good++) {
-                List<Move> before = followedBy(
-                        List.of(propose(2)),
-                        IntStream.rangeClosed(1, good).mapToObj(vote::from).toArray(Move[]::new));
-                Answers answers = Answers.to(followedBy(before, spoil.apply(vote)));
-                demandNoSymptom(
-                        clause,
-                        isProgress(answers.last()),
-                        "nothing (the last message is ignored: " + flaw + ")",
-                        answers.lastText());
-            }
+    private static void demandOneVoteEach(Past past, List<Message> votes) {
+        List<Message> plain =
+                votes.stream().map(vote -> vote.showing(Credential.USUAL)).toList();
+        demandIgnored(
+                "V1.a-copy-is-no-vote",
+                "its sender has voted already",
+                past,
+                votes,
+                move -> plain.indexOf(plain.get(move)) < move);
+    }
+
+    /** Mistake C, in a class that does act on Echoes after the same past. */
+    static void demandReadiesAreJoined() {
+        SymptomSearch.inEach(PASTS, past -> demandJoined(past, FOUR));
+        SymptomSearch.inEach(List.of(new Size(7, 1), SEVEN), size -> demandJoined(PROPOSED, size));
+    }
+
+    private static void demandJoined(Past past, Size size) {
+        List<Message> readies = past.votes(Kind.READY, size.faults() + 1);
+        if (past.then(size, readies).firstSending(Kind.READY).isEmpty()) {
+            boolean countsVotes = !past.then(size, past.votes(Kind.ECHO, size.members()))
+                    .steps()
+                    .isEmpty();
+            demandNoSymptom(
+                    "Q2.enough-readies",
+                    countsVotes,
+                    "a Ready for x to all (x has the " + readies.size() + " Readies that it needs)",
+                    past.then(size, readies).lastText());
         }
     }
 
-    private static boolean hasReady(Actions actions) {
-        return actions.messages(QuorumMessage.class).stream().anyMatch(message -> message.kind() == Kind.READY);
+    /** Mistake D. */
+    static void demandStrangersDoNotVote() {
+        demandNoVote(
+                "A1.sender-is-a-member",
+                "its sender is no member",
+                vote -> Stream.of(Move.MALLORY, Move.NEIGHBOUR, Move.LOOKALIKE, Move.MALLORY)
+                        .map(vote::from)
+                        .toList());
     }
 
-    private static boolean isProgress(Actions actions) {
-        return hasReady(actions) || !actions.ofType(Deliver.class).isEmpty();
+    /** Mistake E. In the later slot, the forger has shown a genuine certificate before. */
+    static void demandSignaturesAreVerified() {
+        String flaw = "its certificate is forged";
+        demandNoVote("A2.signature", flaw, Symptoms::forgeries);
+        // Readies come first, so that a class which has not begun to count them stops at its TODO.
+        SymptomSearch.inEach(
+                List.of(LATER_SLOT, NOTHING),
+                past -> demandIgnored("A2.signature", flaw, past, forgeries(propose(4)), move -> true));
     }
 
-    private static List<Move> followedBy(List<Move> moves, Move... more) {
-        List<Move> all = new ArrayList<>(moves);
-        all.addAll(List.of(more));
-        return all;
+    /** The first one comes again, because a class may remember a certificate that it has refused. */
+    private static List<Message> forgeries(Message message) {
+        Message forged = message.showing(Credential.FORGED);
+        return List.of(
+                forged,
+                forged,
+                forged.from(1),
+                message.showing(Credential.RENUMBERED),
+                message.showing(Credential.EXTENDED),
+                message.showing(Credential.UNSIGNED));
+    }
+
+    /** The bad votes are made from those of node4, and come when one more would bring a Ready or a delivery. */
+    private static void demandNoVote(String clause, String flaw, Function<Message, List<Message>> spoil) {
+        Past proposedByNode4 = new Past(propose(4), List.of(propose(4)));
+        SymptomSearch.inEach(List.of(NOTHING, proposedByNode4, OWN_SLOT, LATER_SLOT), past -> {
+            for (List<Message> good :
+                    List.of(past.votes(Kind.READY, 1), past.votes(Kind.READY, 2), past.votes(Kind.ECHO, 2))) {
+                List<Message> votes = new ArrayList<>(good);
+                votes.addAll(spoil.apply(good.get(0).from(4)));
+                demandIgnored(clause, flaw, past, votes, move -> move >= good.size());
+            }
+        });
+    }
+
+    /** If a message that must be ignored brings a step, the run is played again up to it, for the report. */
+    private static void demandIgnored(
+            String clause, String flaw, Past past, List<Message> messages, Predicate<Integer> mustBeIgnored) {
+        past.then(FOUR, messages).steps().stream()
+                .filter(mustBeIgnored)
+                .findFirst()
+                .ifPresent(move -> {
+                    Answers answers = past.then(FOUR, messages.subList(0, move + 1));
+                    demandNoSymptom(
+                            clause,
+                            answers.advancesAtLast(),
+                            "nothing (the last message is ignored: " + flaw + ")",
+                            answers.lastText());
+                });
     }
 }

@@ -9,7 +9,6 @@ import gossipkit.repair.RepairMessage.Buckets;
 import gossipkit.repair.RepairMessage.Entries;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
-import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.repair.harness.History;
 import gossipkit.tests.repair.harness.Replicas;
@@ -75,20 +74,14 @@ public class ExchangeChecks {
     @Example
     @Check(rules = {"S5", "C1"})
     void theOtherOneIsRepairedToo() {
+        Symptoms.demandBothSidesAreRepaired();
         Replicas replicas = Replicas.begin(CONFIG);
         Map<String, Entry> eve = Map.of("eve", Entry.of(1, ONE));
         Map<String, Entry> leo = Map.of("leo", Entry.of(1, ONE));
         replicas.putAll("a", eve);
         replicas.putAll("b", leo);
         replicas.syncUndisturbed("a", "b");
-        Map<String, Entry> both = Tree.merged(eve, leo);
-        boolean oneIsRepaired =
-                replicas.entries("a").equals(both) || replicas.entries("b").equals(both);
-        try {
-            replicas.demandRepaired("C1", "after one sync", both, "a", "b");
-        } catch (RuleBroken broken) {
-            throw oneIsRepaired ? broken.asSymptom() : broken;
-        }
+        replicas.demandRepaired("C1", "after one sync", Tree.merged(eve, leo), "a", "b");
     }
 
     @Example

@@ -34,12 +34,56 @@ public class Guarantees {
     private static final int CUSTOMERS = 64;
     private static final int SYNC_MESSAGES = CONFIG.depth() + 3;
     private static final String OUTDATED = "keys whose newest entry some replica lacks after the syncs";
+    private static final int BUSY_SYNCS = 20;
+
+    /** A version that is a time in milliseconds. As an int, it is negative. */
+    private static final long TIMESTAMP = 1_700_000_000_000L;
+
+    /** Each write wins over the earlier ones for its key. Some differ only in a last byte, which is no text. */
+    private static final List<Map<String, Entry>> SMALL_CHANGES = List.of(
+            Map.of("Zoë", Entry.of(0, Bytes.of())),
+            Map.of("Zoë", Entry.of(1, Bytes.parse("00".repeat(100) + "fe"))),
+            Map.of("Zoë", Entry.of(1, Bytes.parse("00".repeat(100) + "ff"))),
+            Map.of("Zoë", Entry.deleted(2), "zoë", value(1, 1)),
+            Map.of("Zoë", value(TIMESTAMP, 1)));
 
     @Example
     @Check(rules = {})
     void everyWriteReachesAllReplicas() {
         spreadWrites(new Store(CONFIG, "a", "b", "c"));
         overtake(value(3, 3), OUTDATED);
+        takeTurns();
+        keepWriting();
+        Store deep = new Store(CONFIG.withDepth(3), "a", "b");
+        deep.write("b", Map.of("ann", value(1, 1)));
+        deep.settle(() -> deep.sync("a", "b"));
+        deep.outdatedKeys(OUTDATED).demandNone();
+    }
+
+    /** Each replica in turn fetches a write from the next one, and passes it on to the third. */
+    private static void takeTurns() {
+        List<String> names = new ArrayList<>(List.of("a", "b", "c"));
+        Store store = new Store(FLAT, "a", "b", "c");
+        for (Map<String, Entry> write : SMALL_CHANGES) {
+            store.write(names.get(1), write);
+            store.settle(() -> names.subList(1, 3).forEach(peer -> store.sync(names.get(0), peer)));
+            store.outdatedKeys(OUTDATED).demandNone();
+            Collections.rotate(names, 1);
+        }
+    }
+
+    /** The bucket of bob lies between those of two keys that change before each sync. They must not starve it. */
+    private static void keepWriting() {
+        Store store = new Store(FLAT, "a", "b");
+        store.write("a", Map.of("bob", value(1, 1)));
+        for (int sync = 1; sync <= BUSY_SYNCS && !store.entries("b").containsKey("bob"); sync++) {
+            store.write("a", each(value(sync, sync), List.of("ann", "ida")));
+            store.sync("a", "b");
+        }
+        Measurement.of(
+                        "ann and ida change before each of " + BUSY_SYNCS + " syncs. Replicas that still lack bob",
+                        store.entries("b").containsKey("bob") ? 0 : 1)
+                .demandNone();
     }
 
     @Example
@@ -124,6 +168,11 @@ public class Guarantees {
             store.outdatedKeys(what).demandNone();
         }
         overtake(Entry.deleted(3), what);
+        Store tie = new Store(FLAT, "a", "b");
+        tie.write("a", Map.of("ann", Entry.of(1, Bytes.of())));
+        tie.write("b", Map.of("ann", Entry.deleted(1)));
+        tie.settle(() -> tie.sync("a", "b"));
+        tie.outdatedKeys(what).demandNone();
     }
 
     @Example

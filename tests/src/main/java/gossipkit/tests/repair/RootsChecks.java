@@ -17,6 +17,7 @@ import gossipkit.tests.repair.harness.Pairs.Pair;
 import gossipkit.tests.repair.harness.Replicas;
 import gossipkit.tests.repair.harness.Step;
 import gossipkit.tests.repair.harness.Step.Action;
+import gossipkit.tests.repair.harness.Tree;
 import gossipkit.tests.repair.harness.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,11 +57,24 @@ public class RootsChecks {
         replicas.put("a", "ann", Entry.of(1, ONE));
         replicas.put("b", "bob", Entry.of(1, ONE));
         demandOtherRoots(replicas);
-        replicas.put("c", "ann", Entry.of(2, TWO));
+        for (RepairConfig config : List.of(CONFIG, RepairConfig.defaults())) {
+            demandValueCounts(config, Map.of(), "eve");
+            List.of("eve", "leo")
+                    .forEach(key ->
+                            demandValueCounts(config, Map.of("eve", Entry.of(1, ONE), "leo", Entry.of(1, ONE)), key));
+        }
+    }
+
+    /** Classic mistake A, if the key counts although its value does not. */
+    private static void demandValueCounts(RepairConfig config, Map<String, Entry> bucket, String key) {
+        Map<String, Entry> older = Tree.merged(bucket, Map.of(key, Entry.of(1, ONE)));
+        Replicas replicas = Replicas.begin(config);
+        replicas.putAll("a", older);
+        replicas.putAll("b", Tree.merged(bucket, Map.of(key, Entry.of(2, TWO))));
         try {
-            demandOtherRoots(replicas, "a", "c");
+            demandOtherRoots(config, replicas);
         } catch (RuleBroken broken) {
-            throw Collisions.seesKeys() ? broken.asSymptom() : broken;
+            throw Collisions.seesKey(config, older, key) ? broken.asSymptom() : broken;
         }
     }
 
@@ -99,7 +113,7 @@ public class RootsChecks {
     @Example
     @Check(rules = "T2")
     void aKeyMayHoldWhatLooksLikeAnEntry() {
-        Pairs.withSeparatorsInside().forEach(RootsChecks::demandToldApart);
+        demandNoRunningTogether(Pairs.withSeparatorsInside()).forEach(RootsChecks::demandToldApart);
     }
 
     @Property(tries = Scripts.TRIES)
@@ -137,22 +151,21 @@ public class RootsChecks {
     }
 
     private static void demandOtherRoots(Replicas replicas) {
-        demandOtherRoots(replicas, "a", "b");
+        demandOtherRoots(CONFIG, replicas);
     }
 
-    private static void demandOtherRoots(Replicas replicas, String one, String other) {
-        Bytes root = replicas.root(one);
-        if (root.equals(replicas.root(other))) {
-            Map<String, Entry> mine = replicas.entries(one);
-            Map<String, Entry> theirs = replicas.entries(other);
+    private static void demandOtherRoots(RepairConfig config, Replicas replicas) {
+        Bytes root = replicas.root("a");
+        if (root.equals(replicas.root("b"))) {
+            Map<String, Entry> mine = replicas.entries("a");
+            Map<String, Entry> theirs = replicas.entries("b");
             if (mine.equals(theirs)) {
                 throw new RuleBroken(
                         "M1.the-winner-is-held", "other entries after other puts", "both hold " + Words.of(mine));
             }
             throw new RuleBroken(
-                    Collisions.isStale(CONFIG, theirs, root) ? "T4.after-a-put" : Clauses.ofCollision(mine, theirs),
-                    "different roots for " + Words.of(mine) + " (" + one + ") and " + Words.of(theirs) + " (" + other
-                            + ")",
+                    Collisions.isStale(config, theirs, root) ? "T4.after-a-put" : Clauses.ofCollision(mine, theirs),
+                    "different roots for " + Words.of(mine) + " (a) and " + Words.of(theirs) + " (b)",
                     "the same root: " + root);
         }
     }

@@ -2,7 +2,6 @@ package gossipkit.tests.repair;
 
 import static gossipkit.tests.CarelessCaller.tryToEmpty;
 import static gossipkit.tests.Demands.demandEqual;
-import static gossipkit.tests.Demands.demandNoSymptom;
 import static gossipkit.tests.Demands.demandRefused;
 
 import gossipkit.net.Bytes;
@@ -50,12 +49,11 @@ public class StoreChecks {
     @Example
     @Check(rules = {"M1", "M2"})
     void aDeletionIsKept() {
+        Symptoms.demandDeletionsAreKept();
         Replicas replicas = Replicas.begin(CONFIG);
         replicas.put("a", "ann", Entry.of(1, ONE));
         demandHeld(replicas, Map.of("ann", Entry.of(1, ONE)));
         replicas.put("a", "ann", Entry.deleted(2));
-        Map<String, Entry> held = replicas.entries("a");
-        demandNoSymptom("M2.a-deletion-is-kept", !held.containsKey("ann"), "entries(): {ann=deleted@2}", held);
         demandHeld(replicas, Map.of("ann", Entry.deleted(2)));
     }
 

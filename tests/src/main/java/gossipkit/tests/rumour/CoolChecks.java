@@ -2,18 +2,15 @@ package gossipkit.tests.rumour;
 
 import static gossipkit.tests.Demands.demand;
 import static gossipkit.tests.Demands.demandEqual;
-import static gossipkit.tests.Demands.demandNoSymptom;
 import static gossipkit.tests.rumour.harness.Values.BOB;
 import static gossipkit.tests.rumour.harness.Values.CAKE;
 import static gossipkit.tests.rumour.harness.Values.CAT;
 import static gossipkit.tests.rumour.harness.Values.DAN;
 import static gossipkit.tests.rumour.harness.Values.ONE_PUSH;
 import static gossipkit.tests.rumour.harness.Values.PEERS;
-import static gossipkit.tests.rumour.harness.Values.PUSH_ONLY;
 import static gossipkit.tests.rumour.harness.Values.SOUP;
 
 import gossipkit.rumour.RumourMessage.Known;
-import gossipkit.rumour.RumourMessage.Push;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.rumour.harness.Actions;
@@ -34,7 +31,6 @@ import net.jqwik.api.Provide;
 public class CoolChecks {
 
     private static final int OFTEN = 100;
-    private static final int ROUNDS = 20;
 
     @Example
     @Check(rules = "C1")
@@ -54,7 +50,7 @@ public class CoolChecks {
     @Example
     @Check(rules = {"C1", "C2"})
     void theTellingEnds() {
-        demandNotToldForEver();
+        Symptoms.demandTellingEnds();
         Member ann = Member.start(ONE_PUSH);
         ann.isGiven(CAKE);
         for (int times = 0; times < OFTEN && ann.hot().contains("cake"); times++) {
@@ -69,49 +65,10 @@ public class CoolChecks {
         demandEqual("C2.cold-is-still-held", "held()", Set.of("cake"), ann.held());
     }
 
-    /** Classic mistake A. A class that only counts too far stops long before the end. */
-    private static void demandNotToldForEver() {
-        Member ann = Member.start(PUSH_ONLY);
-        ann.isGiven(CAKE);
-        Actions last = tellUntilCold(ann);
-        demandNoSymptom(
-                "C1.cold-at-cool-after",
-                last.tell(CAKE),
-                "no Push of cake after " + ROUNDS + " ticks whose Pushes were all answered by Known",
-                last);
-    }
-
-    /** Each Push is answered by a Known. Returns what the last tick has sent. */
-    private static Actions tellUntilCold(Member ann) {
-        Actions told = ann.pushTick(PEERS);
-        for (int round = 0; round < ROUNDS && told.tell(CAKE); round++) {
-            told.receivers(Push.class).forEach(peer -> ann.learnsKnown(peer, CAKE));
-            told = ann.pushTick(PEERS);
-        }
-        return told;
-    }
-
-    /** Classic mistake B. A class that delivers a second copy without any Known makes another mistake. */
-    private static void demandColdIsNotForgotten() {
-        Member unanswered = Member.start(PUSH_ONLY);
-        unanswered.hears(BOB, CAKE);
-        unanswered.pushTick(PEERS);
-        boolean remembersHot = unanswered.hears(DAN, CAKE).delivered().isEmpty();
-        Member ann = Member.start(PUSH_ONLY);
-        ann.hears(BOB, CAKE);
-        tellUntilCold(ann);
-        Actions again = ann.hears(DAN, CAKE);
-        demandNoSymptom(
-                "C2.cold-is-still-held",
-                remembersHot && !again.delivered().isEmpty(),
-                "no second Deliver of cake, which is cold but still held",
-                again);
-    }
-
     @Example
     @Check(rules = {"C1", "C2"})
     void whatIsColdDoesNotComeBackAsNews() {
-        demandColdIsNotForgotten();
+        Symptoms.demandColdIsNotForgotten();
         Member ann = Member.start(ONE_PUSH.withCoolAfter(1));
         ann.isGiven(CAKE);
         demandEqual("C1.only-a-known-cools", "hot() before any Known", Set.of("cake"), ann.hot());

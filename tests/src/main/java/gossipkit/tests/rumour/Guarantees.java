@@ -1,5 +1,7 @@
 package gossipkit.tests.rumour;
 
+import static gossipkit.tests.rumour.harness.Demands.demandNo;
+
 import gossipkit.rumour.RumourSettings;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
@@ -88,6 +90,8 @@ public class Guarantees {
         demandNo(harm, "calm spread", Spread::calm);
         demandNo(harm, "spread in a pair", Spread::pair);
         demandNo(harm, "faulty spread", Spread::faulty);
+        demandNo(harm, "spread with a restart", Spread::restart);
+        demandNo(harm, "burst", Spread::burst);
     }
 
     private static void demandNo(Harm harm, String name, Supplier<Spread> run) {

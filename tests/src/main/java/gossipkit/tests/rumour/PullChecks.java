@@ -1,7 +1,6 @@
 package gossipkit.tests.rumour;
 
 import static gossipkit.tests.Demands.demand;
-import static gossipkit.tests.Demands.demandNoSymptom;
 import static gossipkit.tests.rumour.harness.Demands.demandFair;
 import static gossipkit.tests.rumour.harness.Demands.demandNo;
 import static gossipkit.tests.rumour.harness.Values.BOB;
@@ -10,6 +9,7 @@ import static gossipkit.tests.rumour.harness.Values.CAT;
 import static gossipkit.tests.rumour.harness.Values.DAN;
 import static gossipkit.tests.rumour.harness.Values.PEERS;
 import static gossipkit.tests.rumour.harness.Values.SOUP;
+import static gossipkit.tests.rumour.harness.Values.rumour;
 import static gossipkit.tests.rumour.harness.Values.rumours;
 
 import gossipkit.net.Address;
@@ -56,22 +56,12 @@ public class PullChecks {
     @Example
     @Check(rules = {"Q1", "Q2"})
     void whoAsksGetsNothingTwice() {
-        demandPullIsRead();
+        Symptoms.demandPullIsRead();
         Member ann = Member.start(PULL_ONLY);
         ann.isGiven(CAKE);
         ann.demandSent(ann.tick(List.of(BOB)), BOB, new Pull(Set.of("cake")));
         Actions actions = ann.isAsked(BOB, CAKE);
         demand("Q2.not-what-the-pull-names", !actions.tell(CAKE), "no Push of cake, which the Pull names", actions);
-    }
-
-    /** Classic mistake D. A class that sends only what the Pull names makes another mistake. */
-    private static void demandPullIsRead() {
-        Member ann = Member.start();
-        ann.hears(CAT, CAKE);
-        ann.hears(CAT, SOUP);
-        Actions answer = ann.isAsked(BOB, CAKE);
-        demandNoSymptom(
-                "Q2.not-what-the-pull-names", answer.tell(CAKE) && answer.tell(SOUP), "Push[soup] to bob", answer);
     }
 
     @Example

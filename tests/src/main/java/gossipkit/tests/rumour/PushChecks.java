@@ -1,7 +1,6 @@
 package gossipkit.tests.rumour;
 
 import static gossipkit.tests.Demands.demandEqual;
-import static gossipkit.tests.Demands.demandNoSymptom;
 import static gossipkit.tests.rumour.harness.Demands.demandFair;
 import static gossipkit.tests.rumour.harness.Demands.demandNo;
 import static gossipkit.tests.rumour.harness.Values.BOB;
@@ -19,7 +18,6 @@ import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.rumour.harness.Actions;
 import gossipkit.tests.rumour.harness.Conversation;
-import gossipkit.tests.rumour.harness.Load;
 import gossipkit.tests.rumour.harness.Member;
 import gossipkit.tests.rumour.harness.Step;
 import gossipkit.tests.rumour.harness.Step.Kind;
@@ -52,13 +50,7 @@ public class PushChecks {
     @Example
     @Check(rules = {"H3", "P1"})
     void noTickTellsMoreThanFanout() {
-        Load load = Load.of(PUSH_ONLY, tick -> tick.sends(Push.class).size());
-        demandNoSymptom(
-                "P1.at-most-fanout",
-                load.growth() > Load.GROWTH_MAX,
-                "3 Pushes in a tick, however many peers there are",
-                load.amongFew() + " with " + Load.FEW + " peers, and " + load.amongMany() + " with " + Load.MANY
-                        + " peers");
+        Symptoms.demandBoundedTelling();
         Member ann = Member.start(PUSH_ONLY);
         ann.isGiven(CAKE);
         Actions actions = ann.pushTick(PEERS);

@@ -90,7 +90,7 @@ exercise:
     P2.handled-like-any-other:
       says: a message from an address that is no peer is handled like any other
       hints:
-        - The sender of a message was no peer, and your class treated the message differently. Does handleMessage test
+        - The sender of a message was no peer, and your class did not act as the rules demand. Does handleMessage test
           whether the sender is a peer?
         - Look for an early return or a condition around the answer. Such a sender also counts as a holder, and gets
           Prune and Gossip.
@@ -139,14 +139,14 @@ exercise:
     B1.new-after-restart:
       says: a restarted member does not use the numbers of its earlier process
       hints:
-        - After a restart, your first broadcast has the same id as before the restart. Does the number come from a
-          counter that begins again?
+        - A broadcast after a restart has an id that an earlier process has used. Does the number come from a counter
+          that begins again?
         - The new process remembers nothing, but it gets other random numbers.
         - Draw the number with random.nextLong(), from the generator that the constructor was given.
     B2.unknown-id-is-new:
       says: a Gossip is new if its whole id is not remembered
       hints:
-        - This message is new, and your class took it for a duplicate. Under which key do you remember messages, and do
+        - This message is new. Did your class take it for a duplicate? Under which key do you remember messages, and do
           you store it before you test?
         - Two ids are equal only if origin and number both are. An id that was only announced is not remembered.
         - Use the whole MessageId as the key. Test first, and store the message afterwards.
@@ -229,7 +229,8 @@ exercise:
     B3.comes-to-rest:
       says: in a tree of peers, a broadcast comes to an end
       hints:
-        - The members never stop sending. Which message is answered by one that causes the next?
+        - The run did not come to rest. Does a timer start again for ever? Which message is answered by one that causes
+          the next?
         - A new message does not go back to its sender, and a remembered one is not sent on.
         - Remember each message, and skip from when you send it on.
     B4.not-new-again:
@@ -249,7 +250,7 @@ exercise:
     B4.only-one-prune:
       says: a duplicate causes one Prune to its sender, and nothing else
       hints:
-        - Your class answered a duplicate with more than one Prune to its sender. What else does that branch return?
+        - Your class returned something besides the one Prune to the sender. What else does that branch return?
         - Only the link that brought the duplicate is not needed.
         - Return only new Send(from, new Prune()).
     B4.sender-becomes-lazy:
@@ -294,8 +295,8 @@ exercise:
     A1.announced-every-time:
       says: each id that waits is announced, also after an earlier IHave
       hints:
-        - An earlier IHave was sent, but this one is missing. Does a new id start the timer again after it has run out,
-          and does every lazy peer get its ids?
+        - An IHave is missing. Does a new id start the timer again after it has run out, and does every lazy peer get
+          its ids?
         - Look for a flag or a map entry that says "the timer is running" and is never reset.
         - When the timer runs out, send to all peers and clear all that waits. The next id starts a new timer.
     A1.no-payload:
@@ -361,7 +362,7 @@ exercise:
     G2.one-holder-per-wait:
       says: each wait ends with one Graft, and the next comes one retryTimeout later
       hints:
-        - The Grafts for this message are not one retryTimeout apart. Do you ask all holders at once, start a timer for
+        - The Grafts for a message must be one retryTimeout apart. Do you ask all holders at once, start a timer for
           each IHave, or use another delay?
         - Only one wait runs for a message. After a Graft it lasts retryTimeout.
         - Start a timer only if none runs for this id. Ask one holder, and then wait settings.retryTimeout().
@@ -387,8 +388,8 @@ exercise:
         - When you send Graft, remove its receiver from the lazy set and add it to the eager set.
     G3:
       hints:
-        - The message was given up, then announced again, and the new Graft did not come in time. What do you still keep
-          of it after its last wait?
+        - The message should have been given up. It was announced again, and the new Graft did not come in time. What do
+          you still keep of it after its last wait?
         - An old entry with no holders can look like a wait that is still running.
         - When a wait runs out and no holder is left, remove the whole entry of that id.
     G4.answered-with-the-message:
@@ -458,7 +459,7 @@ exercise:
     F1.nobody-twice:
       says: no member delivers a message twice
       hints:
-        - A member delivered the message twice. Why did it take the second copy for new?
+        - A member delivered the message twice. Did it take a second copy for new?
         - Look at whether you remember each message, also your own and one that answers a Graft (B3, B4).
         - Deliver a message only if its id is not remembered, and then remember it.
     F2:
@@ -490,8 +491,8 @@ exercise:
     F4.comes-to-rest:
       says: a broadcast comes to an end
       hints:
-        - "The members never stop sending. Look at the messages that repeat: do you answer a Prune, send a duplicate on,
-          or restart a timer for ever?"
+        - "The run did not come to rest. Look at what repeats: do you answer a Prune, send a duplicate on, or restart a
+          timer for ever?"
         - A duplicate is not sent on (B4), a Prune gets no answer (B5), and each id is announced once (A1).
         - Remember each message. Start a timer only while an id waits or a holder is left.
   items:
@@ -562,13 +563,13 @@ guarantees:
       - Follow the member that misses a message. Was it told the id? Did it ask? Was it answered?
       - Every member announces every new message (B3, A1, A2). Every holder is noted (G1), asked in its turn (G2), and
         answers (G4).
-      - Send all ids that wait, also to a peer that is eager by now. Keep all holders of each id in an IHave, and after
-        each Graft start a timer for the next holder.
+      - Send all ids that wait, also to a peer that is eager by now. Read each IHave to its end, and keep all holders of
+        each id. After each Graft start a timer for the next holder.
   the-tree-is-mended:
     says: after a crash, the tree is mended, and messages are fast again
     dependsOn: [G2.holder-becomes-eager, G4.sender-becomes-eager, F1.all-deliver, F3, F4]
     hints:
-      - Follow the last message. Which member sends it to nobody, although a peer needs it?
+      - Follow the last message. Where does it stop or wait, although a peer needs it?
       - A Graft makes its link eager at both ends (G2, G4). Only a duplicate may make a link lazy (B4).
       - When a Graft arrives, move its sender to the eager peers. Send each new message to all eager peers except the
         one that it came from.
@@ -593,7 +594,7 @@ classicMistakes:
     rule: B4
     symptomIn: [tree.who-sends-a-duplicate-is-told]
   B:
-    name: every announcement is answered at once
+    name: an announcement is answered at once
     rule: G1
     symptomIn: [repair.the-tree-gets-time-to-bring-a-message]
   C:

@@ -169,7 +169,7 @@ exercise:
     E2.ignored-is-not-first:
       says: after a Propose that is not from the slot's origin, the origin's Propose is still echoed
       hints:
-        - A Propose from the wrong sender made you ignore the real one. Do you mark the slot before you check the
+        - Without the Propose that must be ignored, this failure goes away. Do you mark the slot before you check the
           sender?
         - By E2, that Propose changes nothing. The next one from the origin is the first.
         - Compare from with slot.origin() first. Mark the slot as echoed only after that.
@@ -253,7 +253,7 @@ exercise:
     Q3.one-ready-for-both-rules:
       says: a member that has joined f + 1 Readies sends no second Ready for Echoes
       hints:
-        - Readies made your member ready first, and Echoes did so again. Do both ways check and set the same flag?
+        - Without the earlier Readies, your member sends no second Ready. Do both ways check and set the same flag?
         - Q3 covers Q1 and Q2 together. It allows one Ready in a slot.
         - Let both rules call one method, which checks and sets one flag of the slot.
     D1.enough-readies:
@@ -339,8 +339,8 @@ exercise:
     A3.good-certificate-passes:
       says: a certificate passes if it has not expired and its own serial was not revoked
       hints:
-        - Your class ignores a certificate that is still good. Do you block its holder, or shorten its time or its
-          serial?
+        - With certificates that are far from lapsing, this failure goes away. Do you block its holder, or shorten its
+          time or its serial?
         - By A3, another certificate of the same holder may still be good. A certificate is good until just before
           expires.
         - Remember revoked serials as longs, and not their holders. Compare instants with isBefore, without rounding.
@@ -354,8 +354,8 @@ exercise:
     A4.counted-stays-counted:
       says: a vote stays counted when its certificate expires or is revoked later
       hints:
-        - An earlier vote is missing from your count after its certificate lapsed. Do you remove old votes, or check
-          them again?
+        - If the certificates of the earlier votes do not lapse, this failure goes away. Do you remove old votes, or
+          check them again?
         - A4 never takes a vote back. Another member may have acted on it.
         - Let revoke only add the serial to a set. Check a certificate only when its message arrives.
     A5.the-group-stays:
@@ -417,7 +417,7 @@ exercise:
     L2.nothing-is-forgotten:
       says: a member keeps each slot, however many slots follow, and however much time passes
       hints:
-        - Your class loses or mixes up what it knew of a slot. Where do you remove slots, limit their number, or let two
+        - Does your class lose or mix up what it knew of a slot? Do you remove slots, limit their number, or let two
           share a key?
         - By L2, an open slot keeps its votes, and a delivered slot never begins anew.
         - Keep each slot in a map with the whole Slot as the key. Never remove one without remembering its name.
@@ -565,7 +565,7 @@ guarantees:
     says: a broadcast costs few messages (message complexity)
     dependsOn: [E1.only-a-propose-is-echoed, E2.one-echo-in-a-slot, Q3, G3.comes-to-rest]
     hints:
-      - Follow one member in the replay. Which message does it send to all more than once?
+      - Follow one member in the replay. Which of its messages do the rules not ask for?
       - E2 allows one Echo in a slot, and Q3 one Ready, however many votes follow.
       - Keep a flag for the Echo and one for the Ready in each slot. Check and set it before you send.
   bad-certificates-are-refused:

@@ -59,15 +59,14 @@ exercise:
     M1.the-winner-is-held:
       says: of two entries for a key, the one that supersedes the other is held
       hints:
-        - Two entries came for one key, and your replica holds the loser. How does put decide whether to replace an
-          entry?
+        - Your replica does not hold the entry that should win. How does put decide whether to replace an entry?
         - Look at the direction of supersedes. Comparing versions alone is not enough, because they may be equal.
         - Store the new entry only if there is none yet, or if entry.supersedes(held) is true.
     M2.a-deletion-is-kept:
       says: a deletion is stored and shown like any other entry, also for an unknown key
       hints:
-        - The key should be held as deleted, but entries() does not have it. Does put remove or ignore it, or does
-          entries() leave it out?
+        - The key should be held as deleted, but entries() does not have it. Does put or a sync remove or ignore it, or
+          does entries() leave it out?
         - Look for a remove, and for a test of whether an entry has a value. Other replicas must learn of the deletion.
         - Store a deletion (a tombstone) like a value, and return it from entries().
     M2.a-deletion-competes:
@@ -93,8 +92,8 @@ exercise:
     T2.same-entries-same-hash:
       says: equal entries give equal hashes, in whatever order they came
       hints:
-        - The entries are the same, but the roots differ. Does your hash depend on the order of the puts, on a replaced
-          entry, or on a hash that you kept?
+        - The entries should be the same, but the roots differ. Does put store each one? Does your hash depend on the
+          order of the puts, on a replaced entry, or on a hash that you kept?
         - Look at the order in which you go through a bucket, and for toString or hashCode of an array.
         - Hash the entries that you hold now, in the order of their keys, with a new MessageDigest.
     T2.the-version-counts:
@@ -124,8 +123,8 @@ exercise:
     T2.fields-stay-apart:
       says: the hash shows where each key, version and value ends
       hints:
-        - The two contents differ, but their fields give the same bytes when they are joined. Can you tell from your
-          bytes where each field ends?
+        - The two contents have one root. Their fields can give the same bytes when they are joined. Can you tell from
+          your bytes where each field ends?
         - Write down the bytes for both replicas. A separator does not help, because a key or a value can contain it.
         - Hash the length of each key and each value before its bytes, and the version as 8 bytes.
     T2.other-entries-other-hash:
@@ -145,15 +144,14 @@ exercise:
     T4.after-a-put:
       says: after a put, each hash is that of the new entries
       hints:
-        - The put changed the entries, but root() is the old one. A new replica with these entries has another root.
-          Which stored hash does put not renew?
+        - A new replica with these entries has another root. Do you keep a hash that put does not renew?
         - "Look at the hashes that you keep: the bucket's, and that of each node above it, the root too."
         - Whenever you store an entry, forget all kept hashes on the path from its bucket to the root.
     T4.after-a-message:
       says: after a message has brought entries, each hash is that of the new entries
       hints:
-        - A message changed the entries, and root() does not fit them. Do messages store entries without renewing the
-          hashes that you keep?
+        - After a message, root() is not that of the entries that the replica should hold. Do messages store entries
+          without renewing the hashes that you keep?
         - Compare what put does with what Buckets and Entries do.
         - Store entries in one method, for put and for messages, and forget the kept hashes there.
     S1:
@@ -165,8 +163,8 @@ exercise:
     S2.all-that-differs:
       says: each node above the buckets that differs is answered with the hashes of its children
       hints:
-        - A node differs, and your answer lacks its children. Does a return or a limit end your loop too early? At which
-          path length do you switch to Buckets?
+        - A node differs, and your answer is not one Hashes with its children. Does a return or a limit end your loop
+          too early? At which path length do you switch to Buckets?
         - Look for a return inside the loop, for a skipped empty node, and at how you compare hashes. A bucket has depth
           digits.
         - For each path shorter than depth whose hash is not yours, add its 16 children. Send all in one Hashes.
@@ -195,15 +193,15 @@ exercise:
     S3.all-that-differs:
       says: hashes of buckets are answered by one Buckets that names each bucket that differs
       hints:
-        - A bucket differs, and no Buckets names it. Does a return or a limit end your loop before it has compared all
-          hashes? Do you answer with Buckets when a path has depth digits?
+        - A bucket differs, and your answer is not one Buckets that names it. Does a return or a limit end your loop too
+          early? Do you answer with Buckets when a path has depth digits?
         - Look for a return inside the loop, and at how you compare the length of a path with the depth.
         - Collect all buckets whose hash is not yours, and send one Buckets with their names and entries.
     S3.empty-buckets-too:
       says: a Buckets names a bucket that differs even if it is empty here
       hints:
-        - A bucket differs and is empty at this replica, and no Buckets names it. Do you take the names from your
-          entries, or stop if you have none to send?
+        - A bucket differs and is empty at this replica, and your answer is not one Buckets that names it. Do you take
+          the names from your entries, or stop if you have none to send?
         - The other replica sends its entries only for the buckets that you name.
         - Take the names from the hashes that differ, and send the Buckets even without entries.
     S3.only-what-differs:
@@ -217,8 +215,8 @@ exercise:
     S3.all-entries-of-the-buckets:
       says: a Buckets has all entries of the buckets that it names, and no others
       hints:
-        - Your Buckets names the right buckets, but has other entries than you hold in them. How do you collect the
-          entries of a bucket?
+        - Your Buckets has other entries than you hold in the buckets that it names. How do you collect the entries of a
+          bucket?
         - Deletions are entries too. Look also for a limit, for an old copy of a bucket, and for entries of other
           buckets.
         - Add each entry whose key lies in one of the named buckets.
@@ -232,8 +230,8 @@ exercise:
     S4.no-fewer-than-allowed:
       says: if more than maxBranches nodes differ, the answer goes into exactly that many
       hints:
-        - Your answer goes into fewer nodes than it may. Do you apply the limit before you compare the hashes, or count
-          something else than nodes that differ?
+        - Your answer should be one message that goes into maxBranches nodes. Do you apply the limit before you compare
+          the hashes, or count something else than nodes that differ?
         - Look at the order of comparing and limiting, and at the number that you use as the limit.
         - First find all nodes that differ. Then keep exactly config.maxBranches() of them.
     S5.merged:
@@ -246,17 +244,22 @@ exercise:
     S5.all-that-is-lacking:
       says: a Buckets is answered by one Entries with all that it lacks or has older
       hints:
-        - The Buckets lacks an entry of yours or has an older one, and you did not send it. Which entries does your
-          answer choose, and do you keep the key in the right bucket (T1)?
+        - Your answer is not one Entries with all that the Buckets lacks or has older. Which entries do you choose, and
+          do you keep the key in the right bucket (T1)?
         - Go through your own entries of each named bucket, not through those of the message. Deletions count too.
         - Send your entry if the message has none for its key, or if yours supersedes the one in the message.
     S5.only-what-is-lacking:
       says: the answer to a Buckets has only entries that it lacks or has older
       hints:
-        - Your Entries has an entry that the sender has already, or that lies in another bucket. Do you compare each
-          entry with the one in the message?
+        - Your Entries has an entry that S5 does not ask for. Do you compare each entry with the one in the message?
         - Look at the condition that chooses the entries. An equal entry is not sent.
         - Send an entry of a named bucket only if the message has none for its key, or if yours supersedes that one.
+    S5.both-sides:
+      says: a sync repairs both replicas, one by Buckets and the other by Entries
+      hints:
+        - Only one replica was repaired. Does a message bring the other one its missing entry, and does it store that?
+        - Buckets brings entries in one direction (S3). Its answer, Entries, brings them in the other (S5, S6).
+        - Store the entries of both messages. Answer a Buckets with all that it lacks or has older, deletions too.
     S6.merged:
       says: the entries of an Entries are stored as put would store them
       hints:
@@ -293,8 +296,8 @@ exercise:
         - Choose only entries that the message lacks or has older. If there are none, return an empty list.
     S8:
       hints:
-        - Your answer depends on something besides the message and your entries. Which field remembers an earlier
-          message, a sender or an open sync?
+        - An answer may depend only on the message and your entries. Does a field remember an earlier message, a sender
+          or an open sync?
         - A message may come twice, or from a replica with which you began no sync.
         - Keep only the entries and their hashes. Compute each answer anew.
     C1:
@@ -310,7 +313,7 @@ exercise:
         - Send one message from sync and at most one in each answer. Never answer Entries.
     C3:
       hints:
-        - A sync that nothing disturbed did not repair the replicas. Does your class still wait for a message of an
+        - A replica does not hold what it should. Do you store each entry that wins, or still wait for a message of an
           earlier sync?
         - Look for a field that remembers a sync. If there is none, look at whether sync sends the current root (S1).
         - Keep only the entries and their hashes. Then a lost message leaves nothing behind.
@@ -377,12 +380,13 @@ guarantees:
     says: every write reaches all replicas
     with: [economy, faults]
     dependsOn: [M1, T2, T4, S1, S2.all-that-differs, S3.all-that-differs, S3.empty-buckets-too,
-      S3.all-entries-of-the-buckets, S5.merged, S5.all-that-is-lacking, S6.merged, C1, C3]
+      S3.all-entries-of-the-buckets, S5.both-sides, S5.merged, S5.all-that-is-lacking, S6.merged,
+      S7.to-the-sender, C1, C3]
     hints:
       - One replica lacks the newest entry of a key. At which message of the last syncs does that key drop out?
       - If the hashes do not differ, read T2 and T4. If the entry does not travel or is not stored, read S3, S5 and M1.
-      - Hash key, version and value of each entry. Answer each message from what you hold now, send back what a Buckets
-        lacks, and store an entry if it supersedes yours.
+      - Hash key, version and value. Answer each sender from what you hold now, go into each node that differs, send
+        back what a Buckets lacks, and store an entry if it supersedes yours.
   a-lost-message-only-delays-a-write:
     says: a lost message only delays a write
     dependsOn: [S8, C3]
@@ -394,9 +398,11 @@ guarantees:
     says: a deleted key stays deleted
     dependsOn: [M2, T2.a-deletion-is-no-value, S5.merged, S6.merged]
     hints:
-      - One replica still had an old value. How does it learn of the deletion, and does the other take the value back?
+      - One replica has a value for a deleted key. How does it learn of the deletion, and does the other take the value
+        back?
       - Follow the deletions through put, the hashes and the messages. By M2, a deletion is an entry like any other.
-      - Store a deletion, for an unknown key too. Hash it and send it, and let no older entry replace it (M1).
+      - Store a deletion, for an unknown key too. Hash it unlike an empty value, send it, and let no older entry replace
+        it (M1).
   a-new-replica-gets-all-keys:
     says: a new replica gets all keys
     dependsOn: [C1, M1.every-key-is-held, S1, S3.empty-buckets-too, S5.all-that-is-lacking,
@@ -428,7 +434,8 @@ classicMistakes:
   B:
     name: fields run together in the hash
     rule: T2
-    symptomIn: [roots.the-end-of-a-field-counts, roots.every-part-of-an-entry-counts]
+    symptomIn: [roots.the-end-of-a-field-counts, roots.every-part-of-an-entry-counts,
+      roots.a-key-may-hold-what-looks-like-an-entry]
   C:
     name: only one side is repaired
     rule: S5

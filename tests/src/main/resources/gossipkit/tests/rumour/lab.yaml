@@ -80,15 +80,15 @@ exercise:
     H2.no-second-delivery:
       says: a rumour that is held is not delivered again
       hints:
-        - This rumour came before, and your class treated it as new again. Did the first call store it where this call
-          looks for it?
+        - This rumour came before, and your class delivered it again. Did the first call store it where this call looks
+          for it?
         - Look at what publish and a Push store, and at the test before Deliver. Both must use the id.
         - Keep all rumours in one map by id, also your own. Deliver only if the id is not in the map.
     H2.cold-is-not-new:
       says: a cold rumour is not delivered again
       hints:
-        - This rumour is cold, and your class treated it as new. Does your test for "new" ask the hot rumours, or does
-          cooling remove the rumour altogether?
+        - This rumour should be cold, and your class delivered it again. Does your test for "new" ask the hot rumours,
+          or does cooling remove the rumour altogether?
         - A rumour is new only if it is not held. Cold rumours are held too (C2).
         - When a rumour cools, remove it from the hot ones only. Test for "new" in the map of all held rumours.
     H2.a-tick-delivers-nothing:
@@ -100,7 +100,7 @@ exercise:
     H2.once-in-a-group:
       says: in a group, each member delivers a rumour once
       hints:
-        - Find the second delivery in the diagram. Why did the member take this copy for new?
+        - Find the second delivery in the diagram. Did the member take a copy for new?
         - A rumour stays held when it cools (C2), and what you publish is held too (H1).
         - Store each delivered rumour by its id, and remove it only when it is over.
     H3.publish-sends-nothing:
@@ -168,16 +168,16 @@ exercise:
     K1.names-what-was-held:
       says: the answer to a Push is a Known with each of its rumours that was held before
       hints:
-        - This Push had a rumour that you held, and no Known names it. When does your class send a Known, and which ids
-          does it collect?
+        - This Push had a rumour that you should hold, and no Known names it. When does your class send a Known, and
+          which ids does it collect?
         - Look for a condition or an early return that skips the Known. It is due also if the Push has news too, and for
           your own rumours.
         - Go through all rumours of the Push, and collect each id that you held. If there is any, send a Known.
     K1.names-cold-rumours:
       says: a Known names cold rumours too
       hints:
-        - Your answer leaves out a rumour that is cold. Do you look it up among the hot rumours, or among all that you
-          hold?
+        - Your answer leaves out a rumour that should be cold. Do you look it up among the hot rumours, or among all
+          that you hold?
         - K1 speaks of all held rumours, and a cold rumour is still held (C2).
         - Keep cold rumours in the map of held rumours, and use that map for the Known.
     K1.no-empty-known:
@@ -214,7 +214,7 @@ exercise:
     P1.at-most-fanout:
       says: a push tick sends to at most fanout peers
       hints:
-        - This tick sent more messages than fanout allows. What ends your loop over the peers?
+        - One call sent more messages than fanout allows. What ends your loop over the peers?
         - Compare the bound of that loop with settings.fanout(). Look for <= in place of <.
         - Stop when you have min(settings.fanout(), peers.size()) receivers.
     P1.enough-peers:
@@ -227,7 +227,7 @@ exercise:
     P1.no-empty-push:
       says: if no rumour is hot, a push tick sends nothing
       hints:
-        - No rumour is hot, and this tick still sent a message. Do you test that before you draw peers?
+        - No rumour should be hot, and this tick still sent a message. Do you test that before you draw peers?
         - Look at the condition for sending. It must ask the hot rumours, after you have removed those that are over.
         - Return an empty list from a push tick if no rumour is hot.
     P1.silent-when-all-is-cold:
@@ -272,7 +272,7 @@ exercise:
     P2.the-rest-stays-hot:
       says: a tick does not cool a rumour, whether it sends it or not
       hints:
-        - After this tick, hot() is not what it was before. What does your tick remove?
+        - After this tick, hot() should still have all these rumours. Did each become hot, and does tick remove any?
         - maxRumours limits a Push, and not the number of hot rumours.
         - Copy the rumours into the Push, and leave all of them hot.
     C1.only-a-known-cools:
@@ -302,22 +302,21 @@ exercise:
     C1.the-group-falls-quiet:
       says: when all members hold a rumour, they stop pushing it
       hints:
-        - All members hold the rumours, and ticks still push them. Are these Pushes answered by Knowns, and do the
-          Knowns cool the rumour?
+        - The group should be quiet by now, but rumours are still pushed. Are these Pushes answered by Knowns, and do
+          the Knowns cool the rumour?
         - Look at K1 for cold rumours, and for a Push or a Pull that makes a cold rumour hot again (C2).
         - Answer each held rumour with a Known, count each Known, and never reset a count.
     C2.cold-is-still-held:
       says: a cold rumour is held until it is over, and so is no news
       hints:
-        - Your class treats a cold rumour as if it were not held. What do you remove when a rumour cools, and what does
-          held() read?
+        - This rumour should be cold, and still held. What do you remove when a rumour cools, and what does held() read?
         - Cooling changes hot(), but not held().
         - Remove a cold rumour from the hot ones only. Keep it in the map of held rumours.
     C2.cold-stays-cold:
       says: a cold rumour never becomes hot again
       hints:
-        - This rumour was cold, and is in hot() again after the last call. Where does that call add to the hot rumours,
-          or reset a count?
+        - This rumour should be cold, but is in hot() after the last call. Did it ever cool? Does that call add to the
+          hot rumours, or reset a count?
         - Only a new rumour becomes hot. Look at what you do with a Push, a Known or a Pull for a rumour that is cold.
         - Add to the hot rumours only if the id was not held. Ignore a Known for a rumour that is not hot.
     Q1.a-pull-is-due:
@@ -355,7 +354,8 @@ exercise:
     Q1.names-cold-rumours:
       says: a Pull names cold rumours too
       hints:
-        - Your Pull leaves out the cold rumours. Do you take its ids from the hot rumours, or from all that you hold?
+        - Your Pull leaves out a rumour that should be cold. Do you take its ids from the hot rumours, or from all that
+          you hold?
         - The peer sends you each rumour that the Pull does not name.
         - Build the Pull from the ids of held(), not from those of hot().
     Q1.fair-draw:
@@ -367,7 +367,8 @@ exercise:
     Q1.everybody-hears:
       says: in a group, each member gets each rumour, by a Push or by asking
       hints:
-        - One member never got the rumour. Does it send Pulls while it holds nothing, and do the others answer them?
+        - One member never delivered the rumour. Does it send Pulls while it holds nothing, and do the others answer
+          them?
         - A member asks in one of pullEvery ticks, whatever happened before. The answer has cold rumours too (Q2).
         - Ask a random peer even if you hold nothing, and never wait for an answer.
     Q2.one-push:
@@ -398,20 +399,21 @@ exercise:
     Q2.as-full-as-possible:
       says: the answer to a Pull has all missing rumours, or maxRumours of them
       hints:
-        - You hold more than maxRumours rumours, and your answer has too few. Do you apply the limit before you leave
-          out what the Pull names?
+        - You should hold more than maxRumours rumours, and your answer has too few. Do you apply the limit before you
+          leave out what the Pull names?
         - Look at the order of your filter and your limit, and at the setting that you use as the limit.
         - First leave out what the Pull names. Then take up to settings.maxRumours() of the rest.
     Q2.all-that-is-missing:
       says: a Pull is answered with each held rumour that it does not name
       hints:
-        - You hold a rumour that the Pull does not name, and did not send it. Which condition drops it?
+        - You should hold a rumour that the Pull does not name, and did not send it. Which condition drops it?
         - Look at the direction of your filter, and for an early return. An empty Pull asks for everything.
         - Keep each held rumour whose id is not in pull.held(), and send them in one Push.
     Q2.cold-rumours-too:
       says: the answer to a Pull has cold rumours too
       hints:
-        - Your answer leaves out the cold rumours. Do you answer from the hot rumours, or from all that you hold?
+        - Your answer leaves out a rumour that should be cold. Do you answer from the hot rumours, or from all that you
+          hold?
         - A member that the Pushes have missed can get a cold rumour only by asking.
         - Answer from the map of all held rumours.
     Q2.no-empty-push:
@@ -435,7 +437,7 @@ exercise:
     Q2.cold-stays-cold:
       says: a cold rumour stays cold when a Pull asks for it
       hints:
-        - The rumour was cold, but hot() has it after the Pull. Does your answer to a Pull change the hot rumours?
+        - The rumour should be cold, but hot() has it after the Pull. Does your answer to a Pull change the hot rumours?
         - Look for a place that adds to the hot rumours, or resets a count, while you build the answer.
         - Only read your collections when you answer a Pull.
     Q2.a-newcomer-catches-up:
@@ -477,8 +479,8 @@ exercise:
     E2.kept-until-over:
       says: a rumour is held and pushed until it is over
       hints:
-        - This rumour is not over yet, but your class has dropped it. How do you compare expires with the clock, and
-          what else removes rumours?
+        - This rumour is not over yet, but it is missing. Was it ever stored? How do you compare expires with the clock,
+          and what else removes rumours?
         - Look at the direction of the comparison, and for seconds or an int that lose part of an instant.
         - Remove a rumour only if !clock.instant().isBefore(rumour.expires()).
     E2.memory-is-freed:
@@ -577,9 +579,10 @@ guarantees:
     with: [expire]
     dependsOn: [H1.only-what-came, H2, C2.cold-is-still-held, E1.not-delivered-when-over]
     hints:
-      - Find the second delivery. Why did the member take this copy for news?
+      - Find the second delivery. Did the member take a copy for news?
       - What is held is not delivered again (H2), and a cold rumour is still held (C2).
-      - Remember each rumour that you deliver by its id, also your own. Do not remove it when it cools.
+      - Remember each rumour that you deliver by its id, also your own. Do not remove it when it cools. From task 6 on,
+        deliver none that is over.
   the-group-falls-quiet:
     says: when all have heard a rumour, it is no longer sent
     with: [expire]
@@ -589,8 +592,8 @@ guarantees:
       - Look at the end of the run. Is the rumour sent in a tick, or as the answer to a message?
       - A tick stops pushing a rumour after coolAfter Knowns (K1, C1). An answer leaves out what the Pull names (Q1,
         Q2).
-      - Name cold rumours too in your Knowns and Pulls. Tell only what is hot, never make a cold rumour hot again, and
-        leave out of an answer what the Pull names.
+      - Name cold rumours too in your Knowns and Pulls. Tell only what is hot, keep cold rumours cold, and answer only
+        with what the Pull lacks. From task 6 on, forget what is over.
   the-load-does-not-grow:
     says: a tick sends no more messages in a large group than in a small one
     dependsOn: [P1.at-most-fanout, Q1.one-pull-and-nothing-else]

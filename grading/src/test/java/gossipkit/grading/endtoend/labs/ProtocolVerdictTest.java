@@ -6,17 +6,22 @@ import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
+import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** In rumour, broadcast and quorum, a harmful bug breaks a guarantee, and a bug costs no points in unrelated tasks. */
+/** In the labs with messages, a harmful bug breaks a guarantee, and a bug costs no points in unrelated tasks. */
 @Tag("slow")
 class ProtocolVerdictTest {
 
@@ -27,9 +32,15 @@ class ProtocolVerdictTest {
         "rumour, one-peer-counts-once, the-group-falls-quiet the-group-falls-quiet-with-expire",
         "rumour, a-late-copy-is-news, nobody-hears-twice-with-expire",
         "broadcast, a-prune-removes-the-peer, a-crash-loses-no-message the-tree-is-mended",
-        "broadcast, gives-up-for-good, a-crash-loses-no-message",
+        "broadcast, gives-up-for-good, a-crash-loses-no-message a-crash-loses-no-message-with-peers",
         "broadcast, each-id-restarts-the-timer, the-tree-is-mended",
         "broadcast, numbers-of-two-bytes, every-message-is-delivered-once",
+        "rumour, keeps-the-ids-for-ever, the-group-falls-quiet-with-expire",
+        "broadcast, newcomers-hear-old-news, every-message-is-delivered-once-with-peers",
+        "repair, the-first-difference-only, every-write-reaches-all-replicas",
+        "repair, deletions-look-like-empty-values, a-deleted-key-stays-deleted",
+        "repair, repairs-are-not-hashed, every-write-reaches-all-replicas every-write-reaches-all-replicas-with-faults",
+        "quorum, a-full-payload-is-refused, honest-broadcasts-are-delivered-with-flood",
         "quorum, ready-with-each-echo, a-broadcast-costs-few-messages",
         "quorum, anybodys-certificate, bad-certificates-are-refused",
         "quorum, admitted-for-ever, bad-certificates-are-refused-with-lapse",
@@ -49,6 +60,47 @@ class ProtocolVerdictTest {
                 .filteredOn(task -> !task.isFull())
                 .map(task -> task.item().id())
                 .containsExactly(tasks.split(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            announcement.ids()) {        | announcement.ids()) { if (memory.payload(id).isPresent()) break;
+            announcement.ids()) {        | announcement.ids().stream().limit(64).toList()) {
+            settings.graftTimeout()));   | settings.graftTimeout())); } else if (memory.payload(id).isEmpty()) { break;
+            """)
+    void aRepairThatFailsOnlyInABurstLosesMessages(String before, String after) throws Ungradable {
+        assertThat(brokenByEdit("broadcast", before, after)).contains("guarantee.a-crash-loses-no-message");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            rumour | times + 1 < settings    | times + 1 >= settings                       | the-group-falls-quiet
+            rumour | pullEvery() == 0        | pullEvery() == 1                            | everybody-hears
+            rumour | Pull(held.keySet())     | Pull(held.size() > 64 ? hot() : held())     | the-group-falls-quiet
+            quorum | if (payload.size() >    | if (payload.size() == 0 ^ payload.size() >  | honest-broadcasts-are-delivered
+            quorum | > 2 * group.faults()    | > Math.max(2, 2 * group.faults())           | honest-broadcasts-are-delivered
+            repair | length() == depth       | length() == Math.min(2, depth)              | every-write-reaches-all-replicas
+            """)
+    void aBugThatNeedsOtherSettingsOrInputsBreaksAGuarantee(String lab, String before, String after, String guarantee)
+            throws Ungradable {
+        assertThat(brokenByEdit(lab, before, after)).contains("guarantee." + guarantee);
+    }
+
+    private List<String> brokenByEdit(String name, String before, String after) throws Ungradable {
+        Lab lab = Labs.of(name);
+        SortedMap<String, String> files =
+                new TreeMap<>(subjects.reference(lab).sources().base().files());
+        assertThat(String.join("", files.values())).containsOnlyOnce(before);
+        files.replaceAll((file, source) -> source.replace(before, after));
+        GradeReport report = new Grader(CheckCatalogue.of(lab), SuiteSettings.outcomesOnly())
+                .grade(
+                        subjects.load(new SubjectSources("the edited reference", lab, files)),
+                        1,
+                        Optional.of(Item.GUARANTEES));
+        return report.guarantees().stream()
+                .filter(CheckReport::breaksGuarantee)
+                .map(CheckReport::id)
+                .toList();
     }
 
     private GradeReport grade(String lab, String mutant, Optional<Item> item) throws Ungradable {

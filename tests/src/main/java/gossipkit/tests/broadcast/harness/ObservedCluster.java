@@ -93,6 +93,11 @@ public final class ObservedCluster {
         BroadcastAdapter.down(cluster, node, peer);
     }
 
+    /** A member is told that it has that peer. */
+    public void peerUp(int node, int peer) {
+        BroadcastAdapter.up(cluster, node, peer);
+    }
+
     /** A new process takes the place of a member, and is told of its peers. */
     public void restart(int node) {
         cluster.restart(node);
@@ -105,10 +110,13 @@ public final class ObservedCluster {
 
     /** How many deliveries the living members have repeated or, if none, how many they lack. */
     public Measurement wrongDeliveries(String when) {
-        long repeated = count(lack -> Math.max(0, -lack));
-        return repeated > 0
-                ? Measurement.of(when + ", a message comes twice. Repeated deliveries", repeated)
-                : missingDeliveries(when);
+        Measurement repeated = repeatedDeliveries(when);
+        return repeated.value() > 0 ? repeated : missingDeliveries(when);
+    }
+
+    /** How many deliveries the living members have repeated. */
+    public Measurement repeatedDeliveries(String when) {
+        return Measurement.of(when + ", a message comes twice. Repeated deliveries", count(lack -> Math.max(0, -lack)));
     }
 
     /** How many deliveries the living members lack. */

@@ -44,6 +44,8 @@ public final class Attacks {
             Attack.of(4, 1, "the Proposes are slow, and a liar echoes to node3 only", Attacks::slowProposes),
             new Attack(4, 1, 0, 0, "nobody lies, and each message arrives twice", Attacks::duplicates),
             Attack.of(4, 1, "one member is silent, and four broadcasts overlap", Attacks::overlap),
+            Attack.of(4, 1, "a liar shows the certificates of the others", Attacks::borrowCertificates),
+            Attack.of(2, 0, "broadcasts follow each other, and old messages arrive again", Attacks::oneAfterAnother),
             Attack.of(7, 1, "a liar votes for two members only", group -> favour(group, 2)),
             Attack.of(8, 2, "two liars tell two stories", Attacks::twoStories),
             Attack.of(7, 2, "two liars vote for two members only", group -> favour(group, 2)),
@@ -186,8 +188,24 @@ public final class Attacks {
         IntStream.range(1, History.USUAL_MAX_BROADCASTS).forEach(number -> group.useNumber(1, X));
         group.offer(1, X);
         group.offer(1, Y);
-        group.offer(2, Bytes.of(new byte[History.USUAL_MAX_PAYLOAD]));
+        group.broadcast(2, Bytes.of(new byte[History.USUAL_MAX_PAYLOAD]));
         group.offer(2, Bytes.of(new byte[History.USUAL_MAX_PAYLOAD + 1]));
+        group.settle();
+    }
+
+    /** The holders of these certificates must not lose their voices. */
+    private static void borrowCertificates(AttackedGroup group) {
+        group.honest().forEach(to -> group.lie(group.size(), to, ECHO, 1, Y, certificate(to % 3 + 1, 0)));
+        broadcastAfterLies(group);
+    }
+
+    /** A payload comes again after its delivery, and one is empty. */
+    private static void oneAfterAnother(AttackedGroup group) {
+        for (Bytes payload : List.of(X, X, Bytes.of())) {
+            group.broadcast(2, payload);
+            group.settle();
+        }
+        group.repeatAll();
         group.settle();
     }
 

@@ -23,6 +23,13 @@ public final class Collisions {
         return !rootOf(Map.of("eve", entry)).equals(rootOf(Map.of("leo", entry)));
     }
 
+    /** Whether keys count at all, and that content has another root without that key. */
+    public static boolean seesKey(RepairConfig config, Map<String, Entry> content, String key) {
+        Map<String, Entry> rest = new TreeMap<>(content);
+        rest.remove(key);
+        return seesKeys() && !rootOf(config, content).equals(rootOf(config, rest));
+    }
+
     /**
      * Whether a part of the difference alone gives another root. If so, the hash does not just leave that part out: the
      * rest of the difference makes up for it.

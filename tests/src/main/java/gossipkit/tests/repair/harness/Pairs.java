@@ -140,6 +140,11 @@ public final class Pairs {
             pairs.add(inOneBucket(name -> new Pair(one.entry(name, Bytes::utf8), other.entry(name, Bytes::utf8))));
             pairs.add(inOneBucket(name -> new Pair(one.entry(name, Bytes::parse), other.entry(name, Bytes::parse))));
         }
+        // With a separator, which the key of one and the value of the other contain.
+        for (String separator : BETWEEN_PARTS) {
+            pairs.add(inOneBucket(name -> new Pair(
+                    entry(name, 1, Bytes.utf8(2 + separator + "x")), entry(name + separator + 1, 2, Bytes.utf8("x")))));
+        }
         // With a version of eight bytes.
         pairs.add(inOneBucket(
                 name -> new Pair(entry(name, 1, Bytes.parse("0203")), entry(name + "\0", 0x0102, Bytes.parse("03")))));
@@ -153,6 +158,9 @@ public final class Pairs {
                 inOneBucket(name -> new Pair(entry(name, 12, ONE), entry("2" + name, 1, ONE))),
                 inOneBucket(name -> new Pair(entry(name, 1, Bytes.utf8("a1")), entry(name + "a", 1, Bytes.utf8("1")))),
                 inOneBucket(name -> new Pair(entry(name, 1, Bytes.utf8("1a")), entry("a" + name, 1, Bytes.utf8("1")))),
+                inOneBucket(name -> new Pair(entry(name, 1, Bytes.parse("1001")), entry(name + "10", 1, ONE))),
+                new Pair(entry("zoe", 1, Bytes.utf8("23")), entry("zoe", 12, Bytes.utf8("3"))),
+                new Pair(entry("zoe", 23, Bytes.utf8("1")), entry("zoe", 3, Bytes.utf8("12"))),
                 new Pair(entry("zoe", 1, Bytes.parse("1001")), entry("zoe", 110, Bytes.parse("01"))),
                 new Pair(entry("zoe", 12, Bytes.parse("0110")), entry("zoe", 1012, Bytes.parse("01"))));
     }

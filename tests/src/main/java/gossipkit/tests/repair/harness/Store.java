@@ -99,6 +99,19 @@ public final class Store {
         }
     }
 
+    /** What a replica holds now. */
+    public Map<String, Entry> entries(String name) {
+        return replicas.entries(name);
+    }
+
+    /** The replicas at which a reader lacks a newest value or version, or gets a deleted value. */
+    public List<String> outdatedReplicas() {
+        List<String> outdated =
+                names.stream().filter(name -> !outdatedAt(name).isEmpty()).toList();
+        outdated.stream().findFirst().ifPresent(name -> replicas.show(name, () -> newest));
+        return outdated;
+    }
+
     private List<Map<String, Entry>> held() {
         return names.stream().map(replicas::entries).toList();
     }
@@ -112,18 +125,21 @@ public final class Store {
         Set<String> outdated = new TreeSet<>();
         String shown = null;
         for (String name : names) {
-            Map<String, Entry> held = replicas.entries(name);
-            for (String key : newest.keySet()) {
-                if (!read(held, key).equals(read(newest, key))) {
-                    outdated.add(key);
-                    shown = Objects.requireNonNullElse(shown, name);
-                }
+            if (outdated.addAll(outdatedAt(name))) {
+                shown = Objects.requireNonNullElse(shown, name);
             }
         }
         if (shown != null) {
             replicas.show(shown, () -> newest);
         }
         return Measurement.of(what, outdated.size());
+    }
+
+    private List<String> outdatedAt(String name) {
+        Map<String, Entry> held = entries(name);
+        return newest.keySet().stream()
+                .filter(key -> !read(held, key).equals(read(newest, key)))
+                .toList();
     }
 
     private static Optional<Entry> read(Map<String, Entry> entries, String key) {

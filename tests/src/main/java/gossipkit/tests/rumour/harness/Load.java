@@ -8,7 +8,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /**
- * The most messages that a member with news sends in one of its first ticks, in a small group and in a large one.
+ * The most messages that a member sends in a tick, before and after it has news, in a small group and in a large one.
  *
  * @param amongFew with {@link #FEW} peers
  * @param amongMany with {@link #MANY} peers
@@ -36,7 +36,12 @@ public record Load(int amongFew, int amongMany) {
         List<Address> peers =
                 IntStream.rangeClosed(1, size).mapToObj(Nodes::address).toList();
         Member ann = Member.start(settings);
+        int withoutNews = mostOfATick(ann, peers, count);
         ann.publish(Values.CAKE);
+        return Math.max(withoutNews, mostOfATick(ann, peers, count));
+    }
+
+    private static int mostOfATick(Member ann, List<Address> peers, ToIntFunction<Actions> count) {
         return IntStream.range(0, TICKS)
                 .map(tick -> count.applyAsInt(ann.tick(peers)))
                 .max()

@@ -124,6 +124,11 @@ public final class Member {
         return actions.sends(Pull.class).isEmpty() ? actions : tick(peers);
     }
 
+    /** Its next tick comes that much later. */
+    public void pause(Duration howLong) {
+        lastTick = lastTick.plus(howLong);
+    }
+
     /** Time passes, almost until the next tick. */
     public void waitForTick() {
         lone.skipTo(lastTick.plus(LATE));

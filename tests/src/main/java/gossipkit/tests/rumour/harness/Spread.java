@@ -17,6 +17,7 @@ import gossipkit.tests.protocol.Roles;
 import gossipkit.tests.protocol.SimulatedGroup;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -32,7 +33,13 @@ public final class Spread {
     /** Enough for a pull tick and two push ticks of each member, and for the answers. */
     private static final int ROUND_SECONDS = 4;
 
+    private static final int BURST = 70;
+
+    /** Enough for a class that passes on only one rumour of the burst in each round. */
+    private static final int BURST_SECONDS_MAX = 600;
+
     private static final Rumour BUS = Values.rumour("bus", Duration.ofMillis(4_500));
+    private static final Rumour SALE = Values.rumour("sale", Duration.ofMillis(35_500));
 
     /** A correct group needs fewer than 5,000, even if it takes all the time that it is given. */
     private static final long EVENTS_MAX = 20_000;
@@ -44,7 +51,9 @@ public final class Spread {
     private final SimulatedGroup<Rumours> group;
     private final Cluster<Rumours> cluster;
     private final List<Rumour> published = new ArrayList<>();
-    private final List<RumourAt> deliveries = new ArrayList<>();
+    private final Set<RumourAt> deliveries = new HashSet<>();
+    private final Set<RumourAt> sinceRestart = new HashSet<>();
+    private final List<RumourAt> repeated = new ArrayList<>();
     private final List<RumourAt> copies = new ArrayList<>();
 
     private Spread(String text, int members, RumourSettings settings, double duplication) {
@@ -102,17 +111,59 @@ public final class Spread {
         });
     }
 
-    /** One rumour expires while it is hot, and while only node1 has the other. Then a late copy of it arrives. */
+    /** Many rumours with one text, over a link that is slower than a tick and fails in the middle of them. */
+    public static Spread burst() {
+        Spread spread = new Spread(
+                "2 members, a slow link and " + BURST + " rumours at once", 2, new RumourSettings(1, 1, 4, 25), 0);
+        return spread.play(() -> {
+            spread.cluster.slow(2, Duration.ofMillis(1_200));
+            Values.rumours(BURST).forEach(news -> spread.publish(1, new Rumour(news.id(), news.expires(), "")));
+            spread.runFor(2);
+            spread.cluster.partition(Set.of(2));
+            spread.publish(2, CAKE);
+            spread.runFor(ROUND_SECONDS);
+            spread.cluster.heal();
+            for (int second = 0; second < BURST_SECONDS_MAX && !spread.copies.isEmpty(); second += ROUND_SECONDS) {
+                spread.copies.clear();
+                spread.runFor(ROUND_SECONDS);
+            }
+        });
+    }
+
+    /** Each tick is a pull tick. After its restart, node2 has to ask for a rumour that it has had before. */
+    public static Spread restart() {
+        RumourSettings settings = RumourSettings.defaults().withPullEvery(1);
+        Spread spread = new Spread("2 members, of which node2 restarts and must hear it anew", 2, settings, 0);
+        return spread.play(() -> {
+            spread.publish(1, CAKE);
+            spread.runFor(SILENCE_SECONDS);
+            spread.restartProcess(2);
+            spread.deliveries.remove(new RumourAt(spread.cluster.name(2), CAKE));
+        });
+    }
+
+    /**
+     * Bus expires while it is hot, and while only node1 has cake. Then a late copy of it arrives. Sale expires when it is
+     * cold. After its restart, node2 names neither in a Pull.
+     */
     public static Spread expiring() {
         RumourSettings settings = RumourSettings.defaults().withCoolAfter(6);
-        Spread spread = new Spread("2 members, where bus expires after 4.5 s", 2, settings, 0);
+        Spread spread = new Spread(
+                "2 members, where bus expires after 4.5 s, sale expires after 35.5 s, and then node2 restarts",
+                2,
+                settings,
+                0);
         return spread.play(() -> {
             spread.publish(1, BUS);
+            spread.publish(1, SALE);
             spread.runFor(ROUND_SECONDS);
             spread.cluster.cut(1, 2);
             spread.publish(1, CAKE);
             spread.runFor(ROUND_SECONDS);
             spread.cluster.deliver(1, 2, new Push(List.of(BUS)));
+            spread.cluster.heal();
+            spread.runFor(TALKING_SECONDS_MAX);
+            spread.restartProcess(2);
         });
     }
 
@@ -133,13 +184,24 @@ public final class Spread {
         cluster.call(node, "publish(" + rumour + ")", member -> member.publish(rumour));
     }
 
+    private void restartProcess(int node) {
+        cluster.restart(node);
+        sinceRestart.removeIf(delivery -> delivery.member().equals(cluster.name(node)));
+    }
+
     private void runFor(int seconds) {
         group.runFor(RumourAdapter.TICK.multipliedBy(seconds));
     }
 
     private void observe(Step<Rumours> step) {
         Actions actions = new Actions(step.actions());
-        actions.delivered().forEach(rumour -> deliveries.add(new RumourAt(step.member(), rumour)));
+        for (Rumour rumour : actions.delivered()) {
+            RumourAt delivery = new RumourAt(step.member(), rumour);
+            deliveries.add(delivery);
+            if (!sinceRestart.add(delivery)) {
+                repeated.add(delivery);
+            }
+        }
         actions.messages(Push.class)
                 .forEach(push -> push.rumours().forEach(rumour -> copies.add(new RumourAt(step.member(), rumour))));
     }
@@ -151,8 +213,6 @@ public final class Spread {
 
     /** How often a member has delivered a rumour again. */
     public Measurement repeatedDeliveries() {
-        List<RumourAt> repeated = new ArrayList<>(deliveries);
-        deliveries.stream().distinct().forEach(repeated::remove);
         return measure("%s delivers %s again", "Repeated deliveries", repeated);
     }
 

@@ -1,0 +1,82 @@
+package gossipkit.tests.broadcast;
+
+import static gossipkit.tests.broadcast.Guarantees.REPAIRED;
+import static gossipkit.tests.broadcast.Guarantees.SOON;
+
+import gossipkit.broadcast.BroadcastSettings;
+import gossipkit.tests.broadcast.harness.Graph;
+import gossipkit.tests.broadcast.harness.Link;
+import gossipkit.tests.broadcast.harness.ObservedCluster;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Runs of the guarantees in which members crash unnoticed while several messages are under way. */
+final class CrashRuns {
+
+    /** Shows a class that allows only 64 or fewer ids in an IHave, or among its waits. */
+    static final int BURST = 70;
+
+    /** node2 is linked with all. Without it, node5 is two links from node1, by two ways. Each link takes 125 ms. */
+    private static final Graph SLOW_WHEEL = new Graph(
+            List.of(0, 1, 1, 1),
+            List.of(new Link(1, 3), new Link(1, 4), new Link(3, 5), new Link(4, 5)),
+            Collections.nCopies(5, 60));
+
+    /** On the slow wheel, all waits run out before the answer to the first Graft comes. */
+    private static final BroadcastSettings IMPATIENT = BroadcastSettings.defaults()
+            .withAnnounceDelay(Duration.ofMillis(300))
+            .withGraftTimeout(Duration.ofMillis(200))
+            .withRetryTimeout(Duration.ofMillis(50));
+
+    /** node6 reaches node1 through each of node2 to node5. Each way is slower than the last. */
+    private static final Graph FOUR_WAYS = new Graph(
+            List.of(0, 0, 0, 0, 1), List.of(new Link(3, 6), new Link(4, 6), new Link(5, 6)), List.of(0, 0, 1, 2, 3));
+
+    private CrashRuns() {}
+
+    /** An IHave is sorted by origin. So in each one to node6, the two missing ids stand between two that it has. */
+    static ObservedCluster inABurst() {
+        return ObservedCluster.after(FOUR_WAYS, cluster -> {
+            cluster.broadcast(1, SOON);
+            cluster.broadcast(1, Duration.ZERO);
+            cluster.broadcast(4, Duration.ofMillis(25));
+            cluster.crash(2);
+            cluster.broadcast(3, Duration.ZERO);
+            cluster.broadcast(3, REPAIRED);
+        });
+    }
+
+    /** Three holders announce two messages to node6. Two of them crash before they are asked. */
+    static ObservedCluster ofAllHoldersBut(int survivor) {
+        return ObservedCluster.after(FOUR_WAYS, cluster -> {
+            cluster.broadcast(1, SOON);
+            cluster.crash(2);
+            cluster.broadcast(1, Duration.ZERO);
+            cluster.broadcast(1, SOON);
+            IntStream.of(3, 4, 5).filter(holder -> holder != survivor).forEach(cluster::crash);
+            cluster.pass(REPAIRED);
+        });
+    }
+
+    /** node2 crashes while a whole burst is on its way to it. */
+    static ObservedCluster inALongBurst() {
+        return ObservedCluster.after(Graph.complete(3), cluster -> {
+            cluster.broadcast(2, SOON);
+            IntStream.range(0, BURST).forEach(message -> cluster.broadcast(1, Duration.ZERO));
+            cluster.crash(2);
+            cluster.pass(REPAIRED);
+        });
+    }
+
+    /** A message that came by a Graft has to be announced again, and two holders answer late. */
+    static ObservedCluster withSlowLinks() {
+        return ObservedCluster.after(SLOW_WHEEL, IMPATIENT, cluster -> {
+            cluster.broadcast(2, Duration.ofSeconds(1));
+            cluster.broadcast(1, Duration.ZERO);
+            cluster.crash(2);
+            cluster.broadcast(1, REPAIRED);
+        });
+    }
+}
