@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * The implementation under test, and what the last run of it looked like. One at a time in a JVM: jqwik cannot run
@@ -122,7 +123,8 @@ public final class Subject {
     }
 
     /** A history was played without failing the check. If more objects are made, a report leaves out its calls. */
-    static void rehearsed() {
+    @API(status = API.Status.INTERNAL)
+    public static void rehearsed() {
         rehearsals++;
     }
 

@@ -118,7 +118,7 @@ final class Symptoms {
             a.merge(removed(new Dot("a", 3)));
             demandNumberAbove(3, a);
         }
-        SetReplica restarted = Subject.make(SetReplica.class, "a");
+        SetReplica restarted = newRun();
         restarted.merge(state(Map.of(new Dot("a", 1), MILK), Map.of("a", 12L), Set.of()));
         if (restarted.state().seen(new Dot("a", 12))) {
             demandNumberAbove(12, restarted);
@@ -139,8 +139,13 @@ final class Symptoms {
         }
     }
 
+    private static SetReplica newRun() {
+        Subject.rehearsed();
+        return Subject.make(SetReplica.class, "a");
+    }
+
     private static SetReplica withMilkOf(String adder) {
-        SetReplica a = Subject.make(SetReplica.class, "a");
+        SetReplica a = newRun();
         if (adder.equals("a")) {
             a.add(MILK);
         } else {

@@ -39,6 +39,7 @@ record Conflict(Register b, Context seen) {
     }
 
     private static void play(String originOfOne, String originOfTwo, int furtherValues, Consumer<Conflict> demand) {
+        Subject.rehearsed();
         Register b = Subject.make(Register.class, "b");
         put(ONE, originOfOne, b);
         Context seen = b.read().context();

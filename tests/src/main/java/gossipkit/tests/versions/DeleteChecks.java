@@ -84,6 +84,7 @@ public class DeleteChecks {
     @Check(rules = {"E1", "A1"})
     void aDeleteIsAnEventAlsoWhereNothingIs() {
         Conflict.acrossReplicas(Conflict::demandAnswerOfDelete);
+        Subject.rehearsed();
         Register a = Subject.make(Register.class, "a");
         demandAnswer("answer to the first delete", upTo("a", 1), a.delete(NOTHING));
         demandAnswer("answer to a client that has not seen it", NOTHING, a.delete(NOTHING));

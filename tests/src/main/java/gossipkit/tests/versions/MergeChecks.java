@@ -76,6 +76,7 @@ public class MergeChecks {
     @Check(rules = "V1")
     void aLaterWriteElsewhereReplacesNothing() {
         for (String other : List.of("a", "c")) {
+            Subject.rehearsed();
             Register b = Subject.make(Register.class, "b");
             Register later = Subject.make(Register.class, other);
             b.write(NOTHING, ONE);
@@ -93,6 +94,7 @@ public class MergeChecks {
     void mergedValuesAreReplacedOneByOne() {
         Conflict.acrossReplicas(Conflict::demandSeenValueReplaced);
         Conflict.atOneReplica(Conflict::demandSeenValueReplaced);
+        Subject.rehearsed();
         // Without this, a merge that does nothing would pass.
         whatIsOverwrittenBeforeItArrivesNeverLives();
     }

@@ -149,15 +149,22 @@ public final class Inbox {
 
     /** A neighbour brings a message to alice, and no time passes. */
     public void bringNow(String neighbour, Packet packet) {
-        if (gates.get(Scene.ALICE).admit(neighbour, packet.message, () -> packet.source) == Verdict.ACCEPTED) {
+        admit(neighbour, packet);
+    }
+
+    private Verdict admit(String neighbour, Packet packet) {
+        Verdict verdict = gates.get(Scene.ALICE).admit(neighbour, packet.message, () -> packet.source);
+        if (verdict == Verdict.ACCEPTED) {
             accepted.add(packet);
         }
+        return verdict;
     }
 
     /** Brings a true message, and fails if alice refuses it. */
     public void demandAccepted(String neighbour, Packet packet) {
-        bringNow(neighbour, packet);
-        String what = "alice refuses " + Tale.name(packet.message, neighbour) + ". True messages that are refused";
+        Verdict verdict = admit(neighbour, packet);
+        String what = "alice says " + verdict + " for " + Tale.name(packet.message, neighbour)
+                + ". True messages that are refused";
         Measurement.of(what, missing(List.of(packet))).demandNone();
     }
 
