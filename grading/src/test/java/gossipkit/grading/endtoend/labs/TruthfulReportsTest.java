@@ -7,12 +7,15 @@ import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.endtoend.subjects.PitMutants;
+import gossipkit.grading.instructor.expectations.Expectations;
 import gossipkit.grading.instructor.mutation.Contradictions;
 import gossipkit.grading.instructor.mutation.Samples;
 import java.util.ArrayList;
@@ -21,7 +24,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** No report has {@link Contradictions}. {@code -Dlab=LAB} chooses a lab. */
+/** No report has {@link Contradictions} or untrue {@link Expectations}. {@code -Dlab=LAB} chooses a lab. */
 @Tag("exhaustive")
 class TruthfulReportsTest {
 
@@ -54,9 +57,13 @@ class TruthfulReportsTest {
     private List<String> contradictions(Lab lab, List<CompiledSubject> mistakes) throws Ungradable {
         assertThat(mistakes).isNotEmpty();
         Grader grader = new Grader(CheckCatalogue.of(lab), SuiteSettings.explaining());
+        Expectations expectations = new Expectations(lab, subjects);
         List<String> found = new ArrayList<>();
         for (CompiledSubject mistake : mistakes) {
-            found.addAll(Contradictions.in(grader.grade(subjects.load(mistake), 1, Optional.empty())));
+            LoadedSubject subject = subjects.load(mistake);
+            GradeReport report = grader.grade(subject, 1, Optional.empty());
+            found.addAll(Contradictions.in(report));
+            found.addAll(expectations.untrueIn(report, subject));
         }
         return found;
     }

@@ -28,6 +28,8 @@ record Reading(Pattern form, BiPredicate<MatchResult, ReferenceTwin> claim) {
     /** Empty if the sentence has another form. */
     Optional<Boolean> isTrue(String sentence, ReferenceTwin twin) {
         Matcher said = form.matcher(sentence);
-        return said.lookingAt() ? Optional.of(twin.atEndsOfRuns().anyMatch(end -> claim.test(said, end))) : Optional.empty();
+        return said.lookingAt()
+                ? Optional.of(twin.atEndsOfRuns().anyMatch(end -> claim.test(said, end)))
+                : Optional.empty();
     }
 }

@@ -1,7 +1,5 @@
 package gossipkit.grading.instructor.expectations;
 
-import java.util.TreeSet;
-
 import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.remote.host.Footprint;
@@ -12,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -48,7 +47,11 @@ final class ReferenceTwin {
     /** Where the failing run may have ended. A check may follow it with control runs on new objects. */
     Stream<ReferenceTwin> atEndsOfRuns() {
         Stream<ReferenceTwin> earlier = runEnds.stream()
-                .filter(end -> end > 0 && calls.stream().limit(end).anyMatch(call -> !call.same() && call.twin() == calls.get(end - 1).twin()))
+                .filter(end -> end > 0
+                        && calls.stream()
+                                .limit(end)
+                                .anyMatch(call -> !call.same()
+                                        && call.twin() == calls.get(end - 1).twin()))
                 .map(end -> new ReferenceTwin(calls.subList(0, end)));
         return Stream.concat(Stream.of(this), earlier);
     }
