@@ -46,14 +46,12 @@ final class ReferenceTwin {
 
     /** Where the failing run may have ended. A check may follow it with control runs on new objects. */
     Stream<ReferenceTwin> atEndsOfRuns() {
-        Stream<ReferenceTwin> earlier = runEnds.stream()
-                .filter(end -> end > 0
-                        && calls.stream()
-                                .limit(end)
-                                .anyMatch(call -> !call.same()
-                                        && call.twin() == calls.get(end - 1).twin()))
-                .map(end -> new ReferenceTwin(calls.subList(0, end)));
+        Stream<ReferenceTwin> earlier = runEnds.stream().filter(this::endsRunWithDifference).map(end -> new ReferenceTwin(calls.subList(0, end)));
         return Stream.concat(Stream.of(this), earlier);
+    }
+
+    private boolean endsRunWithDifference(int end) {
+        return calls.stream().limit(end).anyMatch(call -> !call.same() && call.twin() == calls.get(end - 1).twin());
     }
 
     private InvocationHandler pair(Instances mutants, Instances references, Object[] arguments) throws Throwable {
@@ -94,11 +92,14 @@ final class ReferenceTwin {
         return as(type, calls.get(calls.size() - 1).twin());
     }
 
-    /** The reference's object of that name that was called last. */
+    /** The reference's object of that name that was called last; the last object, if none has that name yet. */
     <T> T named(String name, Class<T> type) {
-        return as(
-                type,
-                lastOf(calls.stream().map(Call::twin).filter(twin -> twin.name().equals(name))));
+        return calls.stream()
+                .map(Call::twin)
+                .filter(twin -> twin.name().equals(name))
+                .reduce((earlier, later) -> later)
+                .map(twin -> as(type, twin))
+                .orElseGet(() -> last(type));
     }
 
     private static <T> T as(Class<T> type, Twin twin) {
