@@ -847,7 +847,8 @@
       <id>exhaustive</id>
       <properties>
         <groups>exhaustive</groups>
-        <excludedGroups/>
+        <!-- A stale record of failures stops only a release, which is built with -Pfull. -->
+        <excludedGroups>release</excludedGroups>
         <failIfNoTests>false</failIfNoTests>
         <checkstyle.skip>true</checkstyle.skip>
         <spotless.check.skip>true</spotless.check.skip>

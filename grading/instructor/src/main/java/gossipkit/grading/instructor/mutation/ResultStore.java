@@ -20,8 +20,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A file of results that take long to compute. The hash of the checks stands in it once, and under another one the file
- * counts as empty. Each result is a line: its id, a checksum of the line and of the code that was checked, and JSON.
+ * A file of results that take long to compute. Its header has the hash of the checks, and under another one the file
+ * counts as empty. Each result is a line: its id, a checksum, and JSON. The checksum covers the line, the checked code
+ * and the checks, so a line stays stale under a renewed header.
  */
 final class ResultStore {
 
@@ -29,6 +30,7 @@ final class ResultStore {
     private static final Pattern ENTRY = Pattern.compile("(?s)(.+?) (\\p{XDigit}{" + DIGITS + "}) (\\{.*)");
 
     private final Path file;
+    private final String checks;
     private final String header;
     private final SortedMap<String, Entry> entries = new TreeMap<>();
 
@@ -42,6 +44,7 @@ final class ResultStore {
      */
     ResultStore(Path file, String comment, String checks) {
         this.file = file;
+        this.checks = checks;
         String checksLine = "checks " + checksum(checks);
         this.header = comment + checksLine + "\n";
         List<String> lines = read(file);
@@ -81,14 +84,14 @@ final class ResultStore {
     }
 
     /**
-     * Empty if the result is missing, edited, or about other code.
+     * Empty if the result is missing, edited, or about other code or checks.
      *
      * @param code the hash of what this result alone depends on
      */
     <T extends Record> Optional<T> find(String id, String code, Class<T> type) {
         Entry entry = entries.get(id);
         try {
-            return entry != null && entry.checksum().equals(checksum(id, code, entry.json()))
+            return entry != null && entry.checksum().equals(checksum(checks, id, code, entry.json()))
                     ? Optional.of(WireText.read(entry.json(), type))
                     : Optional.empty();
         } catch (JsonProcessingException anotherFormat) {
@@ -108,7 +111,7 @@ final class ResultStore {
     /** Writes the file at once, so that an interrupted run resumes. */
     void put(String id, String code, Record result) {
         String json = WireText.of(result);
-        entries.put(id, new Entry(checksum(id, code, json), json));
+        entries.put(id, new Entry(checksum(checks, id, code, json), json));
         write();
     }
 

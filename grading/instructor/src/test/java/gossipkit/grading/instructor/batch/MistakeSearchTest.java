@@ -132,6 +132,21 @@ class MistakeSearchTest {
     }
 
     @Test
+    void aRecordWithOnlyItsHeaderRenewedIsGradedAgain() throws IOException {
+        record();
+        String old = Files.readString(file());
+        catalogue = Swim.checks(BySeed.class, Added.class);
+        record();
+        String current = Files.readString(file());
+        String id = mutants.get(0).id();
+        Files.writeString(file(), current.substring(0, current.indexOf(id)) + old.substring(old.indexOf(id)));
+
+        assertThat(failed(1, ALWAYS)).containsExactlyInAnyOrder(ALWAYS, "bootstrap.is-new");
+        assertThat(committed().update(mutants, Progress.NONE)).isOne();
+        assertThat(file()).hasContent(current);
+    }
+
+    @Test
     void aLineIsNotUsedAfterAChangeOfTheReference() throws IOException {
         record();
         KitFolder copy = new KitFolder(folder.resolve("kit"));

@@ -97,6 +97,8 @@ class CourseReportTest {
         report("--lab", "versions").ending(0);
         Files.delete(cache);
         Path record = copy.write("mutants/failures/versions.txt", Files.readString(real.failures(lab)), KitCopy.SAVED);
+        // The kit's record may be stale.
+        KitRun.of("mutants", "--record", "--lab", "versions").ending(0);
 
         KitRun.of("report", "--out", other, "--lab", "versions").ending(0);
         Files.delete(record);

@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.mutation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import gossipkit.grading.cli.Equipment;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The files in {@code mutants/failures}. A lab need not have one. */
+/** The files in {@code mutants/failures}. A lab need not have one, and only a release needs it to be current. */
 class FailureRecordsOfKitTest {
 
     private final Equipment kit = Equipment.ofKit();
@@ -34,19 +35,34 @@ class FailureRecordsOfKitTest {
         return Labs.all();
     }
 
+    @ParameterizedTest
+    @MethodSource("labs")
+    @Tag("exhaustive")
+    @Tag("weekly")
+    @Tag("release")
+    void isUpToDate(Lab lab) {
+        open(lab);
+
+        int stale = record.missing(mutants).size();
+        assertThat(stale)
+                .withFailMessage(
+                        "mutants/failures/%s.txt is stale for %d of %d mutants: run %s",
+                        lab, stale, mutants.size(), command(lab))
+                .isZero();
+    }
+
     /** Grading all mutants is left to the weekly tests, so each other build relies on the records. */
     @ParameterizedTest
     @MethodSource("labs")
     @Tag("slow")
-    void isUpToDateAndEachMutantFailsTheItemThatItDeclares(Lab lab) {
+    void eachMutantWithACurrentLineFailsTheTaskThatItDeclares(Lab lab) {
         open(lab);
+        List<KnownMutant> current = mutants.stream()
+                .filter(mutant -> record.find(mutant).isPresent())
+                .toList();
+        assumeFalse(current.isEmpty(), "the record is stale: run " + command(lab));
 
-        assertThat(mutants)
-                .isNotEmpty()
-                .allSatisfy(mutant -> assertThat(MutantResult.of(mutant, List.of(record.get(mutant)), run.catalogue())
-                                .isKilledAsDeclared())
-                        .as("%s fails %s", mutant.id(), mutant.declared())
-                        .isTrue());
+        assertThat(current).allSatisfy(mutant -> assertKilledAsDeclared(mutant, record.get(mutant)));
     }
 
     /** The hash of a record does not cover the grader. */
@@ -76,24 +92,31 @@ class FailureRecordsOfKitTest {
         run = new MutantRun(kit.subjects(), grader, FailureRecord.SEED, 1);
         record = FailureRecord.committed(file, run);
         mutants = KnownMutants.of(lab, kit.mutants().get());
-        int stale = record.missing(mutants).size();
-        assertThat(stale)
-                .withFailMessage(
-                        "mutants/failures/%s.txt is out of date for %d of %d mutants: run %s",
-                        lab, stale, mutants.size(), command(lab))
-                .isZero();
+        assertThat(mutants).isNotEmpty();
     }
 
+    /** A stale line is not compared, but its mutant must still be killed. */
     private void assertAsRecorded(KnownMutant mutant) throws Ungradable {
         try (LoadedSubject subject =
                 kit.subjects().load(kit.subjects().mutant(mutant).sources())) {
             GradeReport report = grader.grade(subject, FailureRecord.SEED, Optional.empty());
+            MutantFailures found = run.failures(report, subject);
 
-            assertThat(run.failures(report, subject))
-                    .as("%s: if the change is meant, delete %s, and run %s", mutant.id(), file, command(mutant.lab()))
-                    .isEqualTo(record.get(mutant));
+            record.find(mutant)
+                    .ifPresent(recorded -> assertThat(found)
+                            .as(
+                                    "%s: if the change is meant, delete %s, and run %s",
+                                    mutant.id(), file, command(mutant.lab()))
+                            .isEqualTo(recorded));
+            assertKilledAsDeclared(mutant, found);
             assertThat(Contradictions.in(report)).isEmpty();
         }
+    }
+
+    private void assertKilledAsDeclared(KnownMutant mutant, MutantFailures failures) {
+        assertThat(MutantResult.of(mutant, List.of(failures), run.catalogue()).isKilledAsDeclared())
+                .as("%s fails %s", mutant.id(), mutant.declared())
+                .isTrue();
     }
 
     private static String command(Lab lab) {

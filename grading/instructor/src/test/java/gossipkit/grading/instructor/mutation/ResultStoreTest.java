@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,15 +33,26 @@ class ResultStoreTest {
     }
 
     @Test
-    void otherChecksWithTheSameResultsChangeOneLine() throws IOException {
-        List<String> before = Files.readAllLines(file);
-
+    void aRenewedHeaderMakesNoOldResultCurrent() throws IOException {
+        String old = Files.readString(file);
         fill("new checks");
+        Files.writeString(file, old.replaceFirst("checks \\w+", line("checks ")));
 
-        List<String> changed = new ArrayList<>(Files.readAllLines(file));
-        assertThat(changed).hasSameSizeAs(before);
-        changed.removeAll(before);
-        assertThat(changed).singleElement().asString().startsWith("checks ");
+        assertThat(find("new checks", "two")).isEmpty();
+        assertThat(find("new checks", "variant one")).isEmpty();
+    }
+
+    @Test
+    void aLineFromOtherChecksIsComputedAgainAndCostsOnlyItself() throws IOException {
+        String old = line("two ");
+        fill("new checks");
+        Files.writeString(file, Files.readString(file).replace(line("two "), old));
+        Note computed = new Note("computed");
+
+        assertThat(open("new checks").get("two", "code", Note.class, () -> computed))
+                .isEqualTo(computed);
+        assertThat(find("new checks", "two")).contains(computed);
+        assertThat(find("new checks", "variant one")).contains(NOTE);
     }
 
     @Test
@@ -70,6 +79,13 @@ class ResultStoreTest {
         Files.writeString(file, Files.readString(file) + "=======\n" + old);
 
         assertThat(find("new checks", "variant one")).isEmpty();
+    }
+
+    private String line(String prefix) throws IOException {
+        return Files.readAllLines(file).stream()
+                .filter(line -> line.startsWith(prefix))
+                .findFirst()
+                .orElseThrow();
     }
 
     private void fill(String checks) {
