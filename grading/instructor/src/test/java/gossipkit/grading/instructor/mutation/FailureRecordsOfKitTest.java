@@ -1,5 +1,7 @@
 package gossipkit.grading.instructor.mutation;
 
+import gossipkit.grading.instructor.expectations.Expectations;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -72,17 +74,19 @@ class FailureRecordsOfKitTest {
     void theGraderStillFindsTheSameInOneMutant(Lab lab) throws Ungradable {
         open(lab);
 
-        assertAsRecorded(mutants.get(0));
+        assertAsRecorded(mutants.get(0), new Expectations(lab, kit.subjects()));
     }
 
     @ParameterizedTest
     @MethodSource("labs")
     @Tag("exhaustive")
     @Tag("weekly")
-    void eachReportOfAMutantIsAsRecordedAndHasNoContradiction(Lab lab) {
+    void eachReportOfAMutantIsAsRecordedAndHasNoContradiction(Lab lab) throws Ungradable {
         open(lab);
+        Expectations expectations = new Expectations(lab, kit.subjects());
 
-        assertThat(mutants).allSatisfy(this::assertAsRecorded);
+        assertThat(mutants).allSatisfy(mutant -> assertAsRecorded(mutant, expectations));
+        System.out.println(lab + ", sentences after \"expected\": " + expectations.counts());
     }
 
     private void open(Lab lab) {
@@ -96,7 +100,7 @@ class FailureRecordsOfKitTest {
     }
 
     /** A stale line is not compared, but its mutant must still be killed. */
-    private void assertAsRecorded(KnownMutant mutant) throws Ungradable {
+    private void assertAsRecorded(KnownMutant mutant, Expectations expectations) throws Ungradable {
         try (LoadedSubject subject =
                 kit.subjects().load(kit.subjects().mutant(mutant).sources())) {
             GradeReport report = grader.grade(subject, FailureRecord.SEED, Optional.empty());
@@ -110,6 +114,7 @@ class FailureRecordsOfKitTest {
                             .isEqualTo(recorded));
             assertKilledAsDeclared(mutant, found);
             assertThat(Contradictions.in(report)).isEmpty();
+            assertThat(expectations.untrueIn(report, subject)).isEmpty();
         }
     }
 
