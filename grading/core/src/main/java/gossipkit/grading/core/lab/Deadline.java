@@ -5,6 +5,8 @@ import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,27 +22,70 @@ import java.util.regex.Pattern;
  */
 public record Deadline(LocalDate day, Optional<LocalTime> time, String zone) {
 
-    /** A day, a time, and a time zone such as {@code CET}, {@code +01:00} or {@code Europe/Paris}. */
-    private static final Pattern TIME =
-            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[ T](\\d?\\d:\\d\\d)(:\\d\\d)?( ?[A-Za-z+-][\\w/:+-]{0,40})?)?");
+    /** A day, a time, AM or PM, and a time zone such as {@code CET}, {@code +01:00} or {@code Europe/Paris}. */
+    private static final Pattern TIME = Pattern.compile("(?i)(?<day>\\d{4}-\\d\\d-\\d\\d)"
+            + "(?:[ T](?<time>\\d?\\d:\\d\\d(?::\\d\\d)?)(?:\\.0+)?"
+            + "(?: ?(?<half>[ap])(?:\\.? ?m\\.?)?(?= |$))?(?<zone> ?[a-z+-][\\w/:+-]{0,40})?)?");
+
+    /** Abbreviations of zones, offsets, and other words that cannot turn a morning into an evening. */
+    private static final Pattern LABEL =
+            Pattern.compile("(?i)|[a-z]{1,2}[sd]?[tz]|(UTC|GMT)?[+-][\\d:]+|UTC|AoE|MSK|WIB"
+                    + "|Eastern|Central|Mountain|Pacific|local|sharp|noon|midday|morning|h|hrs|Uhr");
+
+    private static final int NOON = 12;
 
     /** @param wrong makes the error from its cause */
     public static Deadline parse(String text, Function<String, UsageError> wrong) {
-        Matcher parts = TIME.matcher(text.strip().replaceAll("\\h+", " "));
+        Matcher parts = TIME.matcher(text.replaceAll("\\h+", " ").strip());
         if (!parts.matches()) {
             throw wrong.apply("must look like 2027-03-01 or 2027-03-01 23:59, which is the 1st of March");
         }
-        String seconds = Objects.toString(parts.group(3), "");
-        String zone = Objects.toString(parts.group(4), "").strip();
+        String zone = Objects.toString(parts.group("zone"), "").strip().replaceFirst("^Z$", "UTC");
+        String half = parts.group("half");
         try {
-            return new Deadline(
-                    LocalDate.parse(parts.group(1)),
-                    Optional.ofNullable(parts.group(2))
-                            .map(time -> LocalTime.parse(time.replaceFirst("^\\d:", "0$0") + seconds)),
-                    zone.equals("Z") ? "UTC" : zone);
+            Optional<LocalTime> time = Optional.ofNullable(parts.group("time"))
+                    .map(clock -> LocalTime.parse(clock.replaceFirst("^\\d:", "0$0")))
+                    .map(clock -> half == null ? clock : in24Hours(clock, half.equalsIgnoreCase("p"), wrong));
+            int hour = time.map(LocalTime::getHour).orElse(0);
+            if (hour >= 1 && hour <= NOON && !LABEL.matcher(zone).matches() && !isPlace(zone)) {
+                throw wrong.apply("ends in \"" + zone + "\", which is no time zone: write a 24-hour time, as in"
+                        + " 2027-03-01 23:59 Europe/Paris");
+            }
+            return new Deadline(LocalDate.parse(parts.group("day")), time, zone);
         } catch (DateTimeException e) {
             throw wrong.apply("is not a day or a time that exists: " + parts.group());
         }
+    }
+
+    private static LocalTime in24Hours(LocalTime time, boolean afternoon, Function<String, UsageError> wrong) {
+        if (!afternoon && time.equals(LocalTime.NOON)) {
+            throw wrong.apply("may mean the start or the end of that day: write 00:00 or 23:59");
+        }
+        if (afternoon ? time.getHour() == 0 : time.getHour() > NOON) {
+            throw new DateTimeException("the hour is in the other half of the day");
+        }
+        return time.withHour(time.getHour() % NOON + (afternoon ? NOON : 0));
+    }
+
+    private static boolean isPlace(String zone) {
+        return ZoneId.getAvailableZoneIds().stream()
+                .anyMatch(id -> zone.equalsIgnoreCase(id) || zone.equalsIgnoreCase(id.replaceFirst(".*/", "")));
+    }
+
+    /** Empty if the zone is missing, or only a label such as {@code EST}, which says nothing of summer time. */
+    public Optional<ZoneId> zoneId() {
+        try {
+            return Optional.of(ZoneId.of(zone));
+        } catch (DateTimeException onlyALabel) {
+            return Optional.empty();
+        }
+    }
+
+    /** How the kit has understood this deadline, for the instructor to check. */
+    public String explained() {
+        String clock = zoneId().map(id -> "UTC" + lastMinute().atZone(id).format(DateTimeFormatter.ofPattern("xxx")))
+                .orElse("in your platform's time; git clones need a zone such as Europe/Paris");
+        return new Deadline(day, Optional.of(lastMinute().toLocalTime()), zone) + " (24-hour clock, " + clock + ")";
     }
 
     /** The last minute that is on time. */

@@ -4,10 +4,12 @@ import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,7 @@ final class Inventory {
     private final UploadOrder order;
     private final UnpackLimit unpacked;
     private final UnpackLimit scanned;
+    private final Map<ByteBuffer, Outline> outlines;
     private final List<SourceFile> sources = new ArrayList<>();
     private final List<String> others = new ArrayList<>();
     private final SortedMap<String, SourceTree> closed = new TreeMap<>();
@@ -55,14 +58,29 @@ final class Inventory {
      * @param uploads one folder, archive or Java file, or several files, by the names that their author gave them
      */
     Inventory(String name, Map<String, Path> uploads) throws IOException, Ungradable {
+        this(name, uploads, new UnpackLimit(name));
+    }
+
+    private Inventory(String name, Map<String, Path> uploads, UnpackLimit unpacked) throws IOException, Ungradable {
+        this(name, treeOf(name, uploads, unpacked), unpacked, new HashMap<>());
+    }
+
+    /** @param outlines by a file's content; the versions of one project share them */
+    Inventory(String name, SourceTree top, UnpackLimit unpacked, Map<ByteBuffer, Outline> outlines)
+            throws IOException, Ungradable {
         this.name = name;
-        this.unpacked = new UnpackLimit(name);
+        this.unpacked = unpacked;
         this.scanned = new UnpackLimit(name);
-        String first = uploads.keySet().iterator().next();
-        this.top =
-                uploads.size() == 1 ? SourceTree.at(first, uploads.get(first), unpacked) : new FileTree(name, uploads);
+        this.outlines = outlines;
+        this.top = top;
         this.order = new UploadOrder(top);
         add(top, 0);
+    }
+
+    private static SourceTree treeOf(String name, Map<String, Path> uploads, UnpackLimit limit)
+            throws IOException, Ungradable {
+        String first = uploads.keySet().iterator().next();
+        return uploads.size() == 1 ? SourceTree.at(first, uploads.get(first), limit) : new FileTree(name, uploads);
     }
 
     /**
@@ -175,7 +193,7 @@ final class Inventory {
         if (outlinedBytes > JAVA_BYTES_MAX) {
             throw scanned.tooMuch("more than " + JAVA_BYTES_MAX / 1_000_000 + " MB of sources");
         }
-        return Outline.of(TextFile.decode(bytes));
+        return outlines.computeIfAbsent(ByteBuffer.wrap(bytes), first -> Outline.of(TextFile.decode(bytes)));
     }
 
     private static List<String> withoutTheKitsOwn(List<String> paths) {

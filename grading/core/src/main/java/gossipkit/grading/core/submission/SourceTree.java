@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/** Somewhere that sources may lie: a folder, an archive, or single files. */
-interface SourceTree {
+/** Somewhere that sources may lie: a folder, an archive, a commit, or single files. */
+public interface SourceTree {
 
     /** More files than any submission has: whoever names such a folder meant another one. */
     int FILES_MAX = 20_000;
@@ -99,6 +99,11 @@ interface SourceTree {
         String file = path.substring(path.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);
         return !ArchiveReader.isArchive(file)
                 && (file.contains(".jav") || file.endsWith(".txt") || !file.contains("."));
+    }
+
+    /** Whether a file of that name may be a source, or an archive with sources. */
+    static boolean mayHoldSource(String path) {
+        return mayBeSource(path) || ArchiveReader.isArchive(path);
     }
 
     /** Whether that relative path is a file that its author made. */

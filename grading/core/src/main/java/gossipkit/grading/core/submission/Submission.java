@@ -37,6 +37,16 @@ public record Submission(
         this(name, learnerId, folder, uploads, Optional.empty());
     }
 
+    /** Another version of this submission, which consists of those files. */
+    public Submission withUploads(Map<String, Path> files) {
+        return new Submission(name, learnerId, folder, new TreeMap<>(files));
+    }
+
+    /** This submission, unreadable for that reason. */
+    public Submission withDefect(String reason) {
+        return new Submission(name, learnerId, folder, uploads, Optional.of(reason));
+    }
+
     /** Where it lies; of several files, the first. */
     public Path path() {
         return uploads.get(uploads.firstKey());
@@ -102,11 +112,11 @@ public record Submission(
         return open(all -> new TestSearch(all).labs());
     }
 
-    private interface Reader<T> {
+    interface Reader<T> {
         T read(Inventory all) throws IOException, Ungradable;
     }
 
-    private <T> T open(Reader<T> reader) throws Ungradable {
+    <T> T open(Reader<T> reader) throws Ungradable {
         if (defect.isPresent()) {
             throw unreadable(defect.get());
         }

@@ -29,7 +29,7 @@ public record CourseSummary(Lab lab, Lab card) {
         if (lab.java() != JavaRelease.DEFAULT) {
             lines.add("java: " + lab.java().number());
         }
-        lab.terms().deadline().ifPresent(time -> lines.add("deadline: " + time));
+        lab.terms().due().ifPresent(due -> lines.add("deadline: " + due.explained()));
         lab.terms().late().ifPresent(late -> lines.add("late: " + late));
         lab.terms().parts().forEach((part, points) -> lines.add("part of the final mark: " + part + " " + points));
         if (lab.passMark() != card.passMark()) {

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.batch;
 
+import gossipkit.grading.core.submission.SourceTree;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -8,7 +9,19 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -31,11 +44,16 @@ import org.eclipse.jgit.util.SystemReader;
  */
 final class GitHistory implements AutoCloseable {
 
-    private static final int COMMITS_MAX = 20_000;
     private static final int FILES_MAX = 20_000;
     private static final int PATH_BYTES_MAX = 1_000;
     private static final int BYTES_MAX = 100_000_000;
     private static final int METADATA_BYTES_MAX = 5_000_000;
+
+    /** Bounds the work on one history, in bytes read. Other work is charged as bytes that take about as long. */
+    private static final long WORK_MAX = 2_000_000_000;
+
+    private static final int WORK_PER_COMMIT = 2_000;
+    private static final int WORK_PER_FILE = 500;
     private static final Pattern BRANCH = Pattern.compile("ref: (refs(?:/[^./\\\\][^/\\\\]*+)++)");
 
     static {
@@ -45,7 +63,8 @@ final class GitHistory implements AutoCloseable {
     private final Path git;
     private final ObjectDirectory objects;
     private final ObjectReader reader;
-    private long bytesLeft = BYTES_MAX;
+    private final Map<ObjectId, Commit> commits = new HashMap<>();
+    private long work;
 
     /** Says what is wrong with a repository, in the end of a sentence about it. */
     static final class UnusableException extends IOException {
@@ -56,8 +75,8 @@ final class GitHistory implements AutoCloseable {
         }
     }
 
-    /** @param later how many commits follow it on the branch */
-    record Commit(String id, ObjectId tree, Instant time, int later) {}
+    /** @param written the author date, which a rebase keeps while it renews {@code time} */
+    record Commit(ObjectId id, ObjectId tree, Instant time, Instant written, List<ObjectId> parents) {}
 
     GitHistory(Path git) throws IOException {
         try (Stream<Path> odd =
@@ -76,26 +95,53 @@ final class GitHistory implements AutoCloseable {
         return Files.exists(git.resolve("shallow"));
     }
 
-    /** Follows first parents only: a commit that was merged in, such as a new handout, may lack the learner's work. */
-    Optional<Commit> lastBefore(Instant end) throws IOException {
-        ObjectId id = head();
-        for (int later = 0; later <= COMMITS_MAX; later++) {
-            count(id, METADATA_BYTES_MAX);
-            RevCommit commit =
-                    RevCommit.parse(reader.open(id, Constants.OBJ_COMMIT).getBytes());
-            Instant time = commit.getCommitterIdent().getWhenAsInstant();
-            if (time.isBefore(end)) {
-                return Optional.of(new Commit(id.name(), commit.getTree(), time, later));
-            }
-            if (commit.getParentCount() == 0) {
-                return Optional.empty();
-            }
-            id = commit.getParent(0);
-        }
-        throw new UnusableException("has more than " + COMMITS_MAX + " commits after the deadline");
+    Commit head() throws IOException {
+        return commit(headId());
     }
 
-    private ObjectId head() throws IOException {
+    /** The first parent comes first. The oldest commits of a shallow clone have none. */
+    List<Commit> parentsOf(Commit child) throws IOException {
+        List<Commit> parents = new ArrayList<>();
+        for (ObjectId id : child.parents) {
+            if (commits.containsKey(id) || reader.has(id) || !isShallow()) {
+                parents.add(commit(id));
+            }
+        }
+        return parents;
+    }
+
+    /** That commit and its ancestors, depth first and first parents first. The walk does not go past a last one. */
+    Set<Commit> walk(Commit from, Predicate<Commit> isLast) throws IOException {
+        Set<Commit> seen = new LinkedHashSet<>();
+        Deque<Commit> open = new ArrayDeque<>(List.of(from));
+        while (!open.isEmpty()) {
+            Commit next = open.pop();
+            if (seen.add(next) && !isLast.test(next)) {
+                List<Commit> parents = parentsOf(next);
+                Collections.reverse(parents);
+                parents.forEach(open::push);
+            }
+        }
+        return seen;
+    }
+
+    private Commit commit(ObjectId id) throws IOException {
+        charge(WORK_PER_COMMIT);
+        if (!commits.containsKey(id)) {
+            count(id, METADATA_BYTES_MAX);
+            RevCommit read =
+                    RevCommit.parse(reader.open(id, Constants.OBJ_COMMIT).getBytes());
+            charge((long) WORK_PER_COMMIT * read.getParentCount());
+            Instant time = read.getCommitterIdent().getWhenAsInstant();
+            Instant written = read.getAuthorIdent().getWhenAsInstant();
+            List<ObjectId> parents =
+                    Stream.of(read.getParents()).map(RevCommit::copy).toList();
+            commits.put(id, new Commit(id, read.getTree().copy(), time, written, parents));
+        }
+        return commits.get(id);
+    }
+
+    private ObjectId headId() throws IOException {
         Matcher branch = BRANCH.matcher(text("HEAD"));
         if (!branch.matches()) {
             return ObjectId.fromString(text("HEAD"));
@@ -119,38 +165,63 @@ final class GitHistory implements AutoCloseable {
 
     /** Writes a commit as a zip, which is then read like any other. No path of the commit reaches the disk. */
     void archive(Commit commit, Path file) throws IOException {
-        try (TreeWalk walk = new TreeWalk(reader);
-                ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
-            count(commit.tree, METADATA_BYTES_MAX);
-            walk.addTree(commit.tree);
-            for (int files = 1; walk.next(); files++) {
-                if (files > FILES_MAX || walk.getPathLength() > PATH_BYTES_MAX) {
-                    throw new UnusableException("has more than " + FILES_MAX + " files, or too long a path");
-                }
-                add(walk, zip);
+        long bytesLeft = BYTES_MAX;
+        try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
+            for (Map.Entry<String, Optional<ObjectId>> entry : filesOf(commit).entrySet()) {
+                ObjectId blob = entry.getValue()
+                        .orElseThrow(() -> new UnusableException("has a link in place of " + entry.getKey()));
+                bytesLeft -= count(blob, bytesLeft);
+                zip.putNextEntry(new ZipEntry(entry.getKey()));
+                reader.open(blob).copyTo(zip);
             }
         }
     }
 
-    private void add(TreeWalk walk, ZipOutputStream zip) throws IOException {
-        if (walk.isSubtree()) {
-            count(walk.getObjectId(0), METADATA_BYTES_MAX);
-            walk.enterSubtree();
-        } else if ((walk.getRawMode(0) & FileMode.TYPE_MASK) == FileMode.TYPE_FILE) {
-            count(walk.getObjectId(0), BYTES_MAX);
-            zip.putNextEntry(new ZipEntry(walk.getPathString()));
-            reader.open(walk.getObjectId(0)).copyTo(zip);
-        } else if (walk.getNameString().endsWith(".java")) {
-            throw new UnusableException("has a link in place of " + walk.getPathString());
+    /** The content of each file by its path, without what tools leave behind. A link named like Java has none. */
+    SortedMap<String, Optional<ObjectId>> filesOf(Commit commit) throws IOException {
+        SortedMap<String, Optional<ObjectId>> files = new TreeMap<>();
+        try (TreeWalk walk = new TreeWalk(reader)) {
+            long bytesLeft = BYTES_MAX - count(commit.tree, METADATA_BYTES_MAX);
+            walk.addTree(commit.tree);
+            for (int seen = 1; walk.next(); seen++) {
+                charge(WORK_PER_FILE);
+                if (seen > FILES_MAX || walk.getPathLength() > PATH_BYTES_MAX) {
+                    throw new UnusableException("has more than " + FILES_MAX + " files, or too long a path");
+                }
+                if (walk.isSubtree() && !SourceTree.isLeftover(walk.getNameString())) {
+                    bytesLeft -= count(walk.getObjectId(0), Math.min(bytesLeft, METADATA_BYTES_MAX));
+                    walk.enterSubtree();
+                } else if ((walk.getRawMode(0) & FileMode.TYPE_MASK) == FileMode.TYPE_FILE) {
+                    files.put(walk.getPathString(), Optional.of(walk.getObjectId(0)));
+                } else if (!walk.isSubtree() && walk.getNameString().endsWith(".java")) {
+                    files.put(walk.getPathString(), Optional.empty());
+                }
+            }
+        }
+        return files;
+    }
+
+    byte[] firstBytes(ObjectId blob, int bytesMax) throws IOException {
+        count(blob, BYTES_MAX);
+        try (InputStream in = reader.open(blob).openStream()) {
+            return in.readNBytes(bytesMax);
         }
     }
 
-    private void count(ObjectId id, int bytesMax) throws IOException {
+    private long count(ObjectId id, long bytesMax) throws IOException {
         long size = reader.getObjectSize(id, ObjectReader.OBJ_ANY);
-        bytesLeft -= size;
-        if (size > bytesMax || bytesLeft < 0) {
+        if (size > bytesMax) {
             throw new UnusableException(
                     "is too large: a commit may hold 100 MB, and its message or one folder's list 5 MB");
+        }
+        charge(size);
+        return size;
+    }
+
+    void charge(long bytes) throws UnusableException {
+        work += bytes;
+        if (work > WORK_MAX) {
+            throw new UnusableException("has too large a history to compare its commits");
         }
     }
 

@@ -74,7 +74,11 @@ public record Submissions(List<Submission> all, Download download) {
         List<Submission> all = new ArrayList<>();
         download.uploads().forEach((name, uploads) -> {
             Optional<String> id = download.latestOf(name).flatMap(DownloadName::id);
-            all.add(new Submission(name, id, folders.add(name), uploads));
+            Submission one = new Submission(name, id, folders.add(name), uploads);
+            all.add(
+                    Clone.isBare(one)
+                            ? one.withDefect("the repository has no working tree: clone it with git's default options")
+                            : one);
         });
         return all;
     }

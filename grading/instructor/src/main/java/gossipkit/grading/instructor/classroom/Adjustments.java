@@ -212,7 +212,7 @@ public final class Adjustments {
     }
 
     private static Deadline extension(Cell cell, CourseTerms course) {
-        Deadline until = Deadline.parse(cell.row.cell(cell.index), cell::wrong);
+        Deadline until = SpreadsheetDate.parse(cell.row.cell(cell.index), cell::wrong);
         if (!until.zone().isEmpty()
                 && !until.zone().equals(course.due().map(Deadline::zone).orElse(""))) {
             throw cell.wrong("has another time zone than the deadline: write the course's local time, without a zone");

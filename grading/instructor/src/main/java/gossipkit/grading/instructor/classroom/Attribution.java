@@ -50,6 +50,10 @@ final class Attribution {
         return Optional.ofNullable(matches.get(submission));
     }
 
+    List<Learner> authorsOf(String submission) {
+        return matchOf(submission).filter(Match::isSure).map(Match::learners).orElse(List.of());
+    }
+
     /** Gives the name of each submission whose author is not clear, and why. */
     void forEachDoubt(BiConsumer<String, String> action) {
         matches.forEach((name, match) -> match.doubt().ifPresent(doubt -> action.accept(name, doubt)));

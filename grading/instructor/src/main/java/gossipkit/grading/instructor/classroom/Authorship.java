@@ -63,9 +63,8 @@ final class Authorship {
                     .toList());
         }
         String author = download.map(DownloadName::learner).orElse(name);
-        return download.flatMap(DownloadName::id)
-                .map(id -> ofDownload(author, id))
-                .or(() -> download.flatMap(read -> read.platform().naming().authorOf(read, roster)))
+        return download.flatMap(read -> read.platform().naming().authorOf(read, roster))
+                .or(() -> download.flatMap(DownloadName::id).map(id -> ofDownload(author, id)))
                 .orElseGet(() -> advised(new TypedNames(roster).find(author, shared), renaming()));
     }
 

@@ -40,6 +40,9 @@ final class CanvasNaming implements Naming {
 
     @Override
     public Optional<Match> authorOf(DownloadName name, Roster roster) {
+        if (name.id().isPresent()) {
+            return Optional.empty();
+        }
         return Optional.of(Match.unclear(
                 List.of(),
                 "is anonymous, and Canvas's export does not say whose it is: download the submissions again"

@@ -24,11 +24,13 @@ import java.util.stream.Collectors;
  *
  * @param uploads the files and folders to grade, by the name of their submission and then by their own
  * @param names what a platform's names say, earlier attempts included, by submission; the latest comes first
+ * @param attempts the files of each attempt whose name tells its time, by submission
  * @param leftOut the entries that are no submissions: receipts, indexes, typed text, and what systems leave behind
  */
 public record Download(
         SortedMap<String, SortedMap<String, Path>> uploads,
         Map<String, List<DownloadName>> names,
+        Map<String, SortedMap<LocalDateTime, Map<String, Path>>> attempts,
         List<String> leftOut) {
 
     /** A download may lie in a folder for the assignment, and there in one for the submissions. */
@@ -80,7 +82,7 @@ public record Download(
     }
 
     private static Download group(List<Path> entries, Map<String, DownloadName> names, List<String> leftOut) {
-        Download download = new Download(new TreeMap<>(), new TreeMap<>(), leftOut);
+        Download download = new Download(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), leftOut);
         entries.stream()
                 .filter(entry -> names.containsKey(nameOf(entry)))
                 .flatMap(entry -> filesOf(entry, names.get(nameOf(entry))).entrySet().stream())
@@ -106,6 +108,11 @@ public record Download(
     private void add(Path entry, DownloadName name) {
         List<DownloadName> all = names.computeIfAbsent(name.submission(), first -> new ArrayList<>());
         all.add(name);
+        name.attempt()
+                .time()
+                .ifPresent(time -> attempts.computeIfAbsent(name.submission(), first -> new TreeMap<>())
+                        .computeIfAbsent(time, first -> new TreeMap<>())
+                        .put(name.file().orElse(nameOf(entry)), entry));
         if (name.attempt().time().equals(all.get(0).attempt().time())) {
             SortedMap<String, Path> own = uploadsOf(name.submission());
             // An earlier upload of the same file keeps its whole name.

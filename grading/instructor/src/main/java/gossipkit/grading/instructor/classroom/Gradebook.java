@@ -94,11 +94,7 @@ public final class Gradebook {
 
     /** Whose submission that is: one learner's or a team's. Empty if that is not clear. */
     public List<Learner> authorsOf(String submission) {
-        return attribution
-                .matchOf(submission)
-                .filter(Match::isSure)
-                .map(Match::learners)
-                .orElse(List.of());
+        return attribution.authorsOf(submission);
     }
 
     /** The final mark for the report on a submission whose scores are all entered, a line each. */
@@ -223,6 +219,7 @@ public final class Gradebook {
         out.delete(IMPORT);
         Platform.deleteUploads(out.path());
         importFile.ifPresent(file -> file.recordWith(written).write(out));
+        handIns.write(out);
         out.write(MARKS, table.toString());
         importFile.ifPresent(file -> out.write(IMPORT, file.text(written)));
         uploadOf(results).ifPresent(upload -> upload.write(out.path()));

@@ -33,7 +33,7 @@ interface Naming {
         return false;
     }
 
-    /** Whom a name without a number means; empty if it is looked up like one that a person has typed. */
+    /** Whom a name means; empty if it is looked up by its number, or else like one that a person has typed. */
     default Optional<Match> authorOf(DownloadName name, Roster roster) {
         return Optional.empty();
     }

@@ -40,6 +40,11 @@ final class PlatformDate {
 
     private PlatformDate() {}
 
+    /** The number of the month with that name or abbreviation; 0 if there is none. */
+    static int monthOf(String name) {
+        return MONTHS.getOrDefault(Words.key(name), 0);
+    }
+
     /** The first time in that text; empty if it has none. */
     static Optional<LocalDateTime> in(String text) {
         Matcher time = TIME.matcher(String.join(" ", Words.of(text)));
@@ -51,7 +56,7 @@ final class PlatformDate {
         try {
             return Optional.of(LocalDateTime.of(
                     Integer.parseInt(time.group("year")),
-                    MONTHS.getOrDefault(Objects.toString(time.group("month"), time.group("usMonth")), 0),
+                    monthOf(Objects.toString(time.group("month"), time.group("usMonth"))),
                     Integer.parseInt(Objects.toString(time.group("day"), time.group("usDay"))),
                     half == null ? hour : hour % NOON + (half.equals("p") ? NOON : 0),
                     Integer.parseInt(time.group("minute"))));

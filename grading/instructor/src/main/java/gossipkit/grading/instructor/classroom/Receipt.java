@@ -27,6 +27,16 @@ public record Receipt(Optional<LocalDateTime> time, boolean late, Optional<Strin
         return new Receipt(last, names.stream().anyMatch(name -> name.attempt().late()), note, true);
     }
 
+    /** For a submission whose time is unknown, with the reason. */
+    public static Receipt undated(String note) {
+        return new Receipt(Optional.empty(), false, Optional.of(note), true);
+    }
+
+    Receipt backdated(LocalDateTime first) {
+        String reason = "; the attempt of " + text(first) + " has the same code, so that time counts";
+        return new Receipt(Optional.of(first), late, note.map(graded -> graded + reason), doubtful);
+    }
+
     /** A time as notes write it. */
     public static String text(LocalDateTime time) {
         return time.toLocalDate() + " " + time.toLocalTime();

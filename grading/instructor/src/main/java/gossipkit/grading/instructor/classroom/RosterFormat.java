@@ -61,7 +61,14 @@ interface RosterFormat {
         return SubmissionStatus.UNKNOWN;
     }
 
-    /** @throws UsageError if the time cannot be read */
+    /** @throws UsageError if the learner has a hand-in time that cannot be read */
+    default void requireReadableTime(Learner learner) {}
+
+    /** The header of a column that may give the learner a later due date, but that {@link #dueDateOf} cannot read. */
+    default Optional<String> unreadDueDateOf(Learner learner, LocalDateTime due) {
+        return Optional.empty();
+    }
+
     default Optional<LocalDateTime> handInTimeOf(Learner learner) {
         return Optional.empty();
     }

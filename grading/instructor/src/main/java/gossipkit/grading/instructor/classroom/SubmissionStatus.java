@@ -31,7 +31,14 @@ record SubmissionStatus(State state, Optional<String> lateness) {
         SUBMITTED("Submitted", "Zur Bewertung abgegeben", "Remis", "Enviado"),
         DRAFT("Draft", "Entwurf", "Brouillon", "Borrador"),
         REOPENED("Reopened", "Erneut geöffnet", "Rouvert", "Reabierto"),
-        NONE("No submission", "Keine Abgabe", "Pas de travail remis", "Non remis", "Sin entrega", "No entregado"),
+        NONE(
+                "No submission",
+                "Keine Abgabe",
+                "Pas de travail remis",
+                "Aucun travail remis",
+                "Non remis",
+                "Sin entrega",
+                "No entregado"),
         UNKNOWN;
 
         private final List<String> keys;

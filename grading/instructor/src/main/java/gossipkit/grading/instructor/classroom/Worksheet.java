@@ -8,10 +8,13 @@ import gossipkit.grading.instructor.classroom.table.Table;
 import gossipkit.grading.instructor.classroom.table.Words;
 import java.math.BigDecimal;
 import java.time.LocalDateTime;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Moodle's grading worksheet of one assignment. Most of its columns may be missing. */
 record Worksheet(Table table) implements RosterFormat {
@@ -32,7 +35,21 @@ record Worksheet(Table table) implements RosterFormat {
             "Zuletzt geändert (Abgabe)",
             "Dernière modification (travail remis)",
             "Última modificación (entrega)");
-    private static final Column DUE = Column.text("Due date", "Fälligkeitsdatum", "Date de remise", "Fecha de entrega");
+    private static final Column DUE = Column.text(
+            "Due date",
+            "Fälligkeitsdatum",
+            "Abgabetermin",
+            "Abgabeende",
+            "Date de remise",
+            "À remettre jusqu'au",
+            "Fecha de entrega");
+
+    /** The due date in newer French language packs. In older ones, which have {@link #DUE}, it is the cut-off date. */
+    private static final Column DUE_OR_CUT_OFF = Column.text("Date limite");
+
+    private static final Column CUT_OFF = Column.text(
+            "Cut-off date", "Letzte Abgabemöglichkeit", "Letzter Abgabetermin", "Date butoir", "Fecha límite");
+    private static final Pattern LIKE_A_DATE = Pattern.compile("\\d:\\d\\d|\\d[./-]\\d\\d?[./-]\\d|\\h20\\d\\d\\b");
 
     private static final Column STATUS = Column.text("Status", "Statut", "Estado", "Estatus");
     private static final Column CHANGEABLE = Column.text(
@@ -138,23 +155,50 @@ record Worksheet(Table table) implements RosterFormat {
 
     @Override
     public Optional<LocalDateTime> handInTimeOf(Learner learner) {
-        return time(learner, SUBMITTED_AT);
+        return PlatformDate.in(cell(learner, SUBMITTED_AT));
+    }
+
+    @Override
+    public void requireReadableTime(Learner learner) {
+        if (isUnreadable(cell(learner, SUBMITTED_AT))) {
+            throw rowOf(learner)
+                    .wrong(table.indexOf(SUBMITTED_AT), "is no time as Moodle writes it: download the worksheet again");
+        }
     }
 
     /** A date in the status is an extension. The column Due date exists if somebody has an override. */
     @Override
     public Optional<LocalDateTime> dueDateOf(Learner learner) {
-        return PlatformDate.in(cell(learner, STATUS)).or(() -> time(learner, DUE));
+        return Stream.of(STATUS, dueColumn())
+                .flatMap(column -> PlatformDate.in(cell(learner, column)).stream())
+                .max(Comparator.naturalOrder());
     }
 
-    private Optional<LocalDateTime> time(Learner learner, Column column) {
-        String cell = cell(learner, column);
-        Optional<LocalDateTime> time = PlatformDate.in(cell);
-        if (time.isEmpty() && !Words.key(cell).isEmpty()) {
-            throw rowOf(learner)
-                    .wrong(table.indexOf(column), "is no time as Moodle writes it: download the worksheet again");
+    /** A site may rename any header. Learners' text and comments, which may mention dates, come after the grade. */
+    @Override
+    public Optional<String> unreadDueDateOf(Learner learner, LocalDateTime due) {
+        if (isUnreadable(cell(learner, dueColumn()))) {
+            return Optional.of(table.header().get(table.indexOf(dueColumn())));
         }
-        return time;
+        List<Integer> others = Stream.of(CUT_OFF, SUBMITTED_AT, GRADED_AT, PersonColumns.GROUP)
+                .map(table::indexOf)
+                .toList();
+        Row row = rowOf(learner);
+        return IntStream.range(Math.max(0, table.indexOf(STATUS)), table.indexOf(GRADE))
+                .filter(index -> index == table.indexOf(STATUS) || !has(DUE) && !others.contains(index))
+                .filter(index -> LIKE_A_DATE.matcher(row.cell(index)).find())
+                .filter(index ->
+                        PlatformDate.in(row.cell(index)).map(due::isBefore).orElse(true))
+                .mapToObj(table.header()::get)
+                .findFirst();
+    }
+
+    private Column dueColumn() {
+        return has(DUE) ? DUE : DUE_OR_CUT_OFF;
+    }
+
+    private static boolean isUnreadable(String time) {
+        return PlatformDate.in(time).isEmpty() && !Words.key(time).isEmpty();
     }
 
     /**

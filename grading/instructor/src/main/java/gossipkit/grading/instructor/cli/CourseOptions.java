@@ -10,8 +10,8 @@ import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.batch.BatchOrder;
-import gossipkit.grading.instructor.batch.Clones;
 import gossipkit.grading.instructor.batch.Course;
+import gossipkit.grading.instructor.batch.HandInReader;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.batch.Unpacked;
 import gossipkit.grading.instructor.classroom.Comments;
@@ -69,8 +69,8 @@ final class CourseOptions {
 
     GradebookOptions.Opened open(
             BatchOrder order, MarkingScheme.Work work, KeptTerms kept, Path folder, Unpacked unpacked) {
-        Clones clones = new Clones(order.lab().terms(), kept.flag("at-deadline", atDeadline), unpacked);
-        return gradebook.open(order.lab(), work, folder, kept, Optional.of(clones));
+        HandInReader reader = new HandInReader(order, kept.flag("at-deadline", atDeadline), unpacked);
+        return gradebook.open(order.lab(), work, folder, kept, Optional.of(reader));
     }
 
     private static void addEarlier(

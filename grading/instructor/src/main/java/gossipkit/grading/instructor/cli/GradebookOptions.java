@@ -8,7 +8,7 @@ import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.LatePolicy;
 import gossipkit.grading.instructor.batch.BatchLock;
-import gossipkit.grading.instructor.batch.Clones;
+import gossipkit.grading.instructor.batch.HandInReader;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.classroom.Adjustments;
 import gossipkit.grading.instructor.classroom.ExportRecord;
@@ -100,10 +100,10 @@ final class GradebookOptions {
     /**
      * Reads and checks all files, and writes nothing.
      *
-     * @param clones empty if git clones are read like any folder
+     * @param handIns empty if git clones are read like any folder
      * @throws UsageError if the folder or one of the files is wrong
      */
-    Opened open(Lab lab, Work work, Path folder, KeptTerms kept, Optional<Clones> clones) {
+    Opened open(Lab lab, Work work, Path folder, KeptTerms kept, Optional<HandInReader> handIns) {
         requireCourse(kept);
         // A hunt is an exam, with a date of its own.
         CourseTerms course = work == Work.HUNT ? CourseTerms.NONE : lab.terms();
@@ -135,7 +135,8 @@ final class GradebookOptions {
         learners.ifPresent(
                 known -> known.requireSameAssignment(table.orElseThrow().source(), submissions.all(), gradebook));
         boolean adjusted = addAdjustments(gradebook, course, kept);
-        Submissions graded = clones.map(git -> git.read(submissions, gradebook)).orElse(submissions);
+        Submissions graded =
+                handIns.map(reader -> reader.read(submissions, gradebook)).orElse(submissions);
         countLateDays(gradebook.handIns(), course, kept, adjusted);
         return new Opened(graded, gradebook, kept, exported);
     }

@@ -22,6 +22,8 @@ class ClonesTest {
 
     private static final String COURSE = "deadline: 2027-03-01 23:59 CET, late: {perDay: 10}";
     private static final String IN_TIME = "2027-03-01T14:59:59-08:00";
+    private static final String EARLY = "2027-02-20T10:00:00Z";
+    private static final String LATER = "2027-03-04T10:00:00Z";
     private static final String LATE = "2027-03-01T23:00:00Z";
 
     @TempDir
@@ -50,8 +52,8 @@ class ClonesTest {
         commit("ann", 60, IN_TIME);
         commit("bob", 60, LATE);
         edit("bob", 90);
-        mark(COURSE);
 
+        assertThat(mark(COURSE)).contains("check bob: no commit has the code").doesNotContain("check ann");
         assertThat(marks()).containsExactly("60.0", "80.0");
     }
 
@@ -85,7 +87,8 @@ class ClonesTest {
     @Test
     void twentyThousandCommitsAfterTheDeadlineAreAllowedButNoMore() throws Exception {
         commit("ann", 60, IN_TIME);
-        addLateCommits("ann", 20_000);
+        commit("ann", 70, LATE);
+        addLateCommits("ann", 19_999);
 
         assertThat(mark(COURSE, "--at-deadline")).contains("later commits, which are not graded: 20000");
         assertThat(marks()).containsExactly("60.0");
@@ -117,6 +120,117 @@ class ClonesTest {
         }
     }
 
+    @Test
+    void codeIsAsOldAsTheEarliestCommitThatHasIt() throws Exception {
+        commit("ann", 60, IN_TIME);
+        write("ann/src/NextLab.java", "class NextLab {}");
+        write(
+                "ann/src/VersionedRegister.java",
+                DownloadsTest.source("VersionedRegister", "int score = 60; // Good.\r\n"));
+        commitAll("ann", LATER);
+        commit("bob", 60, LATE);
+        commit("bob", 90, LATER);
+        commit("bob", 60, LATER);
+
+        assertThat(mark(COURSE)).doesNotContain("check ");
+        assertThat(marks()).containsExactly("60.0", "50.0");
+    }
+
+    @Test
+    void aLateChangeOfAHelperIsLateAndOneOfTestsOnlyIfTheyAreGraded() throws Exception {
+        write("ann/VersionedRegister.java", DownloadsTest.source("VersionedRegister", "Part part;"));
+        commitAll("ann", IN_TIME);
+        write("ann/Part.java", DownloadsTest.source("Part", "int score = 90;"));
+        commitAll("ann", LATE);
+        write("ann/MyTest.java", DownloadsTest.source("MyTest", "@org.junit.jupiter.api.Test void test() {}"));
+        commitAll("ann", LATER);
+
+        assertThat(mark(COURSE)).contains("1 day late");
+        assertThat(mark(COURSE + ", parts: {code: 90, tests: 10}")).contains("3 days late");
+    }
+
+    @Test
+    void aBranchThatIsMergedLaterCountsIfOnlyItHadChangedTheCode() throws Exception {
+        String work = workOnABranch("ann");
+        write("ann/README.md", "names");
+        commitAll("ann", IN_TIME);
+        git("ann", LATE, "merge", "--no-edit", "work");
+        mark(COURSE);
+        assertThat(marks()).containsExactly("90.0");
+
+        assertThat(mark(COURSE, "--at-deadline")).contains("graded commit " + work, "from a branch that was merged");
+        assertThat(marks()).containsExactly("90.0");
+    }
+
+    @Test
+    void ifBothBranchesHadChangedTheCodeTheFirstCountsAndTheOtherIsListed() throws Exception {
+        String work = workOnABranch("ann");
+        commit("ann", 60, EARLY);
+        git("ann", LATE, "merge", "--no-edit", "-Xtheirs", "work");
+
+        assertThat(mark(COURSE, "--at-deadline")).contains("check ann: commit " + work, "is also on time");
+        assertThat(marks()).containsExactly("60.0");
+    }
+
+    @Test
+    void aNewerHandoutThatIsPulledLaterChangesNothing() throws Exception {
+        workOnABranch("ann");
+        write("ann/NextLab.java", "class NextLab {}");
+        commitAll("ann", IN_TIME);
+        git("ann", LATE, "checkout", "work");
+        git("ann", LATE, "merge", "--no-edit", "-");
+
+        assertThat(mark(COURSE, "--at-deadline")).doesNotContain("check ");
+        assertThat(marks()).containsExactly("90.0");
+    }
+
+    @Test
+    void workThatARebaseHasMadeLateIsListedWithBothDates() throws Exception {
+        workOnABranch("ann");
+        git("ann", LATE, "rebase", "--force-rebase", "HEAD", "work");
+        String dates = "of 2027-03-02 00:00 CET was first written on 2027-03-01 23:59:59 CET";
+
+        assertThat(mark(COURSE)).contains(dates);
+        assertThat(marks()).containsExactly("80.0");
+        assertThat(mark(COURSE, "--at-deadline")).contains(dates);
+        assertThat(marks()).containsExactly("10.0");
+    }
+
+    @Test
+    void aCloneWithoutAWorkingTreeIsReadAndALateShallowOneIsListed() throws Exception {
+        commit("ann", 60, IN_TIME);
+        commit("ann", 90, LATE);
+        git("bob.git", LATE, "clone", "--bare", "../ann", ".");
+        git("cy", LATE, "clone", "--no-checkout", "../ann", ".");
+        git("dag", LATE, "clone", "--depth=1", folder.resolve("in/ann").toUri().toString(), ".");
+        git("eve.git", LATE, "init", "--bare");
+
+        assertThat(mark(COURSE)).contains("check dag: the code may be older");
+        assertThat(marks()).containsExactly("80.0", "80.0", "80.0", "80.0", "");
+        mark(COURSE, "--at-deadline");
+        assertThat(marks()).containsExactly("60.0", "60.0", "60.0", "", "");
+    }
+
+    @Test
+    void oneMembersExtensionCountsForTheWholeTeam() throws Exception {
+        commit("owls", 60, IN_TIME);
+        commit("owls", 90, LATER);
+        Path roster = Files.writeString(folder.resolve("roster.csv"), "Name,Team\nAnn,owls\nBob,owls\n");
+        Path table = Files.writeString(folder.resolve("adjust.csv"), "name,until\nBob,04.03.2027\n");
+        mark(COURSE, "--at-deadline", "--roster=" + roster, "--adjust=" + table);
+
+        assertThat(marks()).containsExactly("90.0", "90.0");
+    }
+
+    /** Leaves the starter checked out, and returns the punctual commit of the branch {@code work}. */
+    private String workOnABranch(String clone) throws Exception {
+        commit(clone, 10, EARLY);
+        git(clone, EARLY, "checkout", "-b", "work");
+        commit(clone, 90, IN_TIME);
+        git(clone, IN_TIME, "checkout", "-");
+        return git(clone, IN_TIME, "rev-parse", "work");
+    }
+
     private String mark(String course, String... options) {
         return DownloadsTest.mark(CourseLabs.of("versions", course), folder.resolve("in"), options);
     }
@@ -138,6 +252,10 @@ class ClonesTest {
 
     private void commit(String clone, int score, String time) throws Exception {
         edit(clone, score);
+        commitAll(clone, time);
+    }
+
+    private void commitAll(String clone, String time) throws Exception {
         git(clone, time, "init");
         git(clone, time, "add", ".");
         git(clone, time, "commit", "-m", "Work");
@@ -166,6 +284,8 @@ class ClonesTest {
         git.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
         git.environment()
                 .putAll(Map.of(
+                        "GIT_AUTHOR_DATE",
+                        time,
                         "GIT_COMMITTER_DATE",
                         time,
                         "GIT_CONFIG_GLOBAL",

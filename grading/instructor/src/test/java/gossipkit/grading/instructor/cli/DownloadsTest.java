@@ -65,6 +65,9 @@ class DownloadsTest {
                 "Blackboard|Lab_4_LOGIN_attempt_2027-02-28-09-00-00_FILE|Lab_4_LOGIN_attempt_2027-03-01-23-59-30_FILE|Lab_4_zb_attempt_2027-03-01-23-59-30.txt",
                 "Brightspace|ID-88 - GIVEN FAMILY - Mar 1, 2027 1205 AM/FILE|ID-88 - GIVEN FAMILY - Mar 1, 2027 1158 PM/FILE|index.html",
                 "Brightspace|ID-88 - GIVEN FAMILY - 28 February 2027 905 PM - FILE|ID-88 - GIVEN FAMILY - 1 March 2027 905 AM - FILE|index.html",
+                "Brightspace|ID-88 - LOGIN GIVEN FAMILY - Mar 1, 2027 905 AM/FILE|ID-88 - LOGIN GIVEN FAMILY - Mar 1, 2027 905 PM/FILE|index.html",
+                "Brightspace|ID-88 - FAMILY, GIVEN (LOGIN) - Mar 1, 2027 905 AM/FILE|ID-88 - FAMILY, GIVEN (LOGIN) - Mar 1, 2027 905 PM/FILE|index.html",
+                "Brightspace|ID-88 - LOGIN - GIVEN FAMILY - Mar 1, 2027 905 AM/FILE|ID-88 - LOGIN - GIVEN FAMILY - Mar 1, 2027 905 PM/FILE|index.html",
                 "ILIAS|Lab/Abgaben/FAMILY_GIVEN_LOGIN_9ID/FILE|Lab/Abgaben/FAMILY_GIVEN_LOGIN_9ID/STEM (2).java|Lab/Lab.xlsx",
                 "Moodle|GIVEN FAMILY_ID_assignsubmission_file/FILE|GIVEN FAMILY_ID_assignsubmission_file/STEM (1).java|.DS_Store",
                 "Canvas|FAMILYGIVEN_ID_1ID_FILE|FAMILYGIVEN_ID_2ID_STEM-1.java|liwei_50102_link.html",
@@ -130,10 +133,8 @@ class DownloadsTest {
     })
     void brightspaceGetsIdsMarksAndLineEndsAndNoNamesakeIsGuessed(String item, String header, String cell)
             throws Exception {
-        handIn(
-                "61-8 - Ann Berg - Mar 1, 2027 900 AM/",
-                "61-8 - Ann Berg - Mar 2, 2027 1201 AM/",
-                "62-8 - Wei Li - Mar 1, 2027 900 AM/");
+        handIn("61-8 - Ann Berg - Mar 2, 2027 1201 AM/", "62-8 - Wei Li - Mar 1, 2027 900 AM/");
+        files.put("61-8 - Ann Berg - Mar 1, 2027 900 AM/" + FILE, source("VersionedRegister", "int score = 1;"));
         String export = """
             OrgDefinedId,Username,Last Name,First Name,%s Points Grade <Numeric MaxPoints:20 Weight:5>,End-of-Line Indicator
             #0071,#ann,Berg,Ann,,#
@@ -177,13 +178,43 @@ class DownloadsTest {
 
     @Test
     void aZipThatIsCutOffOrLeavesItsFolderIsRefused() throws IOException {
-        files.put("ann/../bo/A.java", "");
+        files.put("../bo/A.java", "");
         Path zip = zip();
         try (Unpacked unpacked = new Unpacked()) {
             assertThatThrownBy(() -> unpacked.folderOf(zip)).hasMessageContaining("leads out of its folder");
             Files.write(zip, Arrays.copyOf(Files.readAllBytes(zip), 40));
             assertThatThrownBy(() -> unpacked.folderOf(zip)).hasMessageContaining("download it again");
         }
+    }
+
+    @Test
+    void anEntryThatCannotBeUnpackedConcernsOnlyItsLearner() throws IOException {
+        handIn("ann/" + "é".repeat(200) + "/", "bo/", "bo/../ann/", "cy/", "cy//", "dag/");
+        files.put("dag/what\0?.pdf", "");
+        files.put("dag/notes.pdf", "");
+        files.put("dag/notes.pdf/page.png", "");
+
+        assertThat(mark(LAB, zip()))
+                .contains(
+                        "2 marks written", "no mark for bo", "leads out of its folder", "no mark for cy", "same name");
+    }
+
+    @Test
+    void aLateAttemptWithTheSameCodeIsOnTime() throws IOException {
+        handIn("V_ann_attempt_2027-03-01-10-00-00_", "V_ann_attempt_2027-03-03-10-00-00_");
+
+        assertThat(mark(LAB, zip()))
+                .contains("the attempt of 2027-03-01 10:00 has the same code")
+                .doesNotContain("days late");
+    }
+
+    @Test
+    void inBrightspaceAnotherLearnersLoginOrNumberPreventsAMatch() throws IOException {
+        handIn("61-8 - wli Ann Berg - Mar 1, 2027 900 AM/", "62-8 - Wei Li 70011 - Mar 1, 2027 900 AM/");
+        String roster = "Name,Username,Student ID\nAnn Berg,ab,70011\nWei Li,wli,70012\n";
+
+        assertThat(mark(roster.getBytes(StandardCharsets.UTF_8))).contains("0 marks written");
+        assertThat(mark("Name\nWei Li\n".getBytes(StandardCharsets.UTF_8))).contains("1 mark written");
     }
 
     private void handIn(String... prefixes) {

@@ -1,0 +1,142 @@
+package gossipkit.grading.instructor.batch;
+
+import gossipkit.grading.core.submission.GradedCode;
+import gossipkit.grading.core.submission.SourceTree;
+import gossipkit.grading.instructor.batch.GitHistory.Commit;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import org.eclipse.jgit.lib.ObjectId;
+
+/** The hand-ins in a git history: which graded code each commit has, and since when. */
+final class CodeHistory {
+
+    /** A source that is new is parsed and stays in memory, so each of its bytes is charged this many times. */
+    private static final int WORK_PER_NEW_BYTE = 40;
+
+    /** An archive is unpacked in another process, for each commit again. */
+    private static final int WORK_PER_ARCHIVE = 10_000_000;
+
+    private final GitHistory git;
+    private final GradedCode code;
+    private final Map<ObjectId, String> hashByTree = new HashMap<>();
+    private final Set<ObjectId> parsed = new HashSet<>();
+
+    CodeHistory(GitHistory git, GradedCode code) {
+        this.git = git;
+        this.code = code;
+    }
+
+    String codeOf(Commit commit) throws IOException {
+        if (!hashByTree.containsKey(commit.tree())) {
+            hashByTree.put(commit.tree(), code.hashOf(commit.id().name(), new CommitTree(git.filesOf(commit))));
+        }
+        return hashByTree.get(commit.tree());
+    }
+
+    /**
+     * The earliest commit with that code, or any such commit before the end. All of those are on time, and the newest is
+     * usually the only one that has to be read.
+     */
+    Optional<Commit> handInOf(String hash, Instant end) throws IOException {
+        List<Commit> all = new ArrayList<>(ancestorsOf(git.head()));
+        all.sort(Comparator.comparing((Commit commit) -> !commit.time().isBefore(end))
+                .thenComparing(commit -> Duration.between(end, commit.time()).abs()));
+        for (Commit commit : all) {
+            if (codeOf(commit).equals(hash)) {
+                return Optional.of(commit);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Those of the branches' last commits that no other one supersedes: one for each code, in the same order. */
+    List<Commit> latestOf(List<Commit> tips) throws IOException {
+        Map<String, Commit> latest = new LinkedHashMap<>();
+        for (Commit tip : tips) {
+            if (!isSuperseded(tip, tips)) {
+                latest.putIfAbsent(codeOf(tip), tip);
+            }
+        }
+        // Branches that undo each other's changes can all supersede each other.
+        return latest.isEmpty() ? tips : List.copyOf(latest.values());
+    }
+
+    /** Whether another branch has changed the code since the two forked, and this one has not. */
+    private boolean isSuperseded(Commit tip, List<Commit> tips) throws IOException {
+        for (Commit other : tips) {
+            Set<String> forked = other.equals(tip) ? Set.of() : codeAtFork(tip, other);
+            if (forked.contains(codeOf(tip)) && !forked.contains(codeOf(other))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The code of each merge base. Unrelated histories both began with none. */
+    private Set<String> codeAtFork(Commit one, Commit other) throws IOException {
+        Set<Commit> bases = ancestorsOf(one);
+        bases.retainAll(ancestorsOf(other));
+        for (Commit common : List.copyOf(bases)) {
+            git.parentsOf(common).forEach(bases::remove);
+        }
+        Set<String> hashes = new HashSet<>();
+        for (Commit base : bases) {
+            hashes.add(codeOf(base));
+        }
+        return hashes.isEmpty() ? Set.of(GradedCode.NONE) : hashes;
+    }
+
+    /** Whether the commit has code that none of its parents has. */
+    boolean changesCode(Commit commit) throws IOException {
+        for (Commit parent : git.parentsOf(commit)) {
+            if (codeOf(parent).equals(codeOf(commit))) {
+                return false;
+            }
+        }
+        return !codeOf(commit).equals(GradedCode.NONE);
+    }
+
+    private Set<Commit> ancestorsOf(Commit commit) throws IOException {
+        return git.walk(commit, any -> false);
+    }
+
+    /** The files of a commit, without links and libraries. */
+    private final class CommitTree implements SourceTree {
+        private final SortedMap<String, Optional<ObjectId>> blobs;
+
+        CommitTree(SortedMap<String, Optional<ObjectId>> blobs) {
+            this.blobs = blobs;
+        }
+
+        @Override
+        public List<String> files() {
+            return blobs.keySet().stream()
+                    .filter(path ->
+                            blobs.get(path).isPresent() && SourceTree.isAuthored(path) && !path.endsWith(".jar"))
+                    .toList();
+        }
+
+        @Override
+        public byte[] read(String path, int bytesMax) throws IOException {
+            ObjectId blob = blobs.get(path).orElseThrow();
+            byte[] bytes = git.firstBytes(blob, bytesMax);
+            if (!SourceTree.mayBeSource(path)) {
+                git.charge(WORK_PER_ARCHIVE);
+            } else if (parsed.add(blob)) {
+                git.charge((long) WORK_PER_NEW_BYTE * bytes.length);
+            }
+            return bytes;
+        }
+    }
+}

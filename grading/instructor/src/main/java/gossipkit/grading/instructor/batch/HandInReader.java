@@ -1,0 +1,90 @@
+package gossipkit.grading.instructor.batch;
+
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.CourseTerms;
+import gossipkit.grading.core.lab.Deadline;
+import gossipkit.grading.core.submission.GradedCode;
+import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.instructor.classroom.Download;
+import gossipkit.grading.instructor.classroom.Gradebook;
+import gossipkit.grading.instructor.classroom.HandIns;
+import gossipkit.grading.instructor.classroom.MarkingScheme;
+import gossipkit.grading.instructor.classroom.Receipt;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Chooses the code and the time of each submission together: from its commits, its attempts, or the worksheet.
+ *
+ * @param atDeadline whether a clone is graded as it was at its due time
+ */
+public record HandInReader(BatchOrder order, boolean atDeadline, Unpacked unpacked) {
+
+    /**
+     * Tells the gradebook when each submission was handed in, and returns what is to be graded.
+     *
+     * @param gradebook has the extensions already
+     * @throws UsageError if a deadline with a time zone is needed and missing
+     */
+    public Submissions read(Submissions found, Gradebook gradebook) {
+        if (atDeadline && found.all().stream().noneMatch(Clone::isClone)) {
+            throw new UsageError("--at-deadline needs git clones, but no submission is a folder with .git in it");
+        }
+        HandIns handIns = gradebook.handIns();
+        boolean classes = gradebook.scheme().work() != MarkingScheme.Work.TESTS;
+        boolean tests = !classes || gradebook.scheme().hasTestsPart();
+        handIns.openRecord(order.out(), order.lab().id() + (classes ? " code" : "") + (tests ? " tests" : ""));
+        List<Submission> graded = new ArrayList<>();
+        for (Submission one : found.all()) {
+            GradedCode code = new GradedCode(order.lab(), classes, tests);
+            Submission chosen = unpacked.damageIn(one)
+                    .map(one::withDefect)
+                    .orElseGet(() -> read(one, found.download(), code, handIns));
+            chosen.defect().ifPresent(any -> handIns.addUnusable(one.name()));
+            graded.add(chosen);
+        }
+        return new Submissions(graded, found.download());
+    }
+
+    private Submission read(Submission one, Download download, GradedCode code, HandIns handIns) {
+        SortedMap<LocalDateTime, Map<String, Path>> attempts =
+                download.attempts().getOrDefault(one.name(), new TreeMap<>());
+        // An upload may hold a repository, but it was handed in when the platform got it.
+        boolean isUpload = !attempts.isEmpty() || one.learnerId().isPresent();
+        if (Clone.isClone(one) && !isUpload) {
+            requireZone();
+            return new Clone(one, order.lab().terms(), code, handIns, unpacked).read(atDeadline);
+        }
+        if (atDeadline && !isUpload) {
+            handIns.add(one.name(), Receipt.undated("this is no git clone, so it is graded as it is"));
+        }
+        if (attempts.isEmpty()) {
+            handIns.compareWithRecord(one.name(), () -> code.hashOf(one));
+        } else if (attempts.size() > 1 && order.lab().terms().late().isPresent()) {
+            String hash = code.hashOf(one);
+            attempts.headMap(attempts.lastKey()).keySet().stream()
+                    .filter(time -> !hash.equals(GradedCode.NONE)
+                            && hash.equals(code.hashOf(one.withUploads(attempts.get(time)))))
+                    .findFirst()
+                    .ifPresent(time -> handIns.backdate(one.name(), time));
+        }
+        return one;
+    }
+
+    /** Only commits need a real time zone, and the machine's is never taken. */
+    private void requireZone() {
+        CourseTerms course = order.lab().terms();
+        if ((atDeadline || course.late().isPresent())
+                && course.due().flatMap(Deadline::zoneId).isEmpty()) {
+            throw new UsageError(
+                    "to date commits, the lab needs a deadline with a time zone in the course.yaml of --course, such as"
+                            + " 2027-03-01 23:59 Europe/Paris, or +01:00 in its place. It has "
+                            + course.deadline().orElse("no deadline"));
+        }
+    }
+}
