@@ -33,14 +33,23 @@ public final class Options {
 
         /** A course may set the number, and then nobody gets more. */
         public int steps(Lab lab) {
+            return steps(lab, given());
+        }
+
+        public Optional<String> given() {
+            return Optional.ofNullable(hint);
+        }
+
+        /** The number of hints for that value of the option, within the course's limit. */
+        public int steps(Lab lab, Optional<String> asked) {
             Optional<Integer> ofCourse = lab.terms().hints();
-            if (hint == null) {
+            if (asked.isEmpty()) {
                 return ofCourse.orElse(1);
             }
-            if (!STEPS.contains(hint)) {
+            if (!STEPS.contains(asked.get())) {
                 throw new UsageError("--hint is 1, 2 or 3");
             }
-            int wanted = Integer.parseInt(hint);
+            int wanted = Integer.parseInt(asked.get());
             ofCourse.filter(most -> most < wanted)
                     .ifPresent(most -> ErrorLine.notice(
                             "in this course, the lab " + lab + " gives "

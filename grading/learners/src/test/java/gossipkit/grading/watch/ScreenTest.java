@@ -40,7 +40,13 @@ class ScreenTest {
     @Test
     void newSettingsClearTheGradesNameTheCourseAndOfferNoWithheldHint() {
         CourseTerms terms = new CourseTerms(
-                Optional.of("DS"), Optional.empty(), Optional.of(1), new TreeSet<>(), Optional.empty(), Map.of());
+                Optional.of("DS"),
+                Optional.empty(),
+                Optional.of(1),
+                new TreeSet<>(),
+                Optional.empty(),
+                Map.of(),
+                Optional.empty());
 
         assertThat(text(TWO_FAIL.after(new Event.CourseRead(terms)), 100))
                 .contains("watches exercise, DS", "q quit")

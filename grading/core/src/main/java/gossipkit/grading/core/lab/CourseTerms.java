@@ -19,6 +19,7 @@ import java.util.function.BiConsumer;
  * @param dropped the ids of the items that are not graded, and that of {@link Item#GUARANTEES} if these are not
  * @param late what it costs to miss the deadline
  * @param parts what each part of the final mark is worth, in the course's order; empty if the code is all
+ * @param maxIfNotPassed the highest final mark without a pass
  */
 public record CourseTerms(
         Optional<String> course,
@@ -26,7 +27,8 @@ public record CourseTerms(
         Optional<Integer> hints,
         SortedSet<String> dropped,
         Optional<LatePolicy> late,
-        Map<String, Integer> parts) {
+        Map<String, Integer> parts,
+        Optional<Integer> maxIfNotPassed) {
 
     /** The terms of a lab as its card has it. */
     public static final CourseTerms NONE = named(Optional.empty());
@@ -39,7 +41,14 @@ public record CourseTerms(
 
     /** The terms of a lab for which a course sets nothing. */
     static CourseTerms named(Optional<String> course) {
-        return new CourseTerms(course, Optional.empty(), Optional.empty(), new TreeSet<>(), Optional.empty(), Map.of());
+        return new CourseTerms(
+                course,
+                Optional.empty(),
+                Optional.empty(),
+                new TreeSet<>(),
+                Optional.empty(),
+                Map.of(),
+                Optional.empty());
     }
 
     /** The deadline, to calculate with. */

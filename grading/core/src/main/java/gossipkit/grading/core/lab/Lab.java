@@ -105,7 +105,13 @@ public record Lab(
     /** The same without those items, for a worker: the batch that it works for awards the points. */
     public Lab without(Collection<String> dropped) {
         CourseTerms others = new CourseTerms(
-                terms.course(), terms.deadline(), terms.hints(), new TreeSet<>(dropped), terms.late(), terms.parts());
+                terms.course(),
+                terms.deadline(),
+                terms.hints(),
+                new TreeSet<>(dropped),
+                terms.late(),
+                terms.parts(),
+                terms.maxIfNotPassed());
         return with(passMark, Item::points, classicMistakes, others, java);
     }
 

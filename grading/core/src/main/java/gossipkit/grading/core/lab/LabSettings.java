@@ -23,9 +23,10 @@ final class LabSettings {
     private static final String MISTAKES = "classicMistakes";
     private static final String LATE = "late";
     private static final String PARTS = "parts";
+    private static final String CAP = "maxIfNotPassed";
 
     static final List<String> KEYS =
-            List.of(DEADLINE, PASS_MARK, POINTS, HINTS, GUARANTEES, MISTAKES, LATE, PARTS, JavaSetting.KEY);
+            List.of(DEADLINE, PASS_MARK, POINTS, HINTS, GUARANTEES, MISTAKES, LATE, PARTS, CAP, JavaSetting.KEY);
 
     private static final int FULL = 100;
     private static final int HINTS_MAX = 3;
@@ -63,7 +64,8 @@ final class LabSettings {
                         find(keys, HINTS).map(node -> node.number(0, HINTS_MAX)),
                         dropped,
                         find(keys, LATE).map(LatePolicy::read),
-                        find(keys, PARTS).map(LabSettings::parts).orElse(Map.of())),
+                        find(keys, PARTS).map(LabSettings::parts).orElse(Map.of()),
+                        find(keys, CAP).map(node -> node.number(0, FULL))),
                 card.java());
     }
 
@@ -145,6 +147,7 @@ final class LabSettings {
         if (!terms.parts().isEmpty()) {
             terms.parts().forEach(settings.putObject(PARTS)::put);
         }
+        terms.maxIfNotPassed().ifPresent(cap -> settings.put(CAP, cap));
         settings.put(JavaSetting.KEY, lab.java().number());
         terms.hints().ifPresent(hints -> settings.put(HINTS, hints));
         settings.put(PASS_MARK, lab.passMark()).put(GUARANTEES, !terms.drops(Item.GUARANTEES.id()));

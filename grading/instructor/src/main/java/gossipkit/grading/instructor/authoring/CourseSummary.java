@@ -35,6 +35,7 @@ public record CourseSummary(Lab lab, Lab card) {
         if (lab.passMark() != card.passMark()) {
             lines.add("pass mark: " + lab.passMark());
         }
+        lab.terms().maxIfNotPassed().ifPresent(cap -> lines.add("highest final mark without a pass: " + cap));
         if (!lab.items().equals(card.items())) {
             lines.add(lab.items().stream()
                     .map(item -> item.id() + " " + item.points())
@@ -58,14 +59,12 @@ public record CourseSummary(Lab lab, Lab card) {
                         + ", so learners may still have to write it. The instructions tell them");
             }
         }
-        List<ClassicMistake> waived = new ArrayList<>(card.classicMistakes());
-        waived.removeAll(lab.classicMistakes());
-        if (!waived.isEmpty()) {
-            lines.add(waived.stream()
-                            .map(ClassicMistake::toString)
-                            .collect(Collectors.joining(", ", "a submission passes with these classic mistakes: ", ""))
-                    + ". \"classicMistakes\" lists those that count");
-        }
+        lines.addAll(classicMistakes());
+        lab.terms()
+                .maxIfNotPassed()
+                .filter(cap -> cap >= lab.passMark())
+                .ifPresent(cap -> lines.add(
+                        "maxIfNotPassed is not below the pass mark, so a mark without a pass can look like a pass"));
         List<Item> needed = Prerequisites.of(card).ofGuarantees();
         String tasks = needed.stream().map(Item::task).collect(Collectors.joining(", ", "tasks ", ""));
         int worth = pointsOf(needed);
@@ -80,6 +79,25 @@ public record CourseSummary(Lab lab, Lab card) {
                     + " points alone may not pass. \"guarantees: false\" changes that");
         }
         return lines;
+    }
+
+    private List<String> classicMistakes() {
+        List<String> lines = new ArrayList<>();
+        List<ClassicMistake> waived = new ArrayList<>(card.classicMistakes());
+        waived.removeAll(lab.classicMistakes());
+        if (!waived.isEmpty()) {
+            lines.add("a submission passes with these classic mistakes: " + listed(waived)
+                    + ". \"classicMistakes\" lists those that count");
+        }
+        if (!dropped().isEmpty() && !lab.classicMistakes().isEmpty()) {
+            lines.add("these classic mistakes still prevent a pass: " + listed(lab.classicMistakes())
+                    + ". \"classicMistakes: []\" waives them all");
+        }
+        return lines;
+    }
+
+    private static String listed(List<ClassicMistake> mistakes) {
+        return mistakes.stream().map(ClassicMistake::toString).collect(Collectors.joining(", "));
     }
 
     private boolean reachesPassMarkEarlier(List<Item> needed) {

@@ -52,6 +52,6 @@ public final class NewCourse {
                 .map(item -> "      # " + item.id() + ": " + item.points() + (item.bonus() ? "  # bonus" : "") + "\n")
                 .collect(Collectors.joining());
         return "\n  " + lab + ":\n    # deadline: 2027-03-01 23:59\n    # passMark: " + lab.passMark()
-                + "\n    points:\n" + points;
+                + "\n    # maxIfNotPassed: 50\n    points:\n" + points;
     }
 }

@@ -24,6 +24,7 @@ import gossipkit.grading.instructor.classroom.Gradebook;
 import gossipkit.grading.instructor.classroom.KnownMistakes;
 import gossipkit.grading.instructor.classroom.MarkingScheme;
 import gossipkit.grading.instructor.classroom.Score;
+import gossipkit.grading.instructor.classroom.ScoreInputs.Input;
 import gossipkit.grading.report.platform.ReportFiles;
 import gossipkit.grading.report.text.NotGraded;
 import java.nio.file.Path;
@@ -96,6 +97,7 @@ public final class ReportWriter implements Pipeline.Reports {
     @Override
     public void found(Submission submission, SubjectSources sources) {
         files.put(submission.name(), sources.selection());
+        gradebook.inputs().add(submission.name(), Input.CODE, GradeKey.hash(sources));
         comparedByName.put(
                 submission.name(),
                 comparedByHash.computeIfAbsent(

@@ -15,6 +15,7 @@ import gossipkit.grading.instructor.classroom.table.Words;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,6 +73,9 @@ public final class Adjustments {
     private static final Column MARK = Column.number("mark", "Final mark");
     private static final Column UNTIL = Column.text("until", "Extension", "Extension until");
 
+    /** The columns that release 1.2.0 ignored. */
+    public static final List<String> FORMER_NOTES = List.of(MARK.name(), DAYS.name(), UNTIL.name());
+
     /** What {@link #addLateDays} reads. */
     public static final Layout LATE = Layout.of(WHO, DAYS);
 
@@ -101,6 +105,28 @@ public final class Adjustments {
                 WHO, List.of(POINTS, REASON), columns, "the header must be name, reason, and any of points, " + others);
     }
 
+    /** Those of the named columns that the table uses as release 1.2.0 allowed, with their headers. */
+    public static Map<String, String> notesIn(Table table, List<String> names) {
+        int points = table.indexOf(POINTS);
+        int reason = table.indexOf(REASON);
+        Predicate<Row> wasValid =
+                row -> row.cell(points).isEmpty() == row.cell(reason).isEmpty();
+        Map<String, String> notes = new LinkedHashMap<>();
+        for (Column column : List.of(MARK, DAYS, UNTIL)) {
+            int index = table.indexOf(column);
+            List<Row> filled = table.rows().stream()
+                    .filter(row -> !row.cell(index).isEmpty())
+                    .toList();
+            boolean hasOldColumns = points >= 0 && reason >= 0 && index >= 0;
+            if (names.contains(column.name())
+                    && hasOldColumns
+                    && (filled.isEmpty() || filled.stream().anyMatch(wasValid))) {
+                notes.put(column.name(), Entry.printable(table.header().get(index)));
+            }
+        }
+        return notes;
+    }
+
     private static boolean isAmong(String header, List<Column> others) {
         return Stream.of(WHO, List.of(POINTS, REASON), others)
                 .flatMap(List::stream)
@@ -118,12 +144,12 @@ public final class Adjustments {
      *
      * @throws UsageError if a row is wrong
      */
-    public void addLateDays(Table table) {
+    public void addLateDays(Table table, Consumer<String> warnings) {
         NamedRows named = names.apply(table);
         int column = table.indexOf(DAYS);
         Set<Learner> seen = new HashSet<>();
         for (Row row : rows(table, named, List.of(column))) {
-            for (Learner learner : named.learnersIn(row)) {
+            for (Learner learner : learnersIn(row, named, List.of(column), warnings)) {
                 if (!seen.add(learner)) {
                     throw named.wrong(row, "has late days in an earlier line too: keep one of them");
                 }
@@ -137,10 +163,11 @@ public final class Adjustments {
     /**
      * Adds corrections, marks, late days, extensions and the points of parts. Its late days replace those set before.
      *
-     * @param warnings is told of columns that mean nothing here
+     * @param notes the names of columns that do not count
+     * @param warnings is told of columns and lines that mean nothing here
      * @throws UsageError if a row is wrong
      */
-    public void add(Table table, CourseTerms course, Consumer<String> warnings) {
+    public void add(Table table, CourseTerms course, List<String> notes, Consumer<String> warnings) {
         NamedRows named = names.apply(table);
         List<Column> others = layout(course).alternatives();
         table.header().stream()
@@ -148,12 +175,12 @@ public final class Adjustments {
                 .forEach(header -> warnings.accept(
                         table.source() + ": the column \"" + Entry.printable(header) + "\" is ignored"));
         List<Column> columns = Stream.concat(Stream.of(POINTS), others.stream())
-                .filter(column -> table.indexOf(column) >= 0)
+                .filter(column -> table.indexOf(column) >= 0 && !notes.contains(column.name()))
                 .toList();
         Set<Map.Entry<Learner, Column>> seen = new HashSet<>();
-        for (Row row : rows(table, named, columns.stream().map(table::indexOf).toList())) {
-            // Also for a row that changes nothing: a whole line in one cell looks the same.
-            List<Learner> learners = named.learnersIn(row);
+        List<Integer> values = columns.stream().map(table::indexOf).toList();
+        for (Row row : rows(table, named, values)) {
+            List<Learner> learners = learnersIn(row, named, values, warnings);
             String reason = Harmless.line(row.cell(table.indexOf(REASON)), Harmless.CHARS_MAX);
             List<Column> filled = columns.stream()
                     .filter(column -> !row.cell(table.indexOf(column)).isEmpty())
@@ -171,6 +198,14 @@ public final class Adjustments {
                 }
             }
         }
+    }
+
+    /** A stranger may have left the course. But a row without a value may be a title, or a whole line in one cell. */
+    private static List<Learner> learnersIn(Row row, NamedRows named, List<Integer> values, Consumer<String> warnings) {
+        boolean hasValue = values.stream().map(row::cell).anyMatch(cell -> cell.matches("-|.*\\d.*"));
+        boolean isBlank =
+                row.cells().size() > 1 && values.stream().map(row::cell).allMatch(String::isEmpty);
+        return (hasValue || isBlank) && named.skipsStranger(row, warnings) ? List.of() : named.learnersIn(row);
     }
 
     /** A filled cell, with the reason of its row. */

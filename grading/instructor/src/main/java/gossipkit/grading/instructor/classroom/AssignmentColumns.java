@@ -23,18 +23,39 @@ record AssignmentColumns(Table table, Pattern header) {
 
     private static final int LIST_CHARS_MAX = 1_000;
 
-    /** @throws UsageError if several have those words in their names */
+    /** What Blackboard and Brightspace add to a title, whether or not the column takes points. */
+    private static final Pattern SUFFIX = Pattern.compile(
+            "(\\[[^\\[]*] ?)?\\|\\d+$| (Points Grade|Weighted Grade|Text Grade|Scheme Symbol)( <.*>)?$| <.*>$");
+
+    /** @throws UsageError if several have those words in their names, or one that takes no points fits better */
     Optional<Integer> find(String assignment) {
         List<String> words = Words.of(assignment);
         List<Integer> meant = all(
                 name -> Words.of(name).equals(words) || Words.of(titleOf(name)).equals(words));
         if (meant.isEmpty() && !words.isEmpty()) {
             meant = all(name -> Collections.indexOfSubList(Words.of(name), words) >= 0);
+            meant.forEach(index -> requireNoCloser(words, table.header().get(index)));
         }
         if (meant.size() > 1) {
             throw unclear(assignment, meant);
         }
         return meant.stream().findFirst();
+    }
+
+    /** Keeps the marks for "Lab 4" out of "Lab 4 bonus". */
+    private void requireNoCloser(List<String> wanted, String candidate) {
+        List<String> longer = Words.of(titleOf(candidate));
+        for (String name : table.header()) {
+            List<String> title = Words.of(SUFFIX.matcher(name).replaceFirst(""));
+            boolean isCloser = title.size() < longer.size()
+                    && Collections.indexOfSubList(title, wanted) >= 0
+                    && Collections.indexOfSubList(longer, title) >= 0;
+            if (isCloser && !header.matcher(name).matches()) {
+                throw new UsageError(table.source() + ": the column \"" + Entry.printable(name)
+                        + "\" fits best, but it does not show points out of a maximum. If it shows a percentage or a"
+                        + " letter, switch it to points and download the file again. Or name another with --column");
+            }
+        }
     }
 
     /**

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -34,6 +35,7 @@ public final class Gradebook {
     private final Adjustments adjustments;
     private final Attribution attribution;
     private final HandIns handIns;
+    private final ScoreInputs inputs = new ScoreInputs();
     private final Map<Map.Entry<String, Work>, Score> scores = new ConcurrentHashMap<>();
     private final Map<String, String> withheld = new ConcurrentHashMap<>();
 
@@ -80,6 +82,11 @@ public final class Gradebook {
     /** Hides the learners' names and ids, and the names of those submissions. */
     public UnaryOperator<String> mask(List<Submission> submissions) {
         return new NameMask(roster, submissions);
+    }
+
+    /** What the scores depend on. */
+    public ScoreInputs inputs() {
+        return inputs;
     }
 
     /** How the marks are computed. */
@@ -133,6 +140,22 @@ public final class Gradebook {
         return MarkSheet.of(roster, results(), problems(), scheme.passMark());
     }
 
+    /** The marks and what they were computed from, for the next run to compare. */
+    public List<RecordedMark> recordedMarks() {
+        return results().stream().map(this::recorded).toList();
+    }
+
+    private RecordedMark recorded(LearnerResult result) {
+        Learner learner = result.learner();
+        Optional<String> only = attribution.onlySubmissionOf(learner).map(Submission::name);
+        Function<Work, Optional<Score>> own = work -> only.map(name -> scores.get(Map.entry(name, work)));
+        return RecordedMark.of(
+                roster,
+                result,
+                MarkFactor.of(scheme, own, adjustments.of(learner), result),
+                only.map(inputs::of).orElse(Map.of()));
+    }
+
     private List<Problem> strangers() {
         List<Problem> strangers = new ArrayList<>();
         attribution.forEachDoubt((name, doubt) -> strangers.add(
@@ -150,15 +173,17 @@ public final class Gradebook {
         List<Caution> cautions = new ArrayList<>(handIns.cautionsOf(learner));
         Optional<RosterCell> present =
                 importFile.map(file -> file.cellOf(learner)).filter(cell -> !cell.isEmpty());
-        Optional<String> missing = whyNoScore(learner).or(() -> scheme.whyNoMark(terms));
+        Optional<Omission> missing =
+                whyNoScore(learner).or(() -> scheme.whyNoMark(terms).map(Omission::noMark));
         if (missing.isPresent() && terms.mark.isEmpty()) {
-            String why = missing.get()
-                    + present.map(cell -> "; the roster keeps " + cell.text()).orElse("");
+            Omission why = missing.get()
+                    .and(present.map(cell -> "; the roster keeps " + cell.text())
+                            .orElse(""));
             return new LearnerResult(
                     learner, own, Optional.empty(), Optional.of(why), false, present.isPresent(), cautions);
         }
         Mark mark = scheme.mark(work -> scoreOf(learner, work), terms);
-        Optional<String> conflict = importFile.flatMap(file -> file.conflict(learner, mark));
+        Optional<Omission> conflict = importFile.flatMap(file -> file.conflict(learner, mark));
         Optional<ImportFile> changed = importFile.filter(file -> conflict.isEmpty() && file.changes(learner, mark));
         changed.ifPresent(file -> cautions.addAll(file.cautions(learner, mark)));
 
@@ -179,27 +204,29 @@ public final class Gradebook {
                         attribution.whyNone(learner, handIns.statusOf(learner)).isPresent() ? NO_FILE : NOTHING));
     }
 
-    private Optional<String> whyNoScore(Learner learner) {
+    private Optional<Omission> whyNoScore(Learner learner) {
         Optional<String> only = attribution.onlySubmissionOf(learner).map(Submission::name);
         if (only.isPresent()) {
 
             return only.map(withheld::get)
-                    .or(() -> isScored(only.get())
-                            ? Optional.empty()
-                            : Optional.of("the submission could not be marked"));
+                    .or(() ->
+                            isScored(only.get()) ? Optional.empty() : Optional.of("the submission could not be marked"))
+                    .map(Omission::noMark);
         }
         LearnerTerms terms = adjustments.of(learner);
         if (attribution.hasNoFile(learner) && !terms.corrections.isEmpty()) {
             return Optional.empty();
         }
-        String nothing = NOTHING
-                + (terms.isLate() ? ", but has late days" : "")
-                + terms.extension
+        Omission nothing = new Omission(Omission.Kind.NO_SUBMISSION, NOTHING)
+                .and(terms.isLate() ? ", but has late days" : "")
+                .and(terms.extension
                         .map(until -> ", but has an extension until " + until)
-                        .orElse("");
-        return Optional.of(
-                attribution.whyNone(learner, handIns.statusOf(learner)).orElse(nothing)
-                        + (attribution.hasNoFile(learner) ? attribution.teamHint(learner) : ""));
+                        .orElse(""));
+        return Optional.of(attribution
+                .whyNone(learner, handIns.statusOf(learner))
+                .map(Omission::noMark)
+                .orElse(nothing)
+                .and(attribution.hasNoFile(learner) ? attribution.teamHint(learner) : ""));
     }
 
     /** @param out has the learners' reports already, if there are any */

@@ -18,9 +18,6 @@ import java.util.stream.Stream;
 /** The roster with marks in it, as its platform takes it back. Who has no mark keeps what the roster says. */
 public final class ImportFile {
 
-    /** Is in each reason that this option would remove. */
-    static final String OVERWRITE = "add --overwrite";
-
     private static final Column COMMENTS = Column.text(
             "Feedback comments",
             "Feedback als Kommentar",
@@ -68,19 +65,38 @@ public final class ImportFile {
     }
 
     /** Why that mark is not written. */
-    Optional<String> conflict(Learner learner, Mark mark) {
-        return format.whyLocked(learner).or(() -> whyKept(cellOf(learner), mark));
+    Optional<Omission> conflict(Learner learner, Mark mark) {
+        RosterCell cell = cellOf(learner);
+        Optional<String> locked = format.whyLocked(learner);
+        if (locked.isEmpty() && cell.isExemption()) {
+            locked = Optional.of("the roster already has " + cell.text()
+                    + ", which the kit never replaces: clear it there to give " + written(mark));
+        }
+        return locked.map(why -> new Omission(Omission.Kind.LOCKED, why))
+                .or(() -> whyKept(cell, mark).map(why -> new Omission(Omission.Kind.OTHER_MARK, why)));
+    }
+
+    /** A warning if the roster may have been downloaded before the last export was uploaded. */
+    public Optional<String> whyOutdated(Roster roster) {
+        boolean isListOfNames = format instanceof PlainRoster && column.index() >= widthOf(format.table());
+        long missing = roster.learners().stream()
+                .map(this::cellOf)
+                .filter(RosterCell::precedesLastExport)
+                .count();
+        if (isListOfNames || missing == 0) {
+            return Optional.empty();
+        }
+        return Optional.of(format.table().source() + " lacks " + MarksSummary.counted(missing, "mark", "marks")
+                + " of the last export. If you have uploaded that, download the roster again:"
+                + " with an outdated one, the next upload can replace marks that you have entered since");
     }
 
     private Optional<String> whyKept(RosterCell cell, Mark mark) {
         String has = "the roster already has " + cell.text();
-        if (cell.isExemption()) {
-            return Optional.of(has + ", which the kit never replaces: clear it there to give " + written(mark));
-        }
         if (overwrite || cell.isEmpty()) {
             return Optional.empty();
         }
-        String advice = OVERWRITE + " to replace it with " + written(mark);
+        String advice = "add --overwrite to replace it with " + written(mark);
         if (cell.source().isEmpty()) {
             return cell.shows(mark) ? Optional.empty() : Optional.of(has + ": " + advice);
         }

@@ -18,7 +18,7 @@ record LearnerResult(
         Learner learner,
         List<Submission> submissions,
         Optional<Mark> mark,
-        Optional<String> problem,
+        Optional<Omission> problem,
         boolean changesRow,
         boolean keepsOtherMark,
         List<Caution> cautions) {
@@ -27,20 +27,30 @@ record LearnerResult(
         return problem.isEmpty();
     }
 
+    boolean is(Omission.Kind kind) {
+        return problem.filter(omission -> omission.kind() == kind).isPresent();
+    }
+
+    String submissionNames() {
+        return submissions.stream().map(Submission::name).collect(Collectors.joining("; "));
+    }
+
     Optional<Mark> writtenMark() {
         return mark.filter(given -> isWritten());
     }
 
     /** Why the mark is not written. Call it only for such a result. */
     Gradebook.Problem problemIn(Roster roster) {
-        return new Gradebook.Problem(roster.labelOf(learner), problem.orElseThrow());
+        return new Gradebook.Problem(
+                roster.labelOf(learner), problem.orElseThrow().text());
     }
 
     /** How the mark comes about, why it is not written, and what else to know. */
     String remark() {
         return mark.map(given -> given.remark()
-                                + problem.map(why -> "; not written: " + why).orElse(""))
-                        .orElseGet(problem::orElseThrow)
+                                + problem.map(why -> "; not written: " + why.text())
+                                        .orElse(""))
+                        .orElseGet(() -> problem.orElseThrow().text())
                 + cautions.stream().map(caution -> "; check: " + caution.text()).collect(Collectors.joining());
     }
 
@@ -49,14 +59,16 @@ record LearnerResult(
         if (keepsOtherMark) {
             return List.of("your mark is in the gradebook: it does not come from this report");
         }
-        return mark.map(Mark::account).orElseGet(() -> List.of("no final mark: " + problem.orElseThrow()));
+        return mark.map(Mark::account)
+                .orElseGet(
+                        () -> List.of("no final mark: " + problem.orElseThrow().text()));
     }
 
     /** The learner's line in {@link Gradebook#MARKS}. */
     String csvLine() {
         return CsvLine.of(
                 CsvLine.text(learner.name()),
-                CsvLine.text(submissions.stream().map(Submission::name).collect(Collectors.joining("; "))),
+                CsvLine.text(submissionNames()),
                 mark.<Object>map(Mark::score).orElse(""),
                 mark.<Object>map(Mark::points).orElse(""),
                 mark.<Object>map(Mark::passed).orElse(""),

@@ -11,8 +11,9 @@ import java.util.List;
  * @param passed whether that passes
  * @param remark why, in a line
  * @param account the sum for the learner's report, a line each; empty if the mark is just the score
+ * @param capped whether the course's limit for marks without a pass has lowered it
  */
-public record Mark(Points score, Points points, boolean passed, String remark, List<String> account) {
+public record Mark(Points score, Points points, boolean passed, String remark, List<String> account, boolean capped) {
 
     /** Makes one line of the remark. */
     public Mark {
@@ -20,6 +21,6 @@ public record Mark(Points score, Points points, boolean passed, String remark, L
     }
 
     boolean failsDespite(int passMark) {
-        return !passed && points.compareTo(Points.of(passMark)) >= 0;
+        return !passed && !capped && points.compareTo(Points.of(passMark)) >= 0;
     }
 }

@@ -20,8 +20,10 @@ import java.util.stream.Stream;
  * @param work what the command grades
  * @param passMark in points of 100
  * @param parts what each is worth; empty if the score of the work is all
+ * @param cap the highest mark without a pass
  */
-public record MarkingScheme(Work work, int passMark, Map<String, Integer> parts, LatePolicy late) {
+public record MarkingScheme(
+        Work work, int passMark, Map<String, Integer> parts, LatePolicy late, Optional<Points> cap) {
 
     private static final Points FULL = Points.of(100);
 
@@ -82,7 +84,7 @@ public record MarkingScheme(Work work, int passMark, Map<String, Integer> parts,
         List<String> sum = new ArrayList<>();
         if (terms.mark.isPresent()) {
             sum.add("set by your instructor: " + terms.mark.get().reason());
-            return explained(score, terms.mark.get().points(), Optional.empty(), sum);
+            return explained(score, terms.mark.get().points(), Optional.empty(), Optional.empty(), sum);
         }
         Points earned = earned(scores, terms, sum);
         Points total = earned.minus(penalty(earned, terms, sum));
@@ -90,17 +92,19 @@ public record MarkingScheme(Work work, int passMark, Map<String, Integer> parts,
             total = total.plus(correction.points());
             sum.add(correction.toString());
         }
+        // An instructor who gives points for code that could not be graded has judged it.
         Optional<String> obstacle = score.obstacle()
                 .filter(any -> parts.isEmpty() || parts.containsKey("code"))
-                .filter(why -> !why.equals(Score.NOT_GRADED) || !terms.gainsPoints());
-        if (sum.equals(List.of(score.summand()))) {
-            return new Mark(total, total, passes(total, obstacle), score.result(), List.of());
-        }
+                .filter(any -> score.graded() || !terms.gainsPoints());
         Points limited = new Points(Math.max(0, Math.min(FULL.tenths(), total.tenths())));
+        Optional<Points> lowered = cap.filter(most -> !passes(limited, obstacle) && most.compareTo(limited) < 0);
+        if (parts.isEmpty() && sum.size() == 1 && lowered.isEmpty()) {
+            return new Mark(total, total, passes(total, obstacle), score.result(), List.of(), false);
+        }
         if (!limited.equals(total)) {
             sum.add("a mark stays between 0 and 100");
         }
-        return explained(score, limited, obstacle, sum);
+        return explained(score, limited, obstacle, lowered, sum);
     }
 
     private Points earned(Function<Work, Score> scores, LearnerTerms terms, List<String> sum) {
@@ -139,11 +143,14 @@ public record MarkingScheme(Work work, int passMark, Map<String, Integer> parts,
         return penalty;
     }
 
-    private Mark explained(Score score, Points points, Optional<String> obstacle, List<String> sum) {
-        boolean passed = passes(points, obstacle);
+    private Mark explained(
+            Score score, Points total, Optional<String> obstacle, Optional<Points> lowered, List<String> sum) {
+        boolean passed = passes(total, obstacle);
+        Points points = lowered.orElse(total);
         sum.add(0, "final mark: " + points + " of 100, " + (passed ? "passed" : "not passed"));
         obstacle.ifPresent(why -> sum.add("the code cannot pass, because " + why));
-        return new Mark(score.points(), points, passed, String.join("; ", sum), List.copyOf(sum));
+        lowered.ifPresent(most -> sum.add("without a pass, the mark is at most " + most));
+        return new Mark(score.points(), points, passed, String.join("; ", sum), List.copyOf(sum), lowered.isPresent());
     }
 
     private boolean passes(Points points, Optional<String> obstacle) {

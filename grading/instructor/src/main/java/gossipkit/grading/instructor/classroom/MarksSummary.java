@@ -66,9 +66,13 @@ record MarksSummary(
                     + " enough points, but did not pass. That lowers no mark: " + Gradebook.MARKS
                     + " says who and why");
         }
+        int capped = remarks(Mark::capped).size();
+        if (capped > 0) {
+            lines.add(counted(capped, "mark is", "marks are") + " lowered by maxIfNotPassed");
+        }
         lines.add(written());
-        long locked = kept.stream()
-                .filter(problem -> !problem.reason().contains(ImportFile.OVERWRITE))
+        long locked = results.stream()
+                .filter(result -> result.is(Omission.Kind.LOCKED))
                 .count();
         if (locked > 0) {
             lines.add(counted(locked, "mark is", "marks are") + " not written, because the roster allows no change");
@@ -89,8 +93,8 @@ record MarksSummary(
         return results.stream()
                 .filter(result -> !result.isWritten())
                 .filter(kind)
+                .sorted(Comparator.comparing(result -> result.is(Omission.Kind.NO_SUBMISSION)))
                 .map(result -> result.problemIn(roster))
-                .sorted(Comparator.comparing(problem -> problem.reason().equals(Gradebook.NOTHING)))
                 .toList();
     }
 

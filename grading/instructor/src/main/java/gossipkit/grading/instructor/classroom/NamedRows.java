@@ -6,6 +6,7 @@ import gossipkit.grading.instructor.classroom.table.Table;
 import gossipkit.grading.instructor.classroom.table.Words;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Finds whom the rows of an instructor's table are about. All cells of a row that name somebody must agree. */
@@ -29,6 +30,18 @@ final class NamedRows {
         return !match(row).learners().isEmpty();
     }
 
+    /** Whether the row names somebody who is not in the class, such as a learner who has left. It then warns. */
+    boolean skipsStranger(Row row, Consumer<String> warnings) {
+        boolean hasName = !(columns.name(row) + row.cell(group)).isEmpty()
+                || !filledIds(row).isEmpty();
+        boolean isStranger = hasName && !mentionsSomebody(row);
+        if (isStranger) {
+            String cause = "is nobody in this cohort, so the line is ignored. Unless this learner has left, write ";
+            warnings.accept(wrong(row, cause + validNames()).getMessage());
+        }
+        return isStranger;
+    }
+
     /** @throws UsageError unless the row means exactly one learner */
     Learner learnerIn(Row row) {
         List<Learner> found = learnersIn(row);
@@ -42,17 +55,18 @@ final class NamedRows {
     List<Learner> learnersIn(Row row) {
         Match match = match(row);
         if (match.learners().isEmpty()) {
-            throw wrong(
-                    row,
-                    "is nobody in this cohort: write "
-                            + (roster.format().isPresent()
-                                    ? "a name, id or e-mail address of the roster"
-                                    : "the name of a submission, or add --roster"));
+            throw wrong(row, "is nobody in this cohort: write " + validNames());
         }
         if (!match.isSure()) {
             throw wrong(row, match.doubt().orElseThrow() + ": write one id or e-mail address");
         }
         return match.learners();
+    }
+
+    private String validNames() {
+        return roster.format().isPresent()
+                ? "a name, id or e-mail address of the roster"
+                : "the name of a submission, or add --roster";
     }
 
     /** An error about the cell that names the learner. */

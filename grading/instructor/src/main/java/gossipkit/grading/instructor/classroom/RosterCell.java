@@ -40,6 +40,12 @@ record RosterCell(MarkColumn column, String text, String comment, List<Export> e
                 .findFirst();
     }
 
+    /** Whether the cell is still empty, or has an earlier mark of the kit in place of the last one. */
+    boolean precedesLastExport() {
+        String last = exports.isEmpty() ? "" : exports.get(exports.size() - 1).mark();
+        return !last.isEmpty() && !column.shows(text, last) && (isEmpty() || source().isPresent());
+    }
+
     /** The exports that the platform has or may still get. If an older mark returns, the instructor has entered it. */
     List<Export> current() {
         return exports.subList(

@@ -15,11 +15,9 @@ import java.util.regex.Pattern;
  * @param result the outcome in a line, for a mark that nothing else changes
  * @param summand the outcome as the first line of a sum
  * @param obstacle what prevents a pass, whatever the points are
+ * @param graded false if the code could not be run
  */
-public record Score(Points points, String result, String summand, Optional<String> obstacle) {
-
-    /** An instructor who gives points for such code has judged it, and so lifts this obstacle. */
-    static final String NOT_GRADED = "it could not be graded";
+public record Score(Points points, String result, String summand, Optional<String> obstacle, boolean graded) {
 
     /** A line of code and javac's caret below it, which make no sense once lines are joined. */
     private static final Pattern QUOTED_CODE = Pattern.compile("(?m)^.*\\n\\h*\\^$");
@@ -29,16 +27,16 @@ public record Score(Points points, String result, String summand, Optional<Strin
         String summand = "score of the checks: " + report.score();
         if (report.verdict() != Verdict.GRADED) {
             String reason = QUOTED_CODE.matcher(NotGraded.text(report)).replaceAll("");
-            return new Score(report.score(), reason, summand, Optional.of(NOT_GRADED));
+            return new Score(report.score(), reason, summand, Optional.of("it could not be graded"), false);
         }
         Optional<String> obstacle = report.works()
                 ? Optional.empty()
                 : Optional.of(Result.obstacle(report).orElse("it does not meet all guarantees"));
-        return new Score(report.score(), Result.of(report), summand, obstacle);
+        return new Score(report.score(), Result.of(report), summand, obstacle, true);
     }
 
     /** A score that passes by its points alone. */
     public static Score of(Points points, String result) {
-        return new Score(points, result, result, Optional.empty());
+        return new Score(points, result, result, Optional.empty(), true);
     }
 }

@@ -5,7 +5,6 @@ import gossipkit.grading.cli.IsolationOption;
 import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.cli.Subcommand;
-import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.process.StoppedException;
@@ -123,15 +122,17 @@ final class BatchCommand extends Subcommand {
                     + " leave out --isolation none");
         }
         Lab graded = lab(handedIn);
-        KeptTerms kept = new KeptTerms(out(), graded, terminal::notice);
-        BatchOrder order = order(kept.seed(seedOption), graded);
+        KeptTerms kept = course.terms(out(), graded, terminal::notice);
+        BatchOrder order = order(kept, graded);
         // A wrong file is reported before anything slow begins.
         GradebookOptions.Opened opened = course.open(
                 order, tests ? MarkingScheme.Work.TESTS : MarkingScheme.Work.CODE, kept, handedIn, unpacked);
         Function<Graders, ExitStatus> checked = batch(order, opened);
         Function<Graders, ExitStatus> batch = graders -> {
             opened.keep();
+            opened.gradebook().inputs().gradedBy(graded, order.seed(), order.isolation());
             ExitStatus status = checked.apply(graders);
+            opened.showChanges(terminal::print);
             kept.repeatWarnings();
             return status;
         };
@@ -168,7 +169,8 @@ final class BatchCommand extends Subcommand {
 
     private TestsReports testsReports(BatchOrder order, GradebookOptions.Opened opened) {
         OwnTestsGrader grader = new OwnTestsGrader(equipment.kit(), order.lab());
-        return new TestsReports(order, grader, opened.gradebook(), hideMutants.isGiven());
+        return new TestsReports(
+                order, grader, opened.gradebook(), opened.terms().flag("hide-mutants", hideMutants.isGiven()));
     }
 
     private ReportWriter codeReports(BatchOrder order, Course known) {
@@ -186,16 +188,16 @@ final class BatchCommand extends Subcommand {
         }
     }
 
-    private BatchOrder order(Seed seed, Lab graded) {
+    private BatchOrder order(KeptTerms kept, Lab graded) {
         return new BatchOrder(
                 graded,
                 folder,
                 out(),
-                seed,
+                kept.seed(seedOption),
                 BatchWorkerCommand.mode(isolation),
-                hint.steps(graded),
-                hidden.shown(),
-                anonymous);
+                hint.steps(graded, kept.value("hint", hint.given(), Function.identity())),
+                kept.flag("show-hidden", hidden.shown()),
+                kept.flag("anonymous", anonymous));
     }
 
     private Lab lab(Path handedIn) {

@@ -67,6 +67,10 @@ final class CourseOptions {
         return new Course(opened.submissions(), opened.gradebook(), said, known);
     }
 
+    KeptTerms terms(Path out, Lab lab, Consumer<String> notices) {
+        return gradebook.terms(out, lab, notices);
+    }
+
     GradebookOptions.Opened open(
             BatchOrder order, MarkingScheme.Work work, KeptTerms kept, Path folder, Unpacked unpacked) {
         HandInReader reader = new HandInReader(order, kept.flag("at-deadline", atDeadline), unpacked);

@@ -7,6 +7,7 @@ import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.LatePolicy;
+import gossipkit.grading.core.result.Points;
 import gossipkit.grading.instructor.batch.BatchLock;
 import gossipkit.grading.instructor.batch.HandInReader;
 import gossipkit.grading.instructor.batch.Submissions;
@@ -19,9 +20,11 @@ import gossipkit.grading.instructor.classroom.MarkingScheme;
 import gossipkit.grading.instructor.classroom.MarkingScheme.Work;
 import gossipkit.grading.instructor.classroom.Roster;
 import gossipkit.grading.instructor.classroom.table.Table;
+import gossipkit.grading.instructor.classroom.table.Words;
 import java.math.BigDecimal;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -79,6 +82,20 @@ final class GradebookOptions {
                     + " Learners see the reason. Later runs use a saved copy.")
     private Optional<Path> adjust = Optional.empty();
 
+    @Option(
+            names = "--forget",
+            paramLabel = "OPTION",
+            split = ",",
+            description = "Drop options that the results folder has kept, as in --forget adjust,show-hidden.")
+    private List<String> forgotten = new ArrayList<>();
+
+    /** What that results folder keeps, less what this run drops. */
+    KeptTerms terms(Path out, Lab lab, Consumer<String> notices) {
+        KeptTerms kept = new KeptTerms(out, lab, notices);
+        forgotten.forEach(kept::forget);
+        return kept;
+    }
+
     /**
      * The submissions of a folder, and a gradebook for them.
      *
@@ -93,7 +110,13 @@ final class GradebookOptions {
             try (lock) {
                 exported.write(out);
                 terms.save();
+                terms.lastRun().keep(out);
             }
+        }
+
+        /** Lists the marks that differ from the last run. Call it when all results are written. */
+        void showChanges(Consumer<String> screen) {
+            terms.lastRun().replaceBy(gradebook, screen);
         }
     }
 
@@ -108,13 +131,17 @@ final class GradebookOptions {
         // A hunt is an exam, with a date of its own.
         CourseTerms course = work == Work.HUNT ? CourseTerms.NONE : lab.terms();
         MarkingScheme scheme = new MarkingScheme(
-                work, lab.passMark(), work == Work.CODE ? course.parts() : Map.of(), latePolicy(course, kept));
+                work,
+                lab.passMark(),
+                work == Work.CODE ? course.parts() : Map.of(),
+                latePolicy(course, kept),
+                course.maxIfNotPassed().filter(any -> work == Work.CODE).map(Points::of));
         Optional<Table> table = kept.table("roster", roster, Roster.LAYOUT);
         Optional<Roster> learners = table.map(Roster::of);
         kept.table("groups", groups, Roster.TEAMS)
                 .ifPresent(teams -> learners.orElseThrow(() ->
                                 new UsageError("--groups needs --roster: the marks of a team go to its members there"))
-                        .addTeams(teams));
+                        .addTeams(teams, kept::warn));
         String kind = work.kindIn(lab);
         String assignment = kept.value("column", column, Function.identity()).orElse(kind);
         ExportRecord exported = ExportRecord.of(kept.out(), assignment, kind, kept::tell);
@@ -125,6 +152,7 @@ final class GradebookOptions {
         }
         Optional<ImportFile> importFile = table.filter(any -> roster.isPresent())
                 .map(rows -> new ImportFile(rows, assignment, kind, exported, overwrite));
+        importFile.flatMap(file -> file.whyOutdated(learners.orElseThrow())).ifPresent(kept::warn);
         Submissions submissions = Submissions.in(folder, kept.out(), learners);
         Gradebook gradebook = new Gradebook(
                 learners.orElseGet(() -> Roster.of(submissions.all())),
@@ -134,10 +162,10 @@ final class GradebookOptions {
                 scheme);
         learners.ifPresent(
                 known -> known.requireSameAssignment(table.orElseThrow().source(), submissions.all(), gradebook));
-        boolean adjusted = addAdjustments(gradebook, course, kept);
+        addAdjustments(gradebook, course, kept);
         Submissions graded =
                 handIns.map(reader -> reader.read(submissions, gradebook)).orElse(submissions);
-        countLateDays(gradebook.handIns(), course, kept, adjusted);
+        countLateDays(gradebook.handIns(), course, kept);
         return new Opened(graded, gradebook, kept, exported);
     }
 
@@ -146,7 +174,7 @@ final class GradebookOptions {
         Optional<String> before = kept.omitted("course", ActiveCourse.folder().map(CourseFolder::root));
         if (before.isPresent()) {
             throw new UsageError("the marks in " + kept.out() + " follow a course: add --course " + before.get()
-                    + ". To mark without it, delete " + kept.fileOf("course"));
+                    + ". To mark without it, add --forget course");
         }
     }
 
@@ -159,33 +187,34 @@ final class GradebookOptions {
         return cost.map(BigDecimal::valueOf).map(policy::costing).orElse(policy);
     }
 
-    /** Returns whether there is a table. */
-    private boolean addAdjustments(Gradebook gradebook, CourseTerms course, KeptTerms kept) {
+    private void addAdjustments(Gradebook gradebook, CourseTerms course, KeptTerms kept) {
         Optional<Table> days = kept.table("late", late, Adjustments.LATE);
         Optional<Table> changes = kept.table("adjust", adjust, Adjustments.layout(course));
-        days.ifPresent(gradebook.adjustments()::addLateDays);
-        changes.ifPresent(rows -> gradebook.adjustments().add(rows, course, kept::tell));
-        return days.isPresent() || changes.isPresent();
+        days.ifPresent(rows -> gradebook.adjustments().addLateDays(rows, kept::warn));
+        changes.ifPresent(rows -> gradebook.adjustments().add(rows, course, noteColumns(rows, kept), kept::warn));
+        if (kept.lastRun().hadUnsavedTables() && (changes.isEmpty() || days.isEmpty() && !lateFromRoster)) {
+            kept.warn("the last run adjusted marks, and its release saved no options. If it had "
+                    + (changes.isEmpty() ? "--adjust, " : "") + "--late or --late-from-roster, give each once more");
+        }
     }
 
-    private void countLateDays(HandIns handIns, CourseTerms course, KeptTerms kept, boolean adjusted) {
+    private static List<String> noteColumns(Table table, KeptTerms kept) {
+        List<String> before = Words.of(kept.text(KeptTerms.NOTES).orElse(""));
+        Map<String, String> notes = Adjustments.notesIn(table, before);
+        if (!before.isEmpty()) {
+            kept.put(KeptTerms.NOTES, String.join("\n", notes.keySet()));
+        }
+        notes.forEach((name, header) -> kept.warn(table.source() + ": the column \"" + header
+                + "\" stays a note, as in the release that began this folder. To make it count, remove the line \""
+                + name + "\" from " + kept.fileOf(KeptTerms.NOTES) + ". With --forget notes, all columns count"));
+        return List.copyOf(notes.keySet());
+    }
+
+    private void countLateDays(HandIns handIns, CourseTerms course, KeptTerms kept) {
         if (kept.flag("late-from-roster", lateFromRoster)) {
             handIns.countLateDays(Optional.empty());
         } else if (course.late().isPresent()) {
             handIns.countLateDays(course.due());
-        } else if (!adjusted && course.parts().isEmpty()) {
-            tellOfDroppedAdjustments(kept);
-        }
-    }
-
-    /** Earlier releases kept no tables, so their final.csv may be the only trace of a correction. */
-    private static void tellOfDroppedAdjustments(KeptTerms kept) {
-        Path marks = kept.out().resolve(Gradebook.MARKS);
-        if (Files.exists(marks)) {
-            Table.cellsOf(marks, "learner", "score", "final", "remark").stream()
-                    .filter(row -> !row.get(1).equals(row.get(2)))
-                    .forEach(row ->
-                            kept.tell("no table adjusts the mark of " + row.get(0) + " now. It was: " + row.get(3)));
         }
     }
 

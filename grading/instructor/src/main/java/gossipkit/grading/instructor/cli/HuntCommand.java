@@ -104,7 +104,7 @@ final class HuntCommand extends Subcommand {
                 lab,
                 MarkingScheme.Work.HUNT,
                 submissions,
-                new KeptTerms(folder, lab, terminal::notice),
+                gradebook.terms(folder, lab, terminal::notice),
                 Optional.empty());
         opened.keep();
         Submissions handedIn = opened.submissions();
@@ -134,6 +134,8 @@ final class HuntCommand extends Subcommand {
         }
         marks.write(new OutputFolder(folder));
         marks.summary(folder).lines().forEach(this::say);
+        opened.showChanges(terminal::print);
+        opened.terms().repeatWarnings();
         return status;
     }
 

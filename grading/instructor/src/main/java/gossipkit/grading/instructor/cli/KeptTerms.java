@@ -25,9 +25,33 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The options that change marks, as a results folder keeps them: a file for each, which counts until it is deleted. */
+/** The options that change marks or what reports reveal, as a results folder keeps them: a file for each. */
 final class KeptTerms {
 
+    /** The columns of --adjust that do not count, because they were notes in release 1.2.0. */
+    static final String NOTES = "notes";
+
+    /** All that a folder can keep. */
+    static final List<String> NAMES = List.of(
+            "adjust",
+            "anonymous",
+            "at-deadline",
+            "column",
+            "comments",
+            "course",
+            "groups",
+            "hidden-seed",
+            "hide-mutants",
+            "hint",
+            "late",
+            "late-cost",
+            "late-from-roster",
+            NOTES,
+            "roster",
+            "seed",
+            "show-hidden");
+
+    private static final List<String> REVEALING = List.of("hint", "show-hidden");
     private static final String LAB = "lab.txt";
     private static final List<String> ADJUSTING = List.of("adjust", "late");
     private static final List<String> TABLE_ENDINGS = List.of(".csv", ".xlsx");
@@ -38,6 +62,8 @@ final class KeptTerms {
     private final Map<String, byte[]> given = new TreeMap<>();
     private final List<String> replaced = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
+    private final Map<String, String> inherited = new TreeMap<>();
+    private final LastRun lastRun;
 
     /** Downloads of different labs often have the same name, and so the same results folder. Each keeps its own options. */
     KeptTerms(Path out, Lab lab, Consumer<String> notices) {
@@ -47,11 +73,36 @@ final class KeptTerms {
         String first =
                 Files.exists(top.resolve(LAB)) ? TextFile.read(top.resolve(LAB)).strip() : lab.id();
         this.folder = first.equals(lab.id()) ? top : top.resolve(lab.id());
-        given.put(LAB, (lab.id() + "\n").getBytes(StandardCharsets.UTF_8));
+        given.put(LAB, line(lab.id()));
         if (!folder.equals(top)) {
             warn(out + " was first used for the lab " + first + ". Its options do not apply to " + lab
                     + ", and its reports and marks are replaced. Give each lab its own folder with --out");
         }
+        this.lastRun = new LastRun(lab, this);
+    }
+
+    LastRun lastRun() {
+        return lastRun;
+    }
+
+    /** Treats a value as kept, though the folder has no file for it yet. */
+    void inherit(String option, String value) {
+        inherited.put(option + ".txt", value);
+    }
+
+    /** @throws UsageError if no folder keeps such an option */
+    void forget(String option) {
+        if (!NAMES.contains(option)) {
+            throw new UsageError("--forget takes " + String.join(", ", NAMES) + "; not " + option);
+        }
+        String stem = option.equals("hidden-seed") ? "seed" : option;
+        inherited.remove(stem + ".txt");
+        replaced.add(stem + ".txt");
+        TABLE_ENDINGS.forEach(ending -> replaced.add(stem + ending));
+    }
+
+    private Optional<Path> keptFile(String name) {
+        return Optional.of(folder.resolve(name)).filter(file -> !replaced.contains(name) && Files.exists(file));
     }
 
     Path out() {
@@ -62,7 +113,8 @@ final class KeptTerms {
         notices.accept(notice);
     }
 
-    private void warn(String warning) {
+    /** Tells something now, and again after the summary. */
+    void warn(String warning) {
         warnings.add(warning);
         tell(warning);
     }
@@ -80,9 +132,9 @@ final class KeptTerms {
     Optional<Table> table(String option, Optional<Path> named, Layout layout) {
         List<String> names = TABLE_ENDINGS.stream().map(option::concat).toList();
         Optional<Path> kept =
-                names.stream().map(folder::resolve).filter(Files::exists).findFirst();
+                names.stream().flatMap(name -> keptFile(name).stream()).findFirst();
         if (named.isEmpty()) {
-            kept.ifPresent(file -> tellOfUse(option, file));
+            kept.ifPresent(file -> tellOfUse(option, file.toString()));
             return kept.map(file -> Table.read(file, layout, notices));
         }
         Path file = named.get();
@@ -130,7 +182,7 @@ final class KeptTerms {
      */
     <T> Optional<T> value(String option, Optional<T> named, Function<String, T> parser) {
         Optional<String> kept = omitted(option, named);
-        kept.ifPresent(text -> tellOfUse(option + " (" + text + ")", fileOf(option)));
+        kept.ifPresent(text -> tellOfUse(option, text));
         try {
             return named.or(() -> kept.map(parser));
         } catch (NumberFormatException e) {
@@ -146,10 +198,23 @@ final class KeptTerms {
 
     /** Keeps the value of an option. If it has none now, returns the one that it had before. */
     Optional<String> omitted(String option, Optional<?> named) {
-        named.ifPresent(value -> given.put(option + ".txt", (value + "\n").getBytes(StandardCharsets.UTF_8)));
-        return Optional.of(fileOf(option))
-                .filter(file -> named.isEmpty() && Files.exists(file))
-                .map(file -> TextFile.read(file).strip());
+        named.ifPresent(value -> put(option, value));
+        return named.isPresent() ? Optional.empty() : text(option);
+    }
+
+    /** The value that the folder had before this run. */
+    Optional<String> text(String option) {
+        return keptFile(option + ".txt")
+                .map(file -> TextFile.read(file).strip())
+                .or(() -> Optional.ofNullable(inherited.get(option + ".txt")));
+    }
+
+    void put(String option, Object value) {
+        given.put(option + ".txt", line(value));
+    }
+
+    private static byte[] line(Object value) {
+        return (value + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     /** The seed of this run. Of a hidden seed, only the fingerprint is kept. */
@@ -157,7 +222,8 @@ final class KeptTerms {
         Seed seed = option.seed();
         Optional<Seed> named = Optional.of(seed).filter(any -> option.isGiven());
         if (omitted("seed", named).filter(kept -> kept.startsWith("hidden")).isPresent()) {
-            warn("an earlier run had --hidden-seed and this one has not, so the marks may differ");
+            warn("an earlier run had --hidden-seed and this one has not, so the marks may differ."
+                    + " Give it again, or add --forget hidden-seed");
             return seed;
         }
         return value("seed", named, kept -> Seed.of(Long.parseLong(kept))).orElse(seed);
@@ -167,12 +233,18 @@ final class KeptTerms {
         return folder.resolve(option + ".txt");
     }
 
-    private void tellOfUse(String option, Path file) {
-        tell("using --" + option + " of an earlier run. To change it, give it again. To drop it, delete " + file);
+    private void tellOfUse(String option, String value) {
+        String notice = "using --" + option + " (" + value + ") of an earlier run. To drop it, add --forget " + option;
+        if (REVEALING.contains(option)) {
+            warn(notice);
+        } else {
+            tell(notice);
+        }
     }
 
     /** Saves the options of this run. Call it when all of them are checked. */
     void save() {
+        inherited.forEach((name, value) -> given.putIfAbsent(name, line(value)));
         given.forEach((name, bytes) -> new OutputFolder(folder).write(name, file -> Files.write(file, bytes)));
         replaced.stream()
                 .filter(name -> !given.containsKey(name))

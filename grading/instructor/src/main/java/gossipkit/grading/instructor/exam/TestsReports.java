@@ -2,10 +2,12 @@ package gossipkit.grading.instructor.exam;
 
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.batch.BatchOrder;
 import gossipkit.grading.instructor.batch.Grade;
+import gossipkit.grading.instructor.batch.GradeKey;
 import gossipkit.grading.instructor.batch.JobKind;
 import gossipkit.grading.instructor.batch.JobResult;
 import gossipkit.grading.instructor.batch.Pipeline;
@@ -13,6 +15,7 @@ import gossipkit.grading.instructor.batch.TestsGrade;
 import gossipkit.grading.instructor.classroom.Gradebook;
 import gossipkit.grading.instructor.classroom.MarkingScheme;
 import gossipkit.grading.instructor.classroom.Score;
+import gossipkit.grading.instructor.classroom.ScoreInputs.Input;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,6 +31,7 @@ public final class TestsReports implements Pipeline.Reports {
     private final Gradebook gradebook;
     private final boolean hideMutants;
     private final long seed;
+
     private final List<TestsClassReport.Row> rows = new ArrayList<>();
 
     /**
@@ -45,6 +49,12 @@ public final class TestsReports implements Pipeline.Reports {
     @Override
     public JobKind kind() {
         return new JobKind(order.lab(), Optional.of(grader.hash()));
+    }
+
+    @Override
+    public void found(Submission submission, SubjectSources sources) {
+        gradebook.inputs().add(submission.name(), Input.TESTS, GradeKey.hash(sources));
+        gradebook.inputs().add(submission.name(), Input.MUTANTS, grader.hash());
     }
 
     @Override

@@ -143,6 +143,7 @@ final class CourseInstructions {
         List<String> lines = new ArrayList<>();
         lab.terms().course().ifPresent(name -> lines.add(words.course().formatted(MarkdownText.escape(name))));
         lab.terms().deadline().ifPresent(time -> lines.add(words.deadline().formatted(MarkdownText.escape(time))));
+        lines.addAll(words.marking().lines(lab.terms()));
         if (lab.java() != JavaRelease.DEFAULT) {
             lines.add("Java " + lab.java().number());
         }
@@ -195,7 +196,8 @@ final class CourseInstructions {
             String noGuarantees,
             String allGuarantees,
             String noMistake,
-            String and) {
+            String and,
+            MarkingNotice marking) {
 
         static final String SAMPLES = "Your course has other points or another pass mark than the reports on this page."
                 + " [The instructions](README.md) have yours.";
@@ -214,7 +216,8 @@ final class CourseInstructions {
                 "In your course, the guarantees are not checked, and you do not need them to pass.",
                 "all [guarantees](#guarantees)",
                 "none of these classic mistakes: %s",
-                " and ");
+                " and ",
+                MarkingNotice.ENGLISH);
 
         static final Words FRENCH = new Words(
                 "Cours : **%s**",
@@ -232,6 +235,7 @@ final class CourseInstructions {
                 "Dans votre cours, les garanties ne sont pas contrôlées, et il ne vous les faut pas pour réussir.",
                 "toutes les [garanties](#garanties)",
                 "aucune de ces erreurs classiques : %s",
-                " et ");
+                " et ",
+                MarkingNotice.FRENCH);
     }
 }

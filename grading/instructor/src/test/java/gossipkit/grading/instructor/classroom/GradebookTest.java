@@ -120,15 +120,14 @@ class GradebookTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "zoe,1~bob,1|is nobody",
+                "zoe,1~bob 1|is nobody",
                 "zoe,1~Wei Li,1|fits 2 learners",
                 "zoe,1~12,two|is not a number",
                 "zoe,1~12,-1|is negative",
                 "zoe,1~12,1,5|one cell too many",
                 "zoe,1~11,2|earlier line",
                 "Name,Email,Days~Wei Li,zoe@uni.example,1|does not agree",
-                "Name,Email,Days~Zoe van Dijk,other@uni.example,1|has another id",
-                "Student ID,Days~12,1|is nobody"
+                "Name,Email,Days~Zoe van Dijk,other@uni.example,1|has another id"
             })
     void aWrongLineIsNamed(String late, String error) throws IOException {
         TestCourse course = course(MOODLE).handIn("zoe");
@@ -136,6 +135,13 @@ class GradebookTest {
         assertThatThrownBy(() -> course.late(late.replace('~', '\n')))
                 .isInstanceOf(UsageError.class)
                 .hasMessageContainingAll("sheet.csv, line 2, column", error);
+    }
+
+    @Test
+    void aStudentNumberIsNotTakenForMoodlesNumber() throws IOException {
+        TestCourse course = course(MOODLE).handIn("zoe").late("Student ID,Days\n11,1");
+
+        assertThat(course.warnings).singleElement().asString().contains("line 2", "is nobody");
     }
 
     @Test

@@ -36,6 +36,7 @@ import net.jqwik.api.statistics.StatisticsReport;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
+import org.assertj.core.api.Assertions;
 
 /** From a folder and tables to {@code gradebook.csv}. Nothing is graded: each work has a score that gives it away. */
 class RandomClassesTest {
@@ -217,12 +218,12 @@ class RandomClassesTest {
         Table table = table(folder, tables.roster(teams > 1), Roster.LAYOUT);
         Roster roster = Roster.of(table);
         if (teams == 1) {
-            roster.addTeams(table(folder, tables.groups(), Roster.TEAMS));
+            roster.addTeams(table(folder, tables.groups(), Roster.TEAMS), Assertions::fail);
         }
         List<Submission> all = Submissions.in(handedIn, folder.resolve("out"), Optional.of(roster))
                 .all();
         Gradebook book = gradebook(roster, table, all, folder);
-        book.adjustments().addLateDays(table(folder, tables.late(), Adjustments.LATE));
+        book.adjustments().addLateDays(table(folder, tables.late(), Adjustments.LATE), Assertions::fail);
         for (Submission submission : all) {
             Points score = scoreOf(submission);
             book.enter(submission.name(), MarkingScheme.Work.CODE, Score.of(score, "graded"));
@@ -256,6 +257,11 @@ class RandomClassesTest {
                 Optional.of(new ImportFile(table, "swim", "swim", exported, false)),
                 all,
                 Download.in(folder.resolve("in"), Optional.of(roster)),
-                new MarkingScheme(MarkingScheme.Work.CODE, 70, Map.of(), LatePolicy.DEFAULT.costing(BigDecimal.ONE)));
+                new MarkingScheme(
+                        MarkingScheme.Work.CODE,
+                        70,
+                        Map.of(),
+                        LatePolicy.DEFAULT.costing(BigDecimal.ONE),
+                        Optional.empty()));
     }
 }

@@ -10,11 +10,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** A class in which each submission scores 87.5, without any grading. */
 final class TestCourse {
+    final List<String> warnings = new ArrayList<>();
 
     static final String MOODLE = """
     \ufeffIdentifier,"Full name","Email address",Grade,"Maximum grade","Feedback comments"
@@ -84,7 +86,7 @@ final class TestCourse {
     }
 
     TestCourse groups(String text) {
-        roster.addTeams(table(text, Roster.TEAMS));
+        roster.addTeams(table(text, Roster.TEAMS), warnings::add);
         return this;
     }
 
@@ -114,12 +116,13 @@ final class TestCourse {
     }
 
     TestCourse late(String text) {
-        book.adjustments().addLateDays(table(text, Adjustments.LATE));
+        book.adjustments().addLateDays(table(text, Adjustments.LATE), warnings::add);
         return this;
     }
 
     TestCourse adjust(String text) {
-        book.adjustments().add(table(text, Adjustments.layout(CourseTerms.NONE)), CourseTerms.NONE, warning -> {});
+        book.adjustments()
+                .add(table(text, Adjustments.layout(CourseTerms.NONE)), CourseTerms.NONE, List.of(), warnings::add);
         return this;
     }
 

@@ -79,7 +79,7 @@ class ExportedMarksTest {
                 "learner,submission,score,final,passed,remark\nEmmy,Emmy_7,60.0,50.0,false,\"" + remark + "\"");
         desk.write("out/gradebook.csv", "Identifier,Full name,Grade,Maximum grade\nParticipant 7,Emmy,5.00,10.00");
 
-        assertThat(desk.run(90)).contains("no table adjusts the mark of Emmy", remark);
+        assertThat(desk.run(90)).contains("If it had --adjust", remark);
         assertThat(desk.run(90, moodle("5.00", remark))).contains("not written for Emmy", "absent: -10.0");
         assertThat(desk.run(90, moodle("5.00", remark), desk.table("adjust", "Emmy,-10,absent")))
                 .contains("5.00 -> 8.00");
@@ -94,6 +94,30 @@ class ExportedMarksTest {
         assertThatThrownBy(() -> desk.run(60, canvas("")))
                 .isInstanceOf(UsageError.class)
                 .hasMessageContaining("exports.json is damaged");
+    }
+
+    @Test
+    void aRosterFromBeforeTheLastExportGetsAWarning() {
+        String warning = "lacks 1 mark of the last export";
+
+        assertThat(desk.run(50, canvas(""))).doesNotContain(warning);
+        assertThat(desk.run(50, canvas(""))).contains(warning);
+        assertThat(desk.run(60, canvas("5.00"))).doesNotContain(warning);
+        assertThat(desk.run(60, canvas("5.00"))).contains(warning);
+        assertThat(desk.run(60, canvas("9.00"))).doesNotContain(warning);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Versions [Total Pts: 10 Letter] |1,Versions quiz [Total Pts: 2 Score] |2",
+                "Lab versions [Total Pts: 10 Percentage] |1,Lab versions 2 [Total Pts: 2 Score] |2",
+                "Versions Scheme Symbol,Versions quiz Points Grade <Numeric MaxPoints:2>,End-of-Line Indicator"
+            })
+    void aLongerNameNeverStandsInForAColumnWithoutPoints(String columns) {
+        String roster = desk.table("roster", "Name,Username," + columns + "~Emmy,emmy");
+
+        assertThatThrownBy(() -> desk.run(50, roster)).hasMessageContaining("fits best");
     }
 
     private String canvas(String cell) {

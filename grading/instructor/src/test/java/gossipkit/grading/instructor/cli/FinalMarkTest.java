@@ -103,7 +103,7 @@ class FinalMarkTest {
 
     @Test
     void onlyAMarkThatTheInstructorSetsMakesUpForAGuarantee() {
-        Score broken = new Score(Points.of(90), "broken", "90", Optional.of("it breaks a guarantee"));
+        Score broken = new Score(Points.of(90), "broken", "90", Optional.of("it breaks a guarantee"), true);
         desk.run(MarkingScheme.Work.CODE, broken, desk.table("adjust", "Emmy,20,effort"));
         assertThat(desk.account()).startsWith("final mark: 100.0 of 100, not passed");
 
@@ -148,7 +148,10 @@ class FinalMarkTest {
         String first = Files.readString(desk.out("final.csv"));
 
         assertThat(desk.run(80))
-                .contains("To drop it, delete " + desk.out("terms/adjust.csv"), "fresh one with --roster");
+                .contains(
+                        "add --forget adjust",
+                        "using --adjust (" + desk.out("terms/adjust.csv"),
+                        "fresh one with --roster");
         assertThat(desk.out("final.csv")).content().isEqualTo(first).contains(",75.0,");
         assertThat(desk.out("moodle/marks.csv")).doesNotExist();
         Files.delete(desk.out("terms/late-from-roster.txt"));

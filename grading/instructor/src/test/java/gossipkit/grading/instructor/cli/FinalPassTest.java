@@ -38,12 +38,27 @@ class FinalPassTest {
 
     @Test
     void zerosAndHighMarksThatDoNotPassArePointedOut() {
-        Score broken = new Score(Points.of(90), "broken", "90", Optional.of("it breaks a guarantee"));
+        Score broken = new Score(Points.of(90), "broken", "90", Optional.of("it breaks a guarantee"), true);
 
         assertThat(desk.run(Work.CODE, broken)).contains("1 learner has enough points, but did not pass");
         assertThat(desk.sheet().failed()).extracting(Problem::reason).containsExactly("broken");
         assertThat(desk.run(0)).contains("0 points for Emmy").doesNotContain("enough points");
         assertThat(desk.sheet().failed()).isEmpty();
+    }
+
+    @Test
+    void aCourseCanLimitTheMarksThatDoNotPass() {
+        Score broken = new Score(Points.of(95), "broken", "95", Optional.of("it breaks a guarantee"), true);
+        desk.course("maxIfNotPassed: 40");
+
+        assertThat(desk.run(Work.CODE, broken)).contains("1 mark is lowered").doesNotContain("lowers no mark");
+        assertThat(desk.account())
+                .startsWith("final mark: 40.0 of 100, not passed")
+                .endsWith("without a pass, the mark is at most 40.0");
+        assertThat(desk.run(70)).contains("-> 70.0 passed");
+        assertThat(desk.run(30)).contains("-> 30.0 not passed");
+        assertThat(desk.run(30, desk.table("adjust", "name,mark,reason~Emmy,60,oral")))
+                .contains("-> 60.0 not passed");
     }
 
     @Test

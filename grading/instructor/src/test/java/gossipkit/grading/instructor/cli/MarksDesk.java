@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.cli;
 
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -9,6 +10,7 @@ import gossipkit.grading.instructor.classroom.Gradebook;
 import gossipkit.grading.instructor.classroom.MarkSheet;
 import gossipkit.grading.instructor.classroom.MarkingScheme;
 import gossipkit.grading.instructor.classroom.Score;
+import gossipkit.grading.instructor.classroom.ScoreInputs.Input;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +24,8 @@ final class MarksDesk {
     private Lab lab = Labs.of("versions");
     private List<String> account;
     private MarkSheet sheet;
+    private Seed seed = Seed.of(1);
+    private String code = "";
 
     MarksDesk(Path folder) {
         this.folder = folder;
@@ -31,6 +35,11 @@ final class MarksDesk {
 
     void lab(String id) {
         lab = Labs.of(id);
+    }
+
+    void inputs(String sources, long number) {
+        code = sources;
+        seed = Seed.of(number);
     }
 
     void course(String settings) {
@@ -66,15 +75,19 @@ final class MarksDesk {
     /** Returns the screen. As a part, the tests score 50. */
     String run(MarkingScheme.Work work, Score score, String... options) {
         StringBuilder screen = new StringBuilder();
-        GradebookOptions.Opened opened = CommandLine.populateCommand(new GradebookOptions(), options)
-                .open(lab, work, folder.resolve("in"), new KeptTerms(out(""), lab, screen::append), Optional.empty());
+        GradebookOptions given = CommandLine.populateCommand(new GradebookOptions(), options);
+        GradebookOptions.Opened opened = given.open(
+                lab, work, folder.resolve("in"), given.terms(out(""), lab, screen::append), Optional.empty());
         opened.keep();
         Gradebook book = opened.gradebook();
+        book.inputs().gradedBy(lab, seed, "process");
+        book.inputs().add(EMMY, Input.CODE, code);
         book.enter(EMMY, MarkingScheme.Work.TESTS, Score.of(Points.of(50), "half"));
         book.enter(EMMY, work, score);
         account = book.accountOf(EMMY);
         sheet = book.sheet();
         book.write(new OutputFolder(out("")));
+        opened.showChanges(screen::append);
         return screen + book.summary(out(""));
     }
 }

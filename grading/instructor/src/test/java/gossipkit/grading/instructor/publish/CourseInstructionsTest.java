@@ -64,6 +64,16 @@ class CourseInstructionsTest {
     }
 
     @Test
+    void theInstructionsStateHowTheFinalMarkComesAbout() {
+        String settings = "deadline: 2027-03-01, late: {perDay: 5%, grace: 1h, maxDays: 2},"
+                + " parts: {code: 80, essay: 20}, maxIfNotPassed: 45";
+
+        assertThat(page(Labs.flagship(), "README.md", settings))
+                .contains("costs 5 % of", "up to 60 min", "after day 2", "code 80, essay 20", "at most 45 of 100");
+        assertThat(page(Labs.flagship(), "README.fr.md", settings)).contains("coûte 5 %", "au plus 45 sur 100");
+    }
+
+    @Test
     void thePagesNameTheJavaRelease() {
         Lab lab = Labs.flagship().with(JavaRelease.JAVA_21);
         for (String name : List.of("README.md", "README.fr.md")) {

@@ -6,7 +6,8 @@
 # Reports and handouts show the name.
 # name: Distributed Systems
 
-# The Java release of submissions, tests, hidden checks and your own labs: 17, 21 or 25.
+# The Java release of submissions, tests, hidden checks and your own #   maxIfNotPassed    the highest final mark without a pass. Without it, code that breaks a guarantee keeps its points
+labs: 17, 21 or 25.
 # You and your learners need a JDK that is at least as new.
 java: 17
 

@@ -1,0 +1,77 @@
+package gossipkit.grading.instructor.cli;
+
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.instructor.classroom.Adjustments;
+import gossipkit.grading.instructor.classroom.Gradebook;
+import gossipkit.grading.instructor.classroom.MarkChanges;
+import gossipkit.grading.instructor.classroom.MarkRecord;
+import gossipkit.grading.instructor.classroom.RecordedMark;
+import gossipkit.grading.instructor.compat.EarlierResults;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The last run into a results folder, by any release. */
+final class LastRun {
+
+    private final Lab lab;
+    private final KeptTerms kept;
+    private final Optional<MarkRecord> marks;
+    private boolean hadUnsavedTables;
+
+    /** Also gives those terms the options that an earlier release used, but did not save. */
+    LastRun(Lab lab, KeptTerms kept) {
+        this.lab = lab;
+        this.kept = kept;
+        this.marks = MarkRecord.read(kept.out(), kept::tell)
+                .or(this::migrate)
+                .filter(last -> last.lab().equals(lab.id()));
+    }
+
+    private Optional<MarkRecord> migrate() {
+        try {
+            EarlierResults earlier = new EarlierResults(kept.out(), lab);
+            if (!earlier.exist()) {
+                return Optional.empty();
+            }
+            if (earlier.isAnonymous()) {
+                kept.inherit("anonymous", "true");
+            }
+            if (earlier.keptNoOptions()) {
+                inheritOptions(earlier);
+            }
+            return Optional.of(earlier.marks());
+        } catch (UsageError e) {
+            kept.warn("the last run's marks cannot be read, so changes are not listed: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private void inheritOptions(EarlierResults earlier) {
+        kept.inherit(KeptTerms.NOTES, String.join("\n", Adjustments.FORMER_NOTES));
+        earlier.seed().filter(seed -> !seed.equals("1")).ifPresent(seed -> kept.inherit("seed", seed));
+        if (ActiveCourse.folder().isEmpty() && earlier.suggestCourse()) {
+            kept.warn("the last run seems to have had --course, and this one has not: give it again");
+        }
+        hadUnsavedTables = earlier.marks().marks().stream().anyMatch(RecordedMark::differsFromScore);
+    }
+
+    /** Whether it adjusted marks by options that its release did not save. */
+    boolean hadUnsavedTables() {
+        return hadUnsavedTables;
+    }
+
+    /** Saves migrated marks before this run replaces the tables that they come from. */
+    void keep(OutputFolder out) {
+        marks.filter(MarkRecord::migrated).ifPresent(last -> last.write(out));
+    }
+
+    /** Shows what has changed. The new marks are recorded only then, so an interrupted run hides no change. */
+    void replaceBy(Gradebook gradebook, Consumer<String> screen) {
+        MarkRecord now = new MarkRecord(lab.id(), false, gradebook.recordedMarks());
+        marks.ifPresent(last -> screen.accept("\n" + new MarkChanges(last, now).text()));
+        now.write(new OutputFolder(kept.out()));
+    }
+}
