@@ -88,6 +88,10 @@ record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns
         if (lateDays(commit.written()) < lateDays(commit.time())) {
             doubtRebased(commit);
         }
+        if (commit.parents().size() > 1 && lateDays(commit.time()) > 0) {
+            doubt("the code first appears in a merge, " + text(commit)
+                    + ". If the merged work was on time, set until in --adjust");
+        }
         if (git.isShallow() && lateDays(commit.time()) > 0) {
             doubt("the code may be older than its hand-in time, since this " + SHALLOW);
         }

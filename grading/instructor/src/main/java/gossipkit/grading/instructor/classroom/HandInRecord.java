@@ -57,7 +57,7 @@ final class HandInRecord {
                 .filter(one -> one.learner.equals(now.learner) && one.graded.equals(graded))
                 .toList();
         String advice =
-                ": download the submissions and the worksheet again. To accept both as they are, delete the lines of "
+                ": download the submissions and the worksheet again. To accept both as they are, delete the lines of learner "
                         + now.learner + " in " + FILE;
         for (HandIn before : own) {
             if (before.hash.equals(hash)) {

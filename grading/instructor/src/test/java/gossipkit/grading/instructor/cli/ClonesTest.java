@@ -173,6 +173,17 @@ class ClonesTest {
     }
 
     @Test
+    void codeThatFirstAppearsInALateMergeIsLateAndListed() throws Exception {
+        workOnABranch("ann");
+        commit("ann", 60, EARLY);
+        git("ann", LATE, "merge", "--no-commit", "-Xtheirs", "work");
+        commit("ann", 95, LATE);
+
+        assertThat(mark(COURSE)).contains("check ann: the code first appears in a merge");
+        assertThat(marks()).containsExactly("85.0");
+    }
+
+    @Test
     void aNewerHandoutThatIsPulledLaterChangesNothing() throws Exception {
         workOnABranch("ann");
         write("ann/NextLab.java", "class NextLab {}");
