@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 /** Says whose mark or pass differs between two runs, and why. */
 public record MarkChanges(MarkRecord before, MarkRecord after) {
 
-    /** The lines for the screen. The list is never cut, because no file has it. */
-    public String text() {
+    /** A line for each learner, safe to print. */
+    public List<String> lines() {
         Map<RecordedMark, RecordedMark> earlier = new IdentityHashMap<>();
         Set<RecordedMark> gone = new LinkedHashSet<>(before.marks());
         identities().forEach(identity -> pair(identity, earlier, gone));
@@ -33,10 +33,9 @@ public record MarkChanges(MarkRecord before, MarkRecord after) {
         gone.stream()
                 .filter(RecordedMark::hasMark)
                 .forEach(old -> lines.add(label(old, before) + ": " + old.result() + " -> no mark; not in this run"));
-        return "marks that differ from the last run: " + lines.size() + "\n"
-                + lines.stream()
-                        .map(line -> "  " + Harmless.line(line, Harmless.CHARS_MAX) + "\n")
-                        .collect(Collectors.joining());
+        return lines.stream()
+                .map(line -> Harmless.line(line, Harmless.CHARS_MAX))
+                .toList();
     }
 
     /** The ways to recognise a learner, the surest first. */

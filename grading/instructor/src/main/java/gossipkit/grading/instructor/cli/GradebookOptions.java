@@ -192,10 +192,6 @@ final class GradebookOptions {
         Optional<Table> changes = kept.table("adjust", adjust, Adjustments.layout(course));
         days.ifPresent(rows -> gradebook.adjustments().addLateDays(rows, kept::warn));
         changes.ifPresent(rows -> gradebook.adjustments().add(rows, course, noteColumns(rows, kept), kept::warn));
-        if (kept.lastRun().hadUnsavedTables() && (changes.isEmpty() || days.isEmpty() && !lateFromRoster)) {
-            kept.warn("the last run adjusted marks, and its release saved no options. If it had "
-                    + (changes.isEmpty() ? "--adjust, " : "") + "--late or --late-from-roster, give each once more");
-        }
     }
 
     private static List<String> noteColumns(Table table, KeptTerms kept) {

@@ -10,6 +10,7 @@ import gossipkit.grading.instructor.classroom.MarkChanges;
 import gossipkit.grading.instructor.classroom.MarkRecord;
 import gossipkit.grading.instructor.classroom.RecordedMark;
 import gossipkit.grading.instructor.compat.EarlierResults;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -58,11 +59,6 @@ final class LastRun {
         hadUnsavedTables = earlier.marks().marks().stream().anyMatch(RecordedMark::differsFromScore);
     }
 
-    /** Whether it adjusted marks by options that its release did not save. */
-    boolean hadUnsavedTables() {
-        return hadUnsavedTables;
-    }
-
     /** Saves migrated marks before this run replaces the tables that they come from. */
     void keep(OutputFolder out) {
         marks.filter(MarkRecord::migrated).ifPresent(last -> last.write(out));
@@ -71,7 +67,17 @@ final class LastRun {
     /** Shows what has changed. The new marks are recorded only then, so an interrupted run hides no change. */
     void replaceBy(Gradebook gradebook, Consumer<String> screen) {
         MarkRecord now = new MarkRecord(lab.id(), false, gradebook.recordedMarks());
-        marks.ifPresent(last -> screen.accept("\n" + new MarkChanges(last, now).text()));
+        marks.ifPresent(last -> show(new MarkChanges(last, now).lines(), screen));
         now.write(new OutputFolder(kept.out()));
+    }
+
+    /** The list is never cut, because no file has it. */
+    private void show(List<String> changes, Consumer<String> screen) {
+        screen.accept("\nmarks that differ from the last run: " + changes.size() + "\n");
+        changes.forEach(line -> screen.accept("  " + line + "\n"));
+        if (hadUnsavedTables && !changes.isEmpty()) {
+            kept.tell("the last run adjusted marks, and its release saved no options. If it had --adjust, --roster or a"
+                    + " late option that this run lacks, give it once more");
+        }
     }
 }

@@ -1,0 +1,65 @@
+package gossipkit.grading.instructor.cli;
+
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.batch.BatchOrder;
+import gossipkit.grading.instructor.batch.GradeKey;
+import gossipkit.grading.instructor.batch.Unpacked;
+import gossipkit.grading.instructor.classroom.Gradebook;
+import gossipkit.grading.instructor.classroom.MarkingScheme.Work;
+import gossipkit.grading.instructor.classroom.Score;
+import gossipkit.grading.instructor.classroom.ScoreInputs.Input;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine;
+
+/** A batch with real options and files that grades nothing: each source says what it scores. */
+public final class StoredScores {
+
+    private StoredScores() {}
+
+    /** Code with that score. If the score ends in 5, the code breaks a guarantee. */
+    public static String source(int score) {
+        return DownloadsTest.source("VersionedRegister", "int score = " + score + ";");
+    }
+
+    /** Returns the screen. */
+    public static String batch(Lab lab, Path in, Path out, List<String> options) {
+        StringBuilder screen = new StringBuilder();
+        BatchOrder order = new BatchOrder(lab, in, out, Seed.of(1), "process", 0, false, false);
+        CourseOptions given = CommandLine.populateCommand(new CourseOptions(), options.toArray(String[]::new));
+        KeptTerms kept = given.terms(out, lab, notice -> screen.append(notice).append('\n'));
+        try (Unpacked unpacked = new Unpacked()) {
+            GradebookOptions.Opened opened = given.open(order, Work.CODE, kept, unpacked.folderOf(in), unpacked);
+            opened.keep();
+            for (Submission one : opened.submissions().all()) {
+                OutputFolder.writeFile(
+                        out.resolve("reports").resolve(one.folder()).resolve("report.html"), "");
+                enter(one, lab, opened.gradebook());
+            }
+            opened.gradebook().write(new OutputFolder(out));
+            screen.append(opened.gradebook().summary(out));
+            opened.showChanges(screen::append);
+        }
+        return screen.toString();
+    }
+
+    private static void enter(Submission one, Lab lab, Gradebook book) {
+        try {
+            SubjectSources sources = one.read(lab);
+            int score =
+                    Integer.parseInt(String.join("", sources.files().values()).replaceAll("\\D", ""));
+            Optional<String> obstacle = Optional.of("it breaks a guarantee").filter(any -> score % 10 == 5);
+            book.inputs().add(one.name(), Input.CODE, GradeKey.hash(sources));
+            book.enter(one.name(), Work.CODE, new Score(Points.of(score), "read", "read", obstacle, true));
+        } catch (Ungradable why) {
+            book.withhold(one.name(), why.reason());
+        }
+    }
+}

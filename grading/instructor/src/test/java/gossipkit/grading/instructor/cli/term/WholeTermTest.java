@@ -1,0 +1,193 @@
+package gossipkit.grading.instructor.cli.term;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.lab.CourseLabs;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.instructor.classroom.table.Table;
+import gossipkit.grading.instructor.cli.StoredScores;
+import gossipkit.grading.instructor.cli.term.MarkModel.Expected;
+import gossipkit.grading.instructor.cli.term.Term.Student;
+import gossipkit.grading.instructor.cli.term.Term.Team;
+import gossipkit.grading.instructor.cli.term.Term.Upload;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Plays the same terms on every site, with a batch after each day. All must give the marks of one model, in which
+ * unchanged code keeps its time and an extension can only remove late days. For a part of the long run, set the
+ * properties {@code terms}, a count, and {@code sites}, a regular expression.
+ */
+class WholeTermTest {
+
+    private static final int QUICK_TERMS = 2;
+
+    @TempDir
+    private Path folder;
+
+    private final Map<String, String> givenTables = new HashMap<>();
+    private Map<String, String> marks = Map.of();
+
+    /** New code that a batch saw with the time of a repeated upload. That looks like an outdated download put right. */
+    private final Set<Upload> ambiguous = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private RandomGenerator random;
+    private Lab lab;
+
+    private static Stream<Arguments> fewTerms() {
+        return LongStream.range(0, QUICK_TERMS).boxed().flatMap(WholeTermTest::onEachSite);
+    }
+
+    private static Stream<Arguments> manyTerms() {
+        return LongStream.range(QUICK_TERMS, Long.getLong("terms", 100)).boxed().flatMap(WholeTermTest::onEachSite);
+    }
+
+    private static Stream<Arguments> onEachSite(long seed) {
+        List<Site> sites = new ArrayList<>(List.of(UploadSite.values()));
+        MoodleSite.LANGUAGES.forEach(language -> sites.add(new MoodleSite(language, List.of())));
+        sites.add(new MoodleSite(
+                MoodleSite.LANGUAGES.get((int) seed % MoodleSite.LANGUAGES.size()), List.of("--late-from-roster")));
+        sites.add(new GitSite(seed));
+        sites.add(new GitSite(seed, "--at-deadline"));
+        return sites.stream()
+                .filter(site -> site.toString().matches(System.getProperty("sites", ".*")))
+                .map(site -> Arguments.of(seed, site));
+    }
+
+    @ParameterizedTest
+    @MethodSource("manyTerms")
+    @Tag("exhaustive")
+    @Tag("weekly")
+    void manyMoreTermsFollowTheModel(long seed, Site site) throws IOException {
+        marksFollowTheModelAndEachChangeIsListedWithItsCause(seed, site);
+    }
+
+    @ParameterizedTest
+    @MethodSource("fewTerms")
+    @Tag("slow")
+    void marksFollowTheModelAndEachChangeIsListedWithItsCause(long seed, Site site) throws IOException {
+        Term term = new Term(seed);
+        MarkModel model = new MarkModel(term, site.flags().contains("--at-deadline"));
+        String settings = term.settings();
+        lab = CourseLabs.of("versions", settings);
+        random = new SplittableRandom(~seed);
+        Map<String, Expected> before = new HashMap<>();
+        for (int day = 0; day < Term.DAYS; day++) {
+            List<Team> repeated = term.teams.stream().filter(Team::repeatsCode).toList();
+            term.play(day);
+            if (day > 0 && site.hasSeparateTimes() && random.nextInt(3) == 0) {
+                batchWithOneOutdatedFile(term, site, repeated);
+                before.clear();
+            }
+            site.download(term, folder.resolve("in"));
+            String screen = batch(options(term, site));
+            for (Student student : term.enrolled()) {
+                if (ambiguous.contains(model.counted(student.team))) {
+                    assertThat(screen).containsPattern("check " + student.name + ": .*the earlier time counts");
+                    before.remove(student.name);
+                    continue;
+                }
+                Expected now = model.of(student);
+                assertThat(marks.get(student.name))
+                        .as(
+                                "%s on day %d of %s, due %s%n%s%n%s",
+                                student.name, day, settings, model.due(student.team), student.team.uploads(), screen)
+                        .isEqualTo(now.result());
+                Expected old = before.put(student.name, now);
+                if (old != null) {
+                    changeOf(student.name, screen).ifPresent(line -> assertCauses(line, old, now));
+                }
+            }
+        }
+    }
+
+    /** Its marks may be wrong, but must leave no trace in those of the next run. */
+    private void batchWithOneOutdatedFile(Term term, Site site, List<Team> repeated) throws IOException {
+        if (random.nextBoolean()) {
+            batch(options(term, site));
+        } else {
+            site.download(term, folder.resolve("in"));
+            batch(List.of());
+            repeated.stream().filter(team -> !team.repeatsCode()).forEach(team -> ambiguous.add(team.last()));
+        }
+    }
+
+    /** Also checks that the screen lists exactly the marks that change. */
+    private String batch(List<String> options) {
+        String screen = StoredScores.batch(lab, folder.resolve("in"), folder.resolve("out"), options);
+        Map<String, String> before = marks;
+        marks = Table.cellsOf(folder.resolve("out/final.csv"), "learner", "final", "passed").stream()
+                .filter(row -> !row.get(0).isEmpty())
+                .collect(Collectors.toMap(row -> row.get(0), row -> (row.get(1) + " " + row.get(2)).strip()));
+        before.forEach((name, old) -> assertThat(changeOf(name, screen).isPresent())
+                .as("whether %s is listed in%n%s", name, screen)
+                .isEqualTo(!old.equals(marks.getOrDefault(name, ""))));
+        return screen;
+    }
+
+    private static Optional<String> changeOf(String name, String screen) {
+        return screen.lines()
+                .filter(line -> line.startsWith("  " + name + ": "))
+                .findFirst();
+    }
+
+    private static void assertCauses(String line, Expected old, Expected now) {
+        boolean computed = !old.setByHand() && !now.setByHand();
+        assertThat(line).contains("; ").doesNotContain("before: ");
+        assertThat(line.contains("mark in --adjust")).as(line).isEqualTo(!computed);
+        assertThat(line.contains("the code changed")).as(line).isEqualTo(computed && old.score() != now.score());
+        assertThat(line.contains("late days: ")).as(line).isEqualTo(computed && old.lateDays() != now.lateDays());
+    }
+
+    /** The instructor often forgets the options that have not changed. */
+    private List<String> options(Term term, Site site) throws IOException {
+        List<String> options = new ArrayList<>(givenTables.isEmpty() ? site.flags() : List.of());
+        Map<String, String> tables = new TreeMap<>(site.tables(term));
+        tables.put(
+                "adjust",
+                Site.table(
+                        "name,reason,points,mark,days,until",
+                        term.everybody,
+                        student -> adjustments(student, site.until(term, student))));
+        for (String option : tables.keySet()) {
+            String text = tables.get(option);
+            if (!text.equals(givenTables.put(option, text)) || random.nextInt(4) == 0) {
+                options.add("--" + option + "=" + Files.writeString(folder.resolve(option + ".csv"), text));
+            }
+        }
+        return options;
+    }
+
+    private static String adjustments(Student student, Optional<LocalDateTime> until) {
+        List<String> rows = new ArrayList<>();
+        student.corrections.forEach(points -> rows.add("style," + points));
+        student.mark.ifPresent(mark -> rows.add("oral exam,," + mark));
+        if (student.excused) {
+            rows.add("excused,,,0");
+        }
+        String pattern = student.id % 2 == 0 ? "yyyy-MM-dd HH:mm" : "dd.MM.yyyy HH:mm";
+        until.ifPresent(time -> rows.add("illness,,,," + Term.format(time, pattern)));
+        return rows.stream().map(row -> student.name + "," + row).collect(Collectors.joining("\n"));
+    }
+}
