@@ -10,8 +10,8 @@ import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.batch.BatchOrder;
-import gossipkit.grading.instructor.batch.Clones;
 import gossipkit.grading.instructor.batch.Course;
+import gossipkit.grading.instructor.batch.HandInReader;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.batch.Unpacked;
 import gossipkit.grading.instructor.classroom.Comments;
@@ -67,10 +67,14 @@ final class CourseOptions {
         return new Course(opened.submissions(), opened.gradebook(), said, known);
     }
 
+    KeptTerms terms(Path out, Lab lab, Consumer<String> notices) {
+        return gradebook.terms(out, lab, notices);
+    }
+
     GradebookOptions.Opened open(
             BatchOrder order, MarkingScheme.Work work, KeptTerms kept, Path folder, Unpacked unpacked) {
-        Clones clones = new Clones(order.lab().terms(), kept.flag("at-deadline", atDeadline), unpacked);
-        return gradebook.open(order.lab(), work, folder, kept, Optional.of(clones));
+        HandInReader reader = new HandInReader(order, kept.flag("at-deadline", atDeadline), unpacked);
+        return gradebook.open(order.lab(), work, folder, kept, Optional.of(reader));
     }
 
     private static void addEarlier(

@@ -103,7 +103,7 @@ class FinalMarkTest {
 
     @Test
     void onlyAMarkThatTheInstructorSetsMakesUpForAGuarantee() {
-        Score broken = new Score(Points.of(90), "broken", "90", Optional.of("it breaks a guarantee"));
+        Score broken = new Score(Points.of(90), "broken", "90", Optional.of("it breaks a guarantee"), true);
         desk.run(MarkingScheme.Work.CODE, broken, desk.table("adjust", "Emmy,20,effort"));
         assertThat(desk.account()).startsWith("final mark: 100.0 of 100, not passed");
 
@@ -121,7 +121,7 @@ class FinalMarkTest {
                 "name,essay~Emmy,7,5|decimals with a point",
                 "name,mark~Emmy,50|needs a reason",
                 "name,essay~Emmy,1~Emmy,2|earlier line",
-                "name,until~Emmy,3/4/27|must look like",
+                "name,until~Emmy,3/4/27|write 2027-04-03 or 2027-03-04",
                 "name,until~Emmy,2026-03-04|before the deadline",
                 "name,until~Emmy,2027-03-04 9:00 UTC|another time zone",
                 "name,until,days~Emmy,2027-03-04,1|both late days and an extension",
@@ -148,7 +148,10 @@ class FinalMarkTest {
         String first = Files.readString(desk.out("final.csv"));
 
         assertThat(desk.run(80))
-                .contains("To drop it, delete " + desk.out("terms/adjust.csv"), "fresh one with --roster");
+                .contains(
+                        "add --forget adjust",
+                        "using --adjust (" + desk.out("terms/adjust.csv"),
+                        "fresh one with --roster");
         assertThat(desk.out("final.csv")).content().isEqualTo(first).contains(",75.0,");
         assertThat(desk.out("moodle/marks.csv")).doesNotExist();
         Files.delete(desk.out("terms/late-from-roster.txt"));
