@@ -46,12 +46,17 @@ final class ReferenceTwin {
 
     /** Where the failing run may have ended. A check may follow it with control runs on new objects. */
     Stream<ReferenceTwin> atEndsOfRuns() {
-        Stream<ReferenceTwin> earlier = runEnds.stream().filter(this::endsRunWithDifference).map(end -> new ReferenceTwin(calls.subList(0, end)));
+        Stream<ReferenceTwin> earlier = runEnds.stream()
+                .filter(this::endsRunWithDifference)
+                .map(end -> new ReferenceTwin(calls.subList(0, end)));
         return Stream.concat(Stream.of(this), earlier);
     }
 
     private boolean endsRunWithDifference(int end) {
-        return calls.stream().limit(end).anyMatch(call -> !call.same() && call.twin() == calls.get(end - 1).twin());
+        return calls.stream()
+                .limit(end)
+                .anyMatch(call ->
+                        !call.same() && call.twin() == calls.get(end - 1).twin());
     }
 
     private InvocationHandler pair(Instances mutants, Instances references, Object[] arguments) throws Throwable {

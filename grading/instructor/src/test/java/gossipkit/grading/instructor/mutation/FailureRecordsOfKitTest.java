@@ -1,7 +1,5 @@
 package gossipkit.grading.instructor.mutation;
 
-import gossipkit.grading.instructor.expectations.Expectations;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -15,6 +13,7 @@ import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.expectations.Expectations;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
