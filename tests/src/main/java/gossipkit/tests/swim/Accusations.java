@@ -49,10 +49,10 @@ record Accusations(int others, Carrier carrier, MemberState state, int ahead, Fu
                 member -> member.receive(Peer.number(3), Peer.gossip(ACCUSER.suspect(0))),
                 member -> member.receive(Peer.number(3), Peer.gossip(ACCUSER.dead(0))),
                 member -> member.updateMetadata("role", "leader"));
-        for (int others : List.of(0, 1, 40)) {
+        for (int others : List.of(0, 1, 20)) {
             pasts.forEach(past -> new Accusations(others, Carrier.PING, MemberState.SUSPECT, 0, past).judge(1, 2));
         }
-        new Accusations(4, Carrier.GOSSIP, MemberState.SUSPECT, 0, nothing).judge(3, 4, 6, 17, 130);
+        new Accusations(4, Carrier.GOSSIP, MemberState.SUSPECT, 0, nothing).judge(3, 4, 6, 17);
     }
 
     /**

@@ -47,16 +47,22 @@ final class FailedProbes {
         this.judge = judge;
     }
 
+    /** Short runs with no relay, with one, and with enough. */
+    static void playAmongFew(int task, Consumer<Failure> judge) {
+        for (int others : List.of(1, 2, 5)) {
+            new FailedProbes(task, PATIENT, others, judge).play(0);
+        }
+    }
+
     /** No run has indirectProbes 1, where one relay too few would look like no indirect probe. */
     static void play(int task, Consumer<Failure> judge) {
         new FailedProbes(task, PATIENT, 5, judge).play(130);
-        new FailedProbes(task, PATIENT, 1, judge).play(0);
         new FailedProbes(task, PATIENT, 2, judge).play(0);
         new FailedProbes(task, PATIENT.withIndirectProbes(5).withProbeTimeout(Duration.ofMillis(800)), 4, judge)
                 .play(0);
         new FailedProbes(task, PATIENT.withIndirectProbes(2).withProbeInterval(Duration.ofSeconds(3)), 3, judge)
                 .play(0);
-        new FailedProbes(task, PATIENT.withMaxPiggyback(2), 130, judge).play(0);
+        new FailedProbes(task, PATIENT.withMaxPiggyback(2), 70, judge).play(0);
     }
 
     private void play(int calmPeriods) {

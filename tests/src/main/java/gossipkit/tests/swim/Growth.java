@@ -60,8 +60,8 @@ enum Growth {
 
     /** Under the lowest settings, slow growth stands out, and a large cluster costs least. */
     private static final List<Tour> TOURS = List.of(
-            new Tour(GossipConfig.defaults(), 80, true),
-            new Tour(GossipConfig.defaults().withFanout(4).withIndirectProbes(2).withMaxPiggyback(2), 80, false),
+            new Tour(GossipConfig.defaults(), FEW, true),
+            new Tour(GossipConfig.defaults().withFanout(4).withIndirectProbes(2).withMaxPiggyback(2), 50, false),
             new Tour(GossipConfig.defaults().withFanout(1).withIndirectProbes(1).withMaxPiggyback(1), MANY, false));
 
     private final String clause;

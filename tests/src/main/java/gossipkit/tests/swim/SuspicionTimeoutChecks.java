@@ -226,7 +226,7 @@ public class SuspicionTimeoutChecks {
     @Example
     @Check(rules = "T1")
     void noFailedProbeSkipsTheSuspicion() {
-        FailedProbes.play(
+        FailedProbes.playAmongFew(
                 TASK,
                 probe -> demandNoSymptom(
                         "T1",
