@@ -125,13 +125,16 @@ final class Term {
                 team.uploads.add(new Upload(time, again.score, any(List.of("", "\n// well done\n"))));
             }
         }
+        if (day == DEADLINE_DAY) {
+            teams.stream().filter(team -> team.members.size() > 1).forEach(team -> extend(any(team.members)));
+        }
         decideOn(any(enrolled()));
         decideOn(any(enrolled()));
     }
 
     private void decideOn(Student student) {
         switch (random.nextInt(10)) {
-            case 0, 1, 2 -> student.extension = Optional.of(deadline.plusHours(any(List.of(1, 24, 29, 72))));
+            case 0, 1, 2 -> extend(student);
             case 3, 4 -> student.corrections.add(random.nextInt(-30, 31));
             case 5 -> student.mark = Optional.of(random.nextInt(101));
             case 6 -> student.excused = true;
@@ -145,6 +148,10 @@ final class Term {
                 student.extension = Optional.empty();
             }
         }
+    }
+
+    private void extend(Student student) {
+        student.extension = Optional.of(deadline.plusHours(any(List.of(1, 24, 29, 72))));
     }
 
     private <T> T any(List<T> choices) {

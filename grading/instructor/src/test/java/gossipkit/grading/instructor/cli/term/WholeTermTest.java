@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class WholeTermTest {
 
-    private static final int QUICK_TERMS = 2;
+    private static final int QUICK_TERMS = 3;
 
     @TempDir
     private Path folder;
