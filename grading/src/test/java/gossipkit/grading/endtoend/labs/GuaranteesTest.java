@@ -1,6 +1,7 @@
 package gossipkit.grading.endtoend.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.Progress;
@@ -78,6 +79,7 @@ class GuaranteesTest {
     @Tag("exhaustive")
     @Tag("weekly")
     void theyHoldWithOnlyTheTasksThatAPassNeeds(Lab lab) throws IOException, Ungradable {
+        assumeTrue(EditedReference.hasStages(lab));
         SubjectSources minimal = EditedReference.minimalPass(lab);
 
         assertThat(grader(lab)

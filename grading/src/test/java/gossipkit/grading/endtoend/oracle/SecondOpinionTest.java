@@ -50,6 +50,7 @@ class SecondOpinionTest {
 
     static Stream<Lab> labs() {
         return Labs.all().stream()
+                .filter(EditedReference::hasStages)
                 .filter(lab -> System.getProperty("lab", lab.id()).equals(lab.id()));
     }
 

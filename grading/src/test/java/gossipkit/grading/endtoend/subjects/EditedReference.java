@@ -43,6 +43,11 @@ public final class EditedReference {
 
     private EditedReference() {}
 
+    /** False for a lab that an author has added to the checkout: it needs neither stages nor an oracle. */
+    public static boolean hasStages(Lab lab) {
+        return LAST_NEEDED_TASK.containsKey(lab.id());
+    }
+
     /** The reference with only the tasks that a pass needs. */
     public static SubjectSources minimalPass(Lab lab) throws IOException, Ungradable {
         return afterTask(lab, LAST_NEEDED_TASK.get(lab.id()));
