@@ -107,8 +107,9 @@ public record MarkChanges(MarkRecord before, MarkRecord after) {
         List<String> causes = new ArrayList<>();
         boolean adjusted = !old.adjustment().equals(now.adjustment());
         if (!adjusted || !MarkFactor.SCORE.in(old).equals(MarkFactor.SCORE.in(now))) {
-            changedInputs(old, now).ifPresent(causes::add);
-            causes.add("the code, the checks or the course may have changed");
+            String known =
+                    changedInputs(old, now).map(inputs -> inputs + ", and ").orElse("");
+            causes.add("cause unknown: " + known + "the last run did not record the code or the course");
         }
         if (adjusted) {
             causes.add("lateness, --adjust and the course's rules add: "

@@ -103,7 +103,7 @@ class ChangedMarksTest {
         desk.write("out/grades.csv", "name,score,folder\nEmmy_7,90.0,Emmy_7");
         desk.write("out/reports/Emmy_7/report.json", "{\"kit\": \"1.0.0\", \"passed\": true}");
 
-        assertThat(desk.run(85)).contains("90.0 passed -> 85.0 passed; the kit's version changed");
+        assertThat(desk.run(85)).contains("90.0 passed -> 85.0 passed; cause unknown: the kit's version changed");
     }
 
     @Test

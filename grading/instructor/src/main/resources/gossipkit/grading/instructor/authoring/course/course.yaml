@@ -6,8 +6,7 @@
 # Reports and handouts show the name.
 # name: Distributed Systems
 
-# The Java release of submissions, tests, hidden checks and your own #   maxIfNotPassed    the highest final mark without a pass. Without it, code that breaks a guarantee keeps its points
-labs: 17, 21 or 25.
+# The Java release of submissions, tests, hidden checks and your own labs: 17, 21 or 25.
 # You and your learners need a JDK that is at least as new.
 java: 17
 
@@ -21,4 +20,5 @@ java: 17
 #   hints        how many hints a report gives for a failure, from 0 to 3. Without it, learners choose
 #   guarantees   false lets a submission pass without the lab's guarantees
 #   classicMistakes   the letters of those with which nobody passes, such as [A, C]
+#   maxIfNotPassed    the highest final mark without a pass. By default, code that does not pass keeps its points
 labs:

@@ -49,7 +49,7 @@ class WholeTermTest {
     private final Map<String, String> givenTables = new HashMap<>();
     private Map<String, String> marks = Map.of();
 
-    /** New code that a batch saw with the time of a repeated upload. That looks like an outdated download put right. */
+    /** New code that a batch saw with a time that it had doubted before. That looks like an outdated download put right. */
     private final Set<Upload> ambiguous = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private RandomGenerator random;
@@ -94,10 +94,12 @@ class WholeTermTest {
         random = new SplittableRandom(~seed);
         Map<String, Expected> before = new HashMap<>();
         for (int day = 0; day < Term.DAYS; day++) {
-            List<Team> repeated = term.teams.stream().filter(Team::repeatsCode).toList();
+            List<Team> doubted = term.teams.stream()
+                    .filter(team -> team.repeatsCode() || !team.uploads().isEmpty() && ambiguous.contains(team.last()))
+                    .toList();
             term.play(day);
             if (day > 0 && site.hasSeparateTimes() && random.nextInt(3) == 0) {
-                batchWithOneOutdatedFile(term, site, repeated);
+                batchWithOneOutdatedFile(term, site, doubted);
                 before.clear();
             }
             site.download(term, folder.resolve("in"));
@@ -123,13 +125,13 @@ class WholeTermTest {
     }
 
     /** Its marks may be wrong, but must leave no trace in those of the next run. */
-    private void batchWithOneOutdatedFile(Term term, Site site, List<Team> repeated) throws IOException {
+    private void batchWithOneOutdatedFile(Term term, Site site, List<Team> doubted) throws IOException {
         if (random.nextBoolean()) {
             batch(options(term, site));
         } else {
             site.download(term, folder.resolve("in"));
             batch(List.of());
-            repeated.stream().filter(team -> !team.repeatsCode()).forEach(team -> ambiguous.add(team.last()));
+            doubted.stream().filter(team -> !team.repeatsCode()).forEach(team -> ambiguous.add(team.last()));
         }
     }
 
