@@ -7,6 +7,7 @@ import gossipkit.tests.broadcast.harness.Graph;
 import gossipkit.tests.broadcast.harness.Link;
 import gossipkit.tests.broadcast.harness.ObservedCluster;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import net.jqwik.api.Example;
 
@@ -38,6 +39,15 @@ public class Guarantees {
 
     private static final BroadcastSettings SMALL_MEMORY =
             BroadcastSettings.defaults().withMaxRemembered(3);
+
+    /** Six members that are all linked. Each link takes 125 ms. */
+    private static final Graph SLOW_MESH =
+            new Graph(Graph.complete(6).parents(), Graph.complete(6).more(), Collections.nCopies(6, 60));
+
+    /** In the slow mesh, an id arrives about 100 ms before its message, and the wait is ten times as long. */
+    private static final BroadcastSettings PATIENT = BroadcastSettings.defaults()
+            .withAnnounceDelay(Duration.ofMillis(20))
+            .withGraftTimeout(Duration.ofMillis(1_010));
 
     /** node5 has three ways to node1: through node2, through node3, and through node4. Each is slower than the last. */
     private static final Graph THREE_WAYS = new Graph(
@@ -135,6 +145,12 @@ public class Guarantees {
         String last = "the last broadcast among 6 members that are all linked";
         settled.payloads(last).demandAtMost(10, "5");
         settled.overhead(last).demandAtMost(60, "at most 20");
+        ObservedCluster.after(SLOW_MESH, PATIENT, cluster -> {
+                    cluster.broadcast(1, REPAIRED);
+                    cluster.broadcast(6, REPAIRED);
+                })
+                .payloads(last + ", when ids overtake their messages and graftTimeout is 1010 ms")
+                .demandAtMost(10, "5");
     }
 
     /** node4 learns of a crash while an id waits there, and node5 while it waits for the message. */

@@ -144,9 +144,12 @@ public class RepairChecks {
     void aMessageThatWasGivenUpIsAskedForAgain() {
         Member member = new Member(2, 3);
         member.hear(2, iHave(gossip(1)));
-        member.pass(FIRST_WAIT.plus(NEXT_WAIT));
+        boolean wasAsked = !asked(member.pass(FIRST_WAIT.plus(NEXT_WAIT))).isEmpty();
         member.hear(2, iHave(gossip(1)));
-        member.demandActions("G3", Actions.NONE.send(graft(gossip(1)), 2), member.pass(FIRST_WAIT));
+        member.demandActions(
+                wasAsked ? "G3" : "G2.a-holder-is-asked",
+                Actions.NONE.send(graft(gossip(1)), 2),
+                member.pass(FIRST_WAIT));
     }
 
     @Example

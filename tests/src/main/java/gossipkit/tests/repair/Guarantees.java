@@ -54,10 +54,20 @@ public class Guarantees {
         overtake(value(3, 3), OUTDATED);
         takeTurns();
         keepWriting();
-        Store deep = new Store(CONFIG.withDepth(3), "a", "b");
-        deep.write("b", Map.of("ann", value(1, 1)));
-        deep.settle(() -> deep.sync("a", "b"));
-        deep.outdatedKeys(OUTDATED).demandNone();
+        for (String writer : List.of("a", "b")) {
+            List.of("eve", "leo").forEach(key -> writeAfterASync(FLAT, writer, key));
+        }
+        writeAfterASync(CONFIG.withDepth(3), "b", "eve");
+    }
+
+    /** Two equal replicas have compared their hashes. Then one adds a key, and changes one of two. Only a begins syncs. */
+    private static void writeAfterASync(RepairConfig config, String writer, String key) {
+        Store store = new Store(config, "a", "b");
+        List.of("a", "b").forEach(name -> store.write(name, each(value(1, 1), List.of("eve", "leo"))));
+        store.sync("a", "b");
+        store.write(writer, each(value(2, 2), List.of("ann", key)));
+        store.settle(() -> store.sync("a", "b"));
+        store.outdatedKeys(OUTDATED).demandNone();
     }
 
     /** Each replica in turn fetches a write from the next one, and passes it on to the third. */

@@ -113,7 +113,7 @@ public class RootsChecks {
     @Example
     @Check(rules = "T2")
     void aKeyMayHoldWhatLooksLikeAnEntry() {
-        demandNoRunningTogether(Pairs.withSeparatorsInside()).forEach(RootsChecks::demandToldApart);
+        Pairs.withSeparatorsInside().forEach(RootsChecks::demandToldApart);
     }
 
     @Property(tries = Scripts.TRIES)

@@ -115,12 +115,18 @@ public class Guarantees {
         }
     }
 
-    /** Two lives of bob's last about a second, and the third four weeks. Alice hears their last messages. */
+    /**
+     * Two lives of bob's last about a second, and the third four weeks. Alice hears their last messages. In the short
+     * ones he hears carol, whose clock is ahead, so that her numbers are higher than his.
+     */
     @Example
     @Check(rules = {})
     void aMemberIsHeardAfterItsRestart() {
         Inbox inbox = Inbox.withRealDate(CONFIG);
+        inbox.start(BOB);
+        inbox.startAhead(CAROL, 20L * SECOND_MILLIS);
         for (int messages : List.of(5, 200)) {
+            inbox.bringTo(BOB, CAROL, inbox.seal(CAROL, "carol is up"));
             List<Packet> life = seal(inbox, BOB, messages);
             life.subList(messages - 5, messages).forEach(packet -> inbox.bring(BOB, packet));
             inbox.pass(SECOND_MILLIS / 2);
@@ -171,11 +177,14 @@ public class Guarantees {
                 inbox.bring(BOB, packet);
                 List.of(packet, all.get(0), all.get(1)).forEach(old -> inbox.demandNoHarm(MALLORY, old));
             }
-            // Neither another origin nor a leap of the numbers may make alice forget.
+            // Neither another origin, nor a leap of the numbers, nor a late message may make alice forget.
             inbox.bring(CAROL, inbox.seal(CAROL, "node1 is up"));
             for (int leap : List.of(3, window)) {
-                inbox.bring(BOB, seal(inbox, BOB, leap).get(leap - 1));
-                all.subList(window, all.size()).forEach(old -> inbox.demandNoHarm(MALLORY, old));
+                List<Packet> burst = seal(inbox, BOB, leap);
+                for (Packet packet : List.of(burst.get(leap - 1), burst.get(1))) {
+                    inbox.bring(BOB, packet);
+                    all.subList(window, all.size()).forEach(old -> inbox.demandNoHarm(MALLORY, old));
+                }
             }
         }
         repeatLater();

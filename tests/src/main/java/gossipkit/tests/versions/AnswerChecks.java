@@ -75,10 +75,7 @@ public class AnswerChecks {
         Register a = Subject.make(Register.class, "a");
         a.write(NOTHING, ONE);
         demandAnswer("answer to a client that has not seen a:1", NOTHING, a.write(NOTHING, TWO));
-        demandAnswer(
-                "answer to a client that has seen all",
-                upTo("a", 3),
-                a.write(a.read().context(), THREE));
+        demandAnswer("answer to a client that has seen all", upTo("a", 3), a.write(upTo("a", 2), THREE));
     }
 
     @Example

@@ -93,7 +93,7 @@ public class OverwriteChecks {
         Read before = register.read();
         demandRefused("new VersionedRegister(null)", () -> Subject.make(Register.class, (Object) null));
         demandRefused("write(null, 02)", () -> register.write(null, TWO));
-        demandRefused("write({a=1}, null)", () -> register.write(before.context(), null));
+        demandRefused("write({a=1}, null)", () -> register.write(upTo("a", 1), null));
         demandEqual("R1", "read() after the calls with null, as before", before, register.read());
     }
 

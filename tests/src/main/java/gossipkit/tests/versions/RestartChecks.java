@@ -60,8 +60,7 @@ public class RestartChecks {
     @Example
     @Check(rules = {"E1", "A1"})
     void onlyAClientKnowsTheOldEvents() {
-        Register lost = Subject.make(Register.class, "a");
-        Context ann = lost.write(lost.write(NOTHING, ONE), TWO);
+        Context ann = upTo("a", 2);
         Register a = Subject.make(Register.class, "a");
         demandAnswer("answer to a client that has seen {a=2}", upTo("a", 3), a.write(ann, THREE));
         demandContext("E1", "events that a knows", upTo("a", 3), a);

@@ -348,16 +348,18 @@ exercise:
     G2.a-holder-is-asked:
       says: if an announced message has not come after graftTimeout, a holder gets Graft
       hints:
-        - The wait is over, and the Graft did not come as expected. Does each id of an IHave start a timer of
-          graftTimeout, and does handleTimer find that message?
-        - "Look at the timers in the diagram: their delay, and whether two messages share a name or a wait."
+        - The wait is over, and the Graft did not come as expected. Do you read each IHave to its end, and start a
+          timer of graftTimeout for each missing id?
+        - "Look for a return or a break in the loop over the ids (G1). Then look at the timers in the diagram: their
+          delay, and whether two messages share a name or a wait."
         - Keep the holders for each id. When its timer runs out and it is still missing, send one holder Graft.
     G2.next-holder-is-asked:
       says: if the message has not come retryTimeout after a Graft, the next holder gets one
       hints:
         - After the first Graft, the next holder was not asked in time. Do you keep all holders, and start a timer of
           retryTimeout after each Graft?
-        - Look at what a second IHave for the same id stores, and at the delay of the timer that follows a Graft.
+        - Look at whether you read a second IHave to its end, at what it stores, and at the
+          delay of the timer that follows a Graft.
         - After a Graft, remove only that holder and return a ScheduleTimer of settings.retryTimeout().
     G2.one-holder-per-wait:
       says: each wait ends with one Graft, and the next comes one retryTimeout later
@@ -577,12 +579,12 @@ guarantees:
     says: once the tree has formed, a broadcast costs about one payload for each member
     dependsOn: [B3.not-back-to-the-sender, B3.only-to-eager-peers, B3.comes-to-rest, B4.sender-gets-prune,
       B4.sender-becomes-lazy, B5.sender-becomes-lazy, A1.no-payload, G1.no-answer, G1.only-missing-messages,
-      G2.not-after-it-came, F3, F4]
+      G1.first-wait, G2.not-after-it-came, F3, F4]
     hints:
       - Look at the last broadcast of the run. Which of its messages tell the receiver nothing new?
       - A duplicate takes its link out of the tree (B4, B5). A lazy peer gets each id once, and no payload (B3, A1).
-      - Answer a duplicate with Prune, and a Prune with nothing. Send payloads to eager peers only. Empty the waiting
-        ids when you announce them.
+      - Answer a duplicate with Prune, and a Prune with nothing. Send payloads to eager peers only. Announce each id
+        once. Wait the whole graftTimeout before a Graft.
 
 # No classic mistake shows only because another task was skipped.
 needs: {}

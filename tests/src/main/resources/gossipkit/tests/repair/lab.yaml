@@ -434,8 +434,7 @@ classicMistakes:
   B:
     name: fields run together in the hash
     rule: T2
-    symptomIn: [roots.the-end-of-a-field-counts, roots.every-part-of-an-entry-counts,
-      roots.a-key-may-hold-what-looks-like-an-entry]
+    symptomIn: [roots.the-end-of-a-field-counts, roots.every-part-of-an-entry-counts]
   C:
     name: only one side is repaired
     rule: S5

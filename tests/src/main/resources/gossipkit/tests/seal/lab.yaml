@@ -389,17 +389,17 @@ guarantees:
       - Your own class has sealed this message, and it comes for the first time. Why does alice refuse it?
       - Look at the verdict. For FORGED read S2, for REPLAYED read S3 and A3, for STALE read S1 and A2, for TOO_MUCH
         read L1 to L3.
-      - Give each message the next number and the time of now, and verify the bytes that you sign. Remember numbers for
-        each origin, and accept a lower one that is new. Allow maxAge in both directions, in milliseconds. Let tokens
-        come back.
+      - Seal with the next number and the current time. Verify the bytes that you sign. Accept a lower number that is
+        new for its origin. Allow maxAge both ways, in ms. Refill tokens.
   a-member-is-heard-after-its-restart:
     says: a member is heard after its restart
-    dependsOn: [S4]
+    dependsOn: [S3, S4]
     hints:
       - Which number does bob's first message after the restart have, and what does alice say of it?
       - If it is REPLAYED, compare its number with those of his first life (S4). If alice refuses those too, begin with
         them.
-      - Take the first number of each life from clock.millis(), and accept a true message with a higher number.
+      - Take the first number of each life from clock.millis(), and raise it only when you seal.
+        Accept a true message with a higher number.
   no-forged-message-gets-in:
     says: no forged message gets in (authenticity)
     dependsOn: [S2.all-fields, S2.lengths, A1.stranger, A5.forgery, A5.the-origins-key]

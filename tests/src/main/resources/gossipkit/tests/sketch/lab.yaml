@@ -415,7 +415,7 @@ guarantees:
     hints:
       - Does the member that added an item find it? Does it still find it after a merge, and do the others?
       - add and mightContain must use the same positions (F1, F3). filter() must tell every bit (F2), and a merge must
-        clear none (M1). lacking must use the shape and the salt of the digest (D3).
+        clear none (M1). lacking must use the digest's shape and salt (D3).
       - Compute the positions in one method. Combine the bits of two filters with "or", up to the last byte.
   false-positives-are-rare:
     says: false positives are about as rare as requested

@@ -203,8 +203,8 @@ guarantees:
     dependsOn: [E1, V1.write-keeps, V1.delete-keeps, V1.merge-keeps, V2, A1.nothing-unseen]
     hints:
       - Follow the missing value through the run. After which call is it gone, or where does it not arrive?
-      - Only an event that has seen a write may remove its value (V1). Look at write and merge, at the numbers of your
-        events (E1), and at your answers (A1). If the run calls delete or compare (C1), look at these too.
+      - Only an event that has seen a write may remove its value (V1). Look at write, merge, event numbers (E1),
+        answers (A1), and any delete or compare (C1) in the run.
       - Give each write a new number. Remove a value only if seen covers it, or if another replica knows its write and
         does not hold it. Answer with nothing that the client was not shown.
   replaced-values-stay-gone:

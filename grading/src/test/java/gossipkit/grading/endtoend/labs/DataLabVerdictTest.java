@@ -60,6 +60,11 @@ class DataLabVerdictTest {
             sets | its.equals(element) | its.equalsIgnoreCase(element) | no-add-is-lost
             sketch | filter.salt(), | (int) filter.salt(), | added-items-are-found
             sketch | SketchSettings(filter.shape() | SketchSettings(settings.shape() | gossip-keeps-the-count
+            sets | if (other.getValue() > counts | if (other.getValue() < counts.getOrDefault(other.getKey(), 0L)) break; if (other.getValue() > counts | each-call-is-counted-once
+            repair | IntStream.rangeClosed(0, depth) | IntStream.of(0, depth - 1, depth) | every-write-reaches-all-replicas
+            repair | news.forEach(tree::offer); | for (String key : news.keySet()) { if (news.get(key).equals(entries().get(key))) break; tree.offer(key, news.get(key)); } | every-write-reaches-all-replicas
+            seal | .accept(message.number()); | .accept(message.number()); nextNumber = Math.max(nextNumber, message.number()); | a-member-is-heard-after-its-restart
+            seal | accepted = new TreeSet<>(); | accepted = new TreeSet<>() { long latest; public boolean add(Long n) { latest = n; return super.add(n); } public Long last() { return latest; } }; | no-message-gets-in-twice
             """)
     void aBugBreaksTheGuaranteeThatItDefeats(String lab, String before, String after, String name) throws Ungradable {
         CheckCatalogue catalogue = CheckCatalogue.of(Labs.of(lab));

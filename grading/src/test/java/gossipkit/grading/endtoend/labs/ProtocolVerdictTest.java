@@ -77,6 +77,8 @@ class ProtocolVerdictTest {
             rumour | times + 1 < settings    | times + 1 >= settings                       | the-group-falls-quiet
             rumour | pullEvery() == 0        | pullEvery() == 1                            | everybody-hears
             rumour | Pull(held.keySet())     | Pull(held.size() > 64 ? hot() : held())     | the-group-falls-quiet
+            rumour | missing.isEmpty()       | pull.held().size() >= held.size()           | everybody-hears
+            broadcast | settings.graftTimeout() | settings.graftTimeout().withSeconds(0)   | a-broadcast-is-cheap
             quorum | if (payload.size() >    | if (payload.size() == 0 ^ payload.size() >  | honest-broadcasts-are-delivered
             quorum | > 2 * group.faults()    | > Math.max(2, 2 * group.faults())           | honest-broadcasts-are-delivered
             repair | length() == depth       | length() == Math.min(2, depth)              | every-write-reaches-all-replicas
@@ -84,6 +86,18 @@ class ProtocolVerdictTest {
     void aBugThatNeedsOtherSettingsOrInputsBreaksAGuarantee(String lab, String before, String after, String guarantee)
             throws Ungradable {
         assertThat(brokenByEdit(lab, before, after)).contains("guarantee." + guarantee);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"one-id-of-each-announcement, false", "gives-up-for-good, true"})
+    void givingUpIsBlamedOnlyIfTheRunShowsIt(String mutant, boolean blamed) throws Ungradable {
+        List<String> rules = grade("broadcast", mutant, Optional.empty()).failures().stream()
+                .flatMap(check ->
+                        check.message().flatMap(message -> message.failure().rule()).stream())
+                .toList();
+
+        assertThat(rules).isNotEmpty();
+        assertThat(rules.contains("G3")).as("G3 among %s", rules).isEqualTo(blamed);
     }
 
     private List<String> brokenByEdit(String name, String before, String after) throws Ungradable {

@@ -168,7 +168,7 @@ final class ExpectedMember {
                                 same -> new ExpectedSearch(
                                         settings.graftTimeout().toMillis(),
                                         settings.retryTimeout().toMillis()))
-                        .announce(from, now);
+                        .announce(from, ids.size() == 1, now);
             }
         }
         peersClause = clauseFor(from, "G1.links-stay");
@@ -218,8 +218,10 @@ final class ExpectedMember {
             return DROPPED;
         } else if (announcedByStrangers.contains(id)) {
             return AS_A_PEER;
+        } else if (!search.isFirstWait()) {
+            return "G2.next-holder-is-asked";
         }
-        return search.isRepeated() ? "G3" : search.isFirstWait() ? "G2.a-holder-is-asked" : "G2.next-holder-is-asked";
+        return search.isRepeatedAlone() ? "G3" : "G2.a-holder-is-asked";
     }
 
     private boolean isPeer(Address address) {

@@ -23,6 +23,7 @@ final class ExpectedSearch {
     private long mustAskAt = NEVER;
     private Address askedLast;
     private boolean repeated;
+    private boolean announcedAlone;
     private boolean came;
 
     /** It came and was forgotten during a wait, whose timer may still run: when holders are asked is free. */
@@ -33,8 +34,8 @@ final class ExpectedSearch {
         this.retryMillis = retryMillis;
     }
 
-    /** Somebody announces it. */
-    void announce(Address holder, long now) {
+    /** Somebody announces it, alone or among other ids. */
+    void announce(Address holder, boolean alone, long now) {
         anyTime |= came && !isOver(now);
         came = false;
         if (isOver(now)) {
@@ -48,6 +49,7 @@ final class ExpectedSearch {
             // An earlier wait may still be running: whether it ends when nobody is left to be asked is free.
             mayAskAt.add(now + graftMillis);
             mustAskAt = certain ? now + graftMillis : NEVER;
+            announcedAlone = alone;
         }
         if (certain) {
             holders.add(holder);
@@ -93,9 +95,11 @@ final class ExpectedSearch {
         return asked.isEmpty();
     }
 
-    /** Whether it was given up before (G3). */
-    boolean isRepeated() {
-        return repeated;
+    /**
+     * Whether it was asked for, given up, and then announced alone (G3). Among other ids, a class may have overlooked it.
+     */
+    boolean isRepeatedAlone() {
+        return repeated && announcedAlone;
     }
 
     /** When the next holder must be asked, if one must. */

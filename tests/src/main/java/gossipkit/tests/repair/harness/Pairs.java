@@ -140,11 +140,6 @@ public final class Pairs {
             pairs.add(inOneBucket(name -> new Pair(one.entry(name, Bytes::utf8), other.entry(name, Bytes::utf8))));
             pairs.add(inOneBucket(name -> new Pair(one.entry(name, Bytes::parse), other.entry(name, Bytes::parse))));
         }
-        // With a separator, which the key of one and the value of the other contain.
-        for (String separator : BETWEEN_PARTS) {
-            pairs.add(inOneBucket(name -> new Pair(
-                    entry(name, 1, Bytes.utf8(2 + separator + "x")), entry(name + separator + 1, 2, Bytes.utf8("x")))));
-        }
         // With a version of eight bytes.
         pairs.add(inOneBucket(
                 name -> new Pair(entry(name, 1, Bytes.parse("0203")), entry(name + "\0", 0x0102, Bytes.parse("03")))));

@@ -130,15 +130,20 @@ public final class Spread {
         });
     }
 
-    /** Each tick is a pull tick. After its restart, node2 has to ask for a rumour that it has had before. */
+    /**
+     * Each tick is a pull tick. At first the members hold equally many rumours, but different ones. After its restart,
+     * node2 has to ask for what it has had before.
+     */
     public static Spread restart() {
         RumourSettings settings = RumourSettings.defaults().withPullEvery(1);
-        Spread spread = new Spread("2 members, of which node2 restarts and must hear it anew", 2, settings, 0);
+        Spread spread =
+                new Spread("2 members that only pull, of which node2 restarts and must hear all anew", 2, settings, 0);
         return spread.play(() -> {
             spread.publish(1, CAKE);
+            spread.publish(2, RAIN);
             spread.runFor(SILENCE_SECONDS);
             spread.restartProcess(2);
-            spread.deliveries.remove(new RumourAt(spread.cluster.name(2), CAKE));
+            spread.deliveries.retainAll(spread.sinceRestart);
         });
     }
 

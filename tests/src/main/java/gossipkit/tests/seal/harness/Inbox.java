@@ -152,6 +152,11 @@ public final class Inbox {
         admit(neighbour, packet);
     }
 
+    /** A neighbour brings a message to another member than alice. The verdict does not count. */
+    public void bringTo(String member, String neighbour, Packet packet) {
+        gates.get(member).admit(neighbour, packet.message, () -> packet.source);
+    }
+
     private Verdict admit(String neighbour, Packet packet) {
         Verdict verdict = gates.get(Scene.ALICE).admit(neighbour, packet.message, () -> packet.source);
         if (verdict == Verdict.ACCEPTED) {

@@ -17,8 +17,8 @@ public final class Workload {
     /** Four runs for each race. */
     private static final int RANDOM_RUNS = 4 * RACES;
 
-    /** The random runs, and two fixed ones. */
-    public static final int RUNS = RANDOM_RUNS + 2;
+    /** The random runs, and three fixed ones. */
+    public static final int RUNS = RANDOM_RUNS + 3;
 
     private static final List<String> REPLICAS = List.of("a", "b", "c");
     private static final int RANDOM_STEPS = 4;
@@ -61,6 +61,7 @@ public final class Workload {
         return Scripts.of("sets workload", draw -> switch (draw.number() - RANDOM_RUNS) {
             case 0 -> new Workload(true).similarElements();
             case 1 -> new Workload(true).burst();
+            case 2 -> new Workload(false).partlyOutdated();
             default -> new Workload(draw.number() % RANDOM_RUNS >= RANDOM_RUNS / 2).write(draw);
         });
     }
@@ -90,6 +91,25 @@ public final class Workload {
         add("a", MILK);
         step(Action.SEND_STATE, "a", "");
         return steps;
+    }
+
+    /** The last state of b has its news between outdated numbers of a and c. */
+    private List<Step> partlyOutdated() {
+        for (String replica : List.of("a", "c")) {
+            countAndAdd(replica, MILK);
+            tell(replica, "b");
+            countAndAdd(replica, BREAD);
+        }
+        countAndAdd("b", "soup");
+        return steps;
+    }
+
+    /** Increments and decrements differ in number, so that the loss of both shows. */
+    private void countAndAdd(String replica, String element) {
+        step(Action.INCREMENT, replica, "");
+        step(Action.INCREMENT, replica, "");
+        step(Action.DECREMENT, replica, "");
+        add(replica, element);
     }
 
     private List<Step> write(Draw draw) {
