@@ -84,10 +84,15 @@ public final class Scripts {
 
     private static <T> Shrinkable<List<T>> write(
             String name, int number, Function<Draw, List<T>> script, UnaryOperator<T> simpler) {
+        return Shrinkable.unshrinkable(steps(name, number, script, simpler));
+    }
+
+    /** The script that {@link #of} gives to the try with that number. */
+    public static <T> List<T> steps(String name, int number, Function<Draw, List<T>> script, UnaryOperator<T> simpler) {
         @SuppressWarnings("unchecked") // The scripts of one name have steps of one type.
         List<T> steps = (List<T>) WRITTEN.computeIfAbsent(
                 name + " " + number,
                 id -> new Script<>(script.apply(new Draw(number, new SplittableRandom(Subject.seedFor(id)))), simpler));
-        return Shrinkable.unshrinkable(steps);
+        return steps;
     }
 }

@@ -9,6 +9,7 @@ import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.harness.Wording;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +21,23 @@ import java.util.function.Function;
  * @param ahead how far each accusation is above the member's incarnation, as after a restart
  * @param before what happens before each accusation
  */
-record Accusations(int others, Carrier carrier, MemberState state, int ahead, Function<SoloMember, Actions> before) {
+record Accusations(
+        int others,
+        Carrier carrier,
+        MemberState state,
+        int ahead,
+        Function<SoloMember, Actions> before,
+        Arrival arrival) {
 
     private static final Peer ACCUSER = Peer.number(2);
+
+    private enum Arrival {
+        ALONE,
+        BEFORE_OTHER_NEWS,
+        AFTER_OTHER_NEWS,
+        WITH_OLD_ADDRESS,
+        FROM_NEW_ADDRESS
+    }
 
     /** The incarnations at which the member said that it is ALIVE: in the call, and in the period after it. */
     private record Answer(MemberUpdate accusation, List<Long> atOnce, List<Long> later) {
@@ -34,13 +49,16 @@ record Accusations(int others, Carrier carrier, MemberState state, int ahead, Fu
 
     static void demandHigherIncarnations() {
         Function<SoloMember, Actions> nothing = member -> Actions.NONE;
+        Function<SoloMember, Actions> joins = member -> member.bootstrap(List.of(ACCUSER.address()));
         for (MemberState state : List.of(MemberState.SUSPECT, MemberState.DEAD, MemberState.LEFT, MemberState.ALIVE)) {
             for (Carrier carrier : Carrier.values()) {
-                new Accusations(4, carrier, state, 0, nothing).judge(1, 2);
+                new Accusations(4, carrier, state, 0, nothing, Arrival.ALONE).judge(1, 2);
             }
-            new Accusations(4, Carrier.SYNC, state, 1, member -> member.bootstrap(List.of(ACCUSER.address())))
-                    .judge(1, 2);
-            new Accusations(4, Carrier.GOSSIP, state, 1000, nothing).judge(1, 2);
+            for (Arrival arrival : Arrival.values()) {
+                new Accusations(4, Carrier.GOSSIP, state, 0, nothing, arrival).judge(1);
+            }
+            new Accusations(4, Carrier.SYNC, state, 1, joins, Arrival.ALONE).judge(1, 2);
+            new Accusations(4, Carrier.GOSSIP, state, 1000, nothing, Arrival.ALONE).judge(1, 2);
         }
         List<Function<SoloMember, Actions>> pasts = List.of(
                 nothing,
@@ -50,9 +68,10 @@ record Accusations(int others, Carrier carrier, MemberState state, int ahead, Fu
                 member -> member.receive(Peer.number(3), Peer.gossip(ACCUSER.dead(0))),
                 member -> member.updateMetadata("role", "leader"));
         for (int others : List.of(0, 1, 20)) {
-            pasts.forEach(past -> new Accusations(others, Carrier.PING, MemberState.SUSPECT, 0, past).judge(1, 2));
+            pasts.forEach(past ->
+                    new Accusations(others, Carrier.PING, MemberState.SUSPECT, 0, past, Arrival.ALONE).judge(1, 2));
         }
-        new Accusations(4, Carrier.GOSSIP, MemberState.SUSPECT, 0, nothing).judge(3, 4, 6, 17);
+        new Accusations(4, Carrier.GOSSIP, MemberState.SUSPECT, 0, nothing, Arrival.ALONE).judge(3, 4, 6, 17);
     }
 
     /**
@@ -102,7 +121,7 @@ record Accusations(int others, Carrier carrier, MemberState state, int ahead, Fu
     /** Returns the next accusation. An ALIVE claim is one only if it has other content (S4). */
     private MemberUpdate prepare(SoloMember member) {
         Actions.ifWritten(() -> before.apply(member));
-        Peer self = member.self();
+        Peer self = arrival == Arrival.WITH_OLD_ADDRESS ? member.self().moved() : member.self();
         Map<String, String> metadata = state == MemberState.ALIVE
                 ? Map.of("life", "earlier")
                 : member.ownClaim().map(MemberUpdate::metadata).orElse(Map.of());
@@ -110,7 +129,14 @@ record Accusations(int others, Carrier carrier, MemberState state, int ahead, Fu
     }
 
     private Actions deliver(SoloMember member, MemberUpdate... claims) {
-        return member.receive(ACCUSER, carrier.message(member.self(), ACCUSER, claims));
+        List<MemberUpdate> all = new ArrayList<>(List.of(claims));
+        if (arrival == Arrival.BEFORE_OTHER_NEWS || arrival == Arrival.AFTER_OTHER_NEWS) {
+            all.add(
+                    arrival == Arrival.AFTER_OTHER_NEWS ? 0 : all.size(),
+                    Peer.number(3).alive(1));
+        }
+        Peer sender = arrival == Arrival.FROM_NEW_ADDRESS ? ACCUSER.moved() : ACCUSER;
+        return member.receive(sender, carrier.message(member.self(), sender, all.toArray(MemberUpdate[]::new)));
     }
 
     private static List<Long> said(SoloMember member, Actions actions, MemberUpdate accusation) {

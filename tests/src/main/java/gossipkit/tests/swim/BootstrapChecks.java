@@ -91,12 +91,14 @@ public class BootstrapChecks {
         Set<MemberId> deadStrangers = new HashSet<>();
         for (Claim claim : claims) {
             Optional<MemberState> before = member.state(claim.peer());
-            if (before.isEmpty() && !Active.is(claim.state())) {
-                deadStrangers.add(claim.peer().id());
-            }
             // Whether somebody comes back from the dead is asked elsewhere.
             if (before.isEmpty() || Active.is(before.get())) {
                 member.receive(asker, Peer.gossip(claim.update()));
+            }
+            if (before.isEmpty()
+                    && !Active.is(claim.state())
+                    && member.state(claim.peer()).equals(Optional.of(claim.state()))) {
+                deadStrangers.add(claim.peer().id());
             }
         }
         Actions actions = member.receive(asker, asker.syncRequest());

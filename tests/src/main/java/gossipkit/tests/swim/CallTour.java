@@ -57,6 +57,7 @@ final class CallTour {
             call("leave()", member::leave);
             call("a tick after leave()", member::tick);
             everyMessage();
+            new CallTour(member.config(), others.size(), observer).everyChange();
             return Optional.empty();
         } catch (ProtocolCrash crash) {
             return Optional.of(crash);
@@ -73,6 +74,19 @@ final class CallTour {
         call("updateMetadata", () -> member.updateMetadata("role", "leader"));
         call("bootstrap with one seed", () -> member.bootstrap(List.of(SENDER.address())));
         call("a tick", () -> answerPings(member.tick()));
+    }
+
+    /** A member goes from each state to each: at its incarnation, and with new metadata at a new address. */
+    private void everyChange() {
+        member.learns(others);
+        for (MemberState from : MemberState.values()) {
+            for (MemberState to : MemberState.values()) {
+                receive(SENDER, Peer.gossip(UNSTEADY.claim(from, nextIncarnation())));
+                receive(SENDER, Peer.gossip(UNSTEADY.claim(to, incarnation)));
+                receive(SENDER, Peer.gossip(UNSTEADY.claim(from, nextIncarnation())));
+                receive(UNSTEADY.moved(), Peer.gossip(UNSTEADY.moved().claim(to, nextIncarnation())));
+            }
+        }
     }
 
     private void everyMessage() {

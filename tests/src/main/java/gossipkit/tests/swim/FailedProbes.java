@@ -63,6 +63,14 @@ final class FailedProbes {
         new FailedProbes(task, PATIENT.withIndirectProbes(2).withProbeInterval(Duration.ofSeconds(3)), 3, judge)
                 .play(0);
         new FailedProbes(task, PATIENT.withMaxPiggyback(2), 70, judge).play(0);
+        GossipConfig fast = PATIENT.withProbeTimeout(Duration.ofMillis(30)).withProbeInterval(Duration.ofMillis(100));
+        new FailedProbes(task, fast, 3, judge).play(0);
+        for (MemberState state : List.of(MemberState.SUSPECT, MemberState.DEAD, MemberState.LEFT)) {
+            FailedProbes run = new FailedProbes(task, PATIENT, 3, judge);
+            List<Peer> failed = Peer.numbers(10, 17);
+            run.member.among(failed).receive(Peer.number(2), Peer.sync(Peer.claims(failed, state, 0)));
+            run.play(0);
+        }
     }
 
     private void play(int calmPeriods) {

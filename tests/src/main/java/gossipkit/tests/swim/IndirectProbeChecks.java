@@ -19,6 +19,7 @@ import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.history.Histories;
 import gossipkit.tests.swim.history.Move;
 import gossipkit.tests.swim.history.Scene;
+import gossipkit.tests.swim.model.Symptom;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -90,6 +91,7 @@ public class IndirectProbeChecks {
                         probe.hadCandidate() && !probe.askedRelay(),
                         "PingReqs for " + probe.target() + " before it is suspected",
                         "no PingReq to a relay, and " + probe.target() + " " + probe.state()));
+        Histories.demandNo(Symptom.NO_INDIRECT_PROBE);
     }
 
     @Property(tries = 20)

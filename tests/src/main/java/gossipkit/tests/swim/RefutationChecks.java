@@ -23,6 +23,7 @@ import gossipkit.tests.swim.harness.Storm;
 import gossipkit.tests.swim.history.Histories;
 import gossipkit.tests.swim.history.Move;
 import gossipkit.tests.swim.history.Scene;
+import gossipkit.tests.swim.model.Symptom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +99,7 @@ public class RefutationChecks {
     @Check(rules = "S1")
     void everyRefutationHasAHigherIncarnation() {
         Accusations.demandHigherIncarnations();
+        Histories.demandNo(Symptom.LOSING_REFUTATION);
     }
 
     /** The messages that can carry a rumour. */

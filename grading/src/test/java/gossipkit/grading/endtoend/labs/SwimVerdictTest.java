@@ -122,6 +122,20 @@ class SwimVerdictTest {
                                 "!claim.supersedes(held.claim())) {",
                                 "!claim.supersedes(held.claim())) { queue.add(claim);"),
                         "every-crash-is-noticed"),
+                arguments(
+                        new Slip(
+                                "stops relaying at each tick",
+                                "FailureDetector",
+                                "relays.closeSentUntil(lastPeriod);",
+                                "relays.clear();"),
+                        "false-suspicions-are-rare"),
+                arguments(
+                        new Slip(
+                                "drops the whole seconds of a timeout",
+                                "Membership",
+                                "config.probeTimeout()",
+                                "config.probeTimeout().withSeconds(0)"),
+                        "no-running-member-is-declared-dead"),
                 arguments(DEATH_DESPITE_REFUTATION, "no-running-member-is-declared-dead"),
                 arguments(
                         new Slip("forgets the multiplier", "Membership", "config.suspicionMultiplier() * ", ""),
@@ -202,6 +216,21 @@ class SwimVerdictTest {
                                 "GossipProtocol",
                                 renew,
                                 "self.renew(self.claim().incarnation() + 1);"),
+                        "B"),
+                // Only the random histories meet the next two.
+                arguments(
+                        new Slip(
+                                "asks nobody if its fanout is 1",
+                                "FailureDetector",
+                                "config.indirectProbes()",
+                                "config.fanout() == 1 ? 0 : config.indirectProbes()"),
+                        "A"),
+                arguments(
+                        new Slip(
+                                "refutes too low in a long message",
+                                "GossipProtocol",
+                                renew,
+                                "self.renew(updates.size() > 2 ? highest : highest + 1);"),
                         "B"),
                 arguments(new Slip("always allows ten updates", "BroadcastQueue", fill, "taken.size() < 10"), ""),
                 arguments(

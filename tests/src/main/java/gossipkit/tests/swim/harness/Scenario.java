@@ -75,7 +75,8 @@ public enum Scenario {
         return switch (this) {
             case PAUSES, METADATA -> settings.withLatency(Duration.ZERO, Duration.ZERO);
             case SLOW ->
-                settings.withConfig(frugal(2000, 700, 20))
+                settings.withConfig(frugal(2300, 1000, 14))
+                        .withSeed(2) // With this seed, the relay ticks while it waits for the Ack.
                         .withLatency(Duration.ofMillis(260), Duration.ofMillis(320))
                         .withDuplication(0.2);
             case FAST -> settings.withConfig(frugal(400, 100, 50));
@@ -84,8 +85,9 @@ public enum Scenario {
     }
 
     private static GossipConfig frugal(int intervalMillis, int timeoutMillis, int multiplier) {
-        return CONFIG.withProbeTimeout(Duration.ofMillis(timeoutMillis))
+        return CONFIG.withProbeTimeout(Duration.ofMillis(1))
                 .withProbeInterval(Duration.ofMillis(intervalMillis))
+                .withProbeTimeout(Duration.ofMillis(timeoutMillis))
                 .withSuspicionMultiplier(multiplier)
                 .withIndirectProbes(1)
                 .withFanout(2)

@@ -257,8 +257,8 @@ final class ScenarioScripts {
             watched.blame(
                     Harm.NOISE,
                     id(watched.running().get(0)),
-                    when + "sent " + sent + " messages in " + QUIET_SECONDS + " s (a correct solution: "
-                            + 2 * members * Duration.ofSeconds(QUIET_SECONDS).dividedBy(watched.period())
+                    when + "sent " + sent + " messages in " + QUIET_SECONDS + " s (a correct solution: about "
+                            + Duration.ofSeconds(2L * members * QUIET_SECONDS).dividedBy(watched.period())
                             + "; allowed: at most " + messagesMax + ")");
         }
     }

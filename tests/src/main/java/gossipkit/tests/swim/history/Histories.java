@@ -8,8 +8,10 @@ import gossipkit.tests.SharedRuns;
 import gossipkit.tests.swim.harness.Demands;
 import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.model.Clause;
+import gossipkit.tests.swim.model.Symptom;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ArbitrarySupplier;
 
@@ -25,6 +27,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     /** Stands for the check of crashes, in place of a task. */
     private static final int CRASHES = 0;
 
+    private static final String NAME = "swim history";
     private static final int EVENTS_MIN = 6;
     private static final int EVENTS_MAX = 30;
     private static final int EVENTS_OF_LONG_LIFE = 700;
@@ -34,7 +37,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
 
     @Override
     public Arbitrary<List<Move>> get() {
-        return Scripts.of("swim history", Histories::write);
+        return Scripts.of(NAME, Histories::write);
     }
 
     /** The short ones come first, since their failures are easier to read. */
@@ -67,6 +70,13 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     /** R1: as {@link #demandRulesOf}, but it fails only if a call throws. The report then shows the line. */
     public static void demandNoCrash(List<Move> history) {
         demandRulesOf(CRASHES, history);
+    }
+
+    /** Searches all histories. Those that another check has played cost no calls. */
+    public static void demandNo(Symptom symptom) {
+        for (int number = 0; number < COUNT; number++) {
+            demandRulesOf(symptom.task(), Scripts.steps(NAME, number, Histories::write, UnaryOperator.identity()));
+        }
     }
 
     /** Returns the other tasks that the history blames. */

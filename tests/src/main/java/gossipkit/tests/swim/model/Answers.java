@@ -10,10 +10,13 @@ import gossipkit.swim.GossipMessage.Sync;
 import gossipkit.swim.GossipMessage.SyncRequest;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberId;
+import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Referee;
 import gossipkit.tests.swim.harness.Actions;
+import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Wording;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -143,5 +146,26 @@ final class Answers {
 
     private static List<String> receivers(List<Send> sends) {
         return sends.stream().map(send -> Wording.receiver(send.to())).sorted().toList();
+    }
+
+    /**
+     * Classic mistake B. Only a new own claim proves that the call refutes: an old one may come from the queue, and a
+     * copy of a received one from a merge. It must lose against each claim that it could be meant for.
+     */
+    void judgeRaisedIncarnation(Member before, List<MemberUpdate> claims, Call call) {
+        MemberUpdate lowest = claims.stream()
+                .filter(claim -> view.isSelf(claim.id()))
+                .min(Comparator.comparingLong(MemberUpdate::incarnation))
+                .orElseThrow();
+        call.actions().claimsAbout(new Peer(before.id(), before.address())).stream()
+                .filter(said -> said.state() == MemberState.ALIVE && !claims.contains(said))
+                .map(MemberUpdate::incarnation)
+                .max(Comparator.naturalOrder())
+                .filter(said -> said > before.incarnation() && said <= lowest.incarnation())
+                .ifPresent(said -> Symptom.LOSING_REFUTATION.note(
+                        referee,
+                        Clause.S1_ONE_ABOVE_THE_CLAIM,
+                        before.id() + " ALIVE@" + view.self().incarnation() + " to refute " + Wording.of(lowest),
+                        before.id() + " ALIVE@" + said + ", which does not win over that claim"));
     }
 }

@@ -188,6 +188,9 @@ public final class Model {
         Map<MemberId, Optional<Member>> before = new HashMap<>();
         claims.forEach(claim -> before.put(claim.id(), view.get(claim.id())));
         boolean refuting = beliefs.merge(claims, call.now());
+        if (refuting && !view.hasLeft()) {
+            answers.judgeRaisedIncarnation(self, claims, call);
+        }
         if (view.hasLeft()) {
             view.follow(call.view());
         }
@@ -254,6 +257,7 @@ public final class Model {
     }
 
     private Sends sends(Call call, boolean renewed) {
+        probes.noteRequests(call);
         return new Sends(call, renewed, config, view, referee);
     }
 

@@ -20,6 +20,8 @@ final class Probe {
     boolean answered;
     boolean answeredAfterTimeout;
     boolean answeredLate;
+    boolean owedSeveralRequests;
+    boolean sawRequest;
 
     /** The last Ack that had its seq or its target, but not both. */
     Optional<Ack> invalidAck = Optional.empty();

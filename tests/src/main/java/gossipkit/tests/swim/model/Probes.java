@@ -42,6 +42,11 @@ final class Probes {
         probes.put(seq, new Probe(seq, target, call.now()));
     }
 
+    /** Even a wrong PingReq, in any call, is an attempt at an indirect probe. */
+    void noteRequests(Call call) {
+        probes.values().forEach(probe -> probe.sawRequest |= call.actions().count(PingReq.class) > 0);
+    }
+
     void acknowledged(Ack ack, Call call) {
         probes.forEach((seq, probe) -> {
             boolean fromTarget = probe.target.id().equals(ack.from());
@@ -97,10 +102,13 @@ final class Probes {
                         .since("a valid Ack has answered " + probe);
             } else if (hasEnded(probe, call)) {
                 probe.timeoutHandled = true;
+                judgeSuspicionWithoutRelays(probe);
                 return Optional.empty();
             } else if (isTimedOut(probe, call)
                     && call.actions().sends(PingReq.class).isEmpty()) {
                 probe.timeoutHandled = true;
+                probe.owedSeveralRequests = needsSeveralRelays(probe);
+                judgeSuspicionWithoutRelays(probe);
                 broken = Clause.P4_RELAYS_ARE_ASKED.since("at probeTimeout the member has to send PingReqs, and wait");
             } else if (!explained) {
                 broken = Clause.P5_NOT_TOO_EARLY.since(
@@ -109,6 +117,21 @@ final class Probes {
             explained = true;
         }
         return Optional.of(broken);
+    }
+
+    /** Where only one is due, one relay too few would look like no indirect probe. */
+    private boolean needsSeveralRelays(Probe probe) {
+        return config.indirectProbes() > 1 && probe.relayCandidatesIn(view).size() > 1;
+    }
+
+    private void judgeSuspicionWithoutRelays(Probe probe) {
+        if (probe.owedSeveralRequests && !probe.sawRequest) {
+            Symptom.NO_INDIRECT_PROBE.note(
+                    referee,
+                    Clause.P4_RELAYS_ARE_ASKED,
+                    "PingReqs for " + probe.target.id() + " before it is suspected",
+                    "no PingReq since " + probe + ", and " + probe.target.id() + " SUSPECT");
+        }
     }
 
     /** Why a probe of that member may not make it SUSPECT, if the member has changed since the Ping. */
@@ -166,6 +189,7 @@ final class Probes {
             if (isTimedOut(probe, call)) {
                 probe.timeoutHandled = true;
                 if (open && !probe.relayCandidatesIn(view).isEmpty()) {
+                    probe.owedSeveralRequests = needsSeveralRelays(probe);
                     blame(probe, Clause.P4_RELAYS_ARE_ASKED, requests.expected(probe), "no PingReq");
                 } else if (alive.isPresent()) {
                     view.isOverdue(probe.target.id(), MemberState.SUSPECT);
