@@ -11,6 +11,7 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.RandomDistribution;
 import net.jqwik.api.Shrinkable;
+import org.apiguardian.api.API;
 
 /**
  * Lists of steps that a lab writes with plain code. jqwik leaves them as they are, and the {@link Minimiser} drops
@@ -88,6 +89,7 @@ public final class Scripts {
     }
 
     /** The script that {@link #of} gives to the try with that number. */
+    @API(status = API.Status.INTERNAL)
     public static <T> List<T> steps(String name, int number, Function<Draw, List<T>> script, UnaryOperator<T> simpler) {
         @SuppressWarnings("unchecked") // The scripts of one name have steps of one type.
         List<T> steps = (List<T>) WRITTEN.computeIfAbsent(

@@ -5,7 +5,7 @@ import gossipkit.sim.BudgetExhausted;
 import gossipkit.sim.CausalChain;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +27,7 @@ public final class PendingTimers {
 
     private final PriorityQueue<Timer> pending =
             new PriorityQueue<>(Comparator.comparing(Timer::due).thenComparing(Timer::number));
-    private final Map<Timer, CausalChain> chains = new HashMap<>();
+    private final Map<Timer, CausalChain> chains = new IdentityHashMap<>();
     private final Supplier<CausalChain.Limits> limits;
     private Optional<CausalChain> running = Optional.empty();
     private long numbers;

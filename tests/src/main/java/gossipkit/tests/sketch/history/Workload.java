@@ -130,6 +130,19 @@ public record Workload(long salt) {
         demandNearEstimates(12, List.of(0, 16));
         demandNearEstimates(16, List.of(16));
         List.of(4, 5, 6, 10, 16).forEach(this::demandNearLargeEstimate);
+        demandRanksCount();
+    }
+
+    /** While a register is empty, wrong ranks from {@code add} may not show. So few registers give only a rough estimate. */
+    private void demandRanksCount() {
+        int count = 300;
+        Sketch sketch =
+                Transcript.begin(settings().withShape(TINY).withPrecision(4)).sketch("a");
+        items("item", count).forEach(sketch::add);
+        Measurement estimate = Measurement.of(
+                "a sketch with 16 registers got " + count + " different items. Its estimate", sketch.estimate());
+        estimate.demandAtLeast(count / 3, "roughly " + count);
+        estimate.demandAtMost(count * 3, "roughly " + count);
     }
 
     /**

@@ -44,7 +44,9 @@ final class Probes {
 
     /** Even a wrong PingReq, in any call, is an attempt at an indirect probe. */
     void noteRequests(Call call) {
-        probes.values().forEach(probe -> probe.sawRequest |= call.actions().count(PingReq.class) > 0);
+        if (!probes.isEmpty() && call.actions().count(PingReq.class) > 0) {
+            probes.values().forEach(probe -> probe.sawRequest = true);
+        }
     }
 
     void acknowledged(Ack ack, Call call) {
@@ -68,6 +70,12 @@ final class Probes {
                 .findFirst()
                 .map(probe -> "probe: timeout " + ViewText.time(probe.start.plus(config.probeTimeout())) + ", end "
                         + ViewText.time(probe.start.plus(config.probeInterval())));
+    }
+
+    /** Whether that member has missed a direct Ack in this period, which may explain a wrong suspicion. */
+    boolean lacksDirectAck(MemberId id) {
+        return probes.values().stream()
+                .anyMatch(probe -> probe.target.id().equals(id) && (!probe.answered || probe.answeredAfterTimeout));
     }
 
     boolean isProbing(MemberId id) {

@@ -23,7 +23,7 @@ record TimeoutBlame(GossipConfig config, View view, Probes probes, SuspicionTime
         MemberId id = step.id();
         if (step.isFound(MemberState.SUSPECT)) {
             return probes.suspected(id, call)
-                    .map(reason -> relayed.contains(id) && reason.clause() == Clause.P5_ONLY_AFTER_FAILED_PROBE
+                    .map(reason -> relayed.contains(id)
                             ? Clause.P7_RELAY_DOES_NOT_PROBE.since(
                                     "a Ping that the member has only relayed is no reason to suspect")
                             : reason);
