@@ -11,7 +11,6 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.RandomDistribution;
 import net.jqwik.api.Shrinkable;
-import org.apiguardian.api.API;
 
 /**
  * Lists of steps that a lab writes with plain code. jqwik leaves them as they are, and the {@link Minimiser} drops
@@ -85,16 +84,10 @@ public final class Scripts {
 
     private static <T> Shrinkable<List<T>> write(
             String name, int number, Function<Draw, List<T>> script, UnaryOperator<T> simpler) {
-        return Shrinkable.unshrinkable(steps(name, number, script, simpler));
-    }
-
-    /** The script that {@link #of} gives to the try with that number. */
-    @API(status = API.Status.INTERNAL)
-    public static <T> List<T> steps(String name, int number, Function<Draw, List<T>> script, UnaryOperator<T> simpler) {
         @SuppressWarnings("unchecked") // The scripts of one name have steps of one type.
         List<T> steps = (List<T>) WRITTEN.computeIfAbsent(
                 name + " " + number,
                 id -> new Script<>(script.apply(new Draw(number, new SplittableRandom(Subject.seedFor(id)))), simpler));
-        return steps;
+        return Shrinkable.unshrinkable(steps);
     }
 }

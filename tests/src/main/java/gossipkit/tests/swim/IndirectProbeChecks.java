@@ -91,7 +91,12 @@ public class IndirectProbeChecks {
                         probe.hadCandidate() && !probe.askedRelay(),
                         "PingReqs for " + probe.target() + " before it is suspected",
                         "no PingReq to a relay, and " + probe.target() + " " + probe.state()));
-        Histories.demandNo(Symptom.NO_INDIRECT_PROBE);
+    }
+
+    @Property(tries = Histories.COUNT)
+    @Check(rules = "P4")
+    void noHistorySkipsTheRelays(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.demandNo(Symptom.NO_INDIRECT_PROBE, history);
     }
 
     @Property(tries = 20)

@@ -99,7 +99,12 @@ public class RefutationChecks {
     @Check(rules = "S1")
     void everyRefutationHasAHigherIncarnation() {
         Accusations.demandHigherIncarnations();
-        Histories.demandNo(Symptom.LOSING_REFUTATION);
+    }
+
+    @Property(tries = Histories.COUNT)
+    @Check(rules = "S1")
+    void noHistoryHasALosingRefutation(@ForAll(supplier = Histories.class) List<Move> history) {
+        Histories.demandNo(Symptom.LOSING_REFUTATION, history);
     }
 
     /** The messages that can carry a rumour. */

@@ -1600,11 +1600,13 @@ classicMistakes:
   A:
     name: no indirect probe
     rule: P4
-    symptomIn: [indirect_probe.silence-asks-the-relays, indirect_probe.nobody-is-suspected-without-relays]
+    symptomIn: [indirect_probe.silence-asks-the-relays, indirect_probe.nobody-is-suspected-without-relays,
+      indirect_probe.no-history-skips-the-relays]
   B:
     name: a refutation without a higher incarnation
     rule: S1
-    symptomIn: [refutation.suspicion-of-oneself-is-refuted, refutation.every-refutation-has-a-higher-incarnation]
+    symptomIn: [refutation.suspicion-of-oneself-is-refuted, refutation.every-refutation-has-a-higher-incarnation,
+      refutation.no-history-has-a-losing-refutation]
   C:
     name: no SUSPECT state
     rule: T1

@@ -18,6 +18,7 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.GradeHeader;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
+import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
@@ -90,6 +91,9 @@ class ClassicFormsTest {
         subject.budget().renew();
         SuiteResult result =
                 new Suite(catalogue, SuiteSettings.outcomesOnly()).run(subject, seed, checks, Progress.NONE);
+        assertThat(result.checks())
+                .as("checks that a flood has kept from running")
+                .noneMatch(check -> check.outcome() == Outcome.NOT_RUN);
         GradeHeader header =
                 new GradeHeader(KitVersion.text(), lab, subject.name(), OptionalLong.of(seed), subject.isolation());
         List<ItemReport> items = Rubric.items(lab, result.checks(), Optional.empty());

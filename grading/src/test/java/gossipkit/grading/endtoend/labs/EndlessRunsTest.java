@@ -71,7 +71,7 @@ class EndlessRunsTest {
                 swimTimer("", "ZERO", 1, TIMERS),
                 swimTimer("suspicion", "ofNanos(1)", 1, TIMERS),
                 swimTimer("suspicion", "ofMillis(1)", 1, TIMERS),
-                swimTimer("suspicion", "ofMillis(10)", 1, "its suspicion is over"),
+                swimTimer("suspicion", "ofMillis(50)", 1, "its suspicion is over"),
                 swimTimer("suspicion", "ZERO", 2, GROWTH),
                 swimTimer("suspicion", "ofMillis(500)", 2, GROWTH),
                 swimEcho("Ack", 1, ANSWERS),

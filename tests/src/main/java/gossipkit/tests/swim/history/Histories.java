@@ -11,7 +11,6 @@ import gossipkit.tests.swim.model.Clause;
 import gossipkit.tests.swim.model.Symptom;
 import java.util.List;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ArbitrarySupplier;
 
@@ -27,7 +26,6 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     /** Stands for the check of crashes, in place of a task. */
     private static final int CRASHES = 0;
 
-    private static final String NAME = "swim history";
     private static final int EVENTS_MIN = 6;
     private static final int EVENTS_MAX = 30;
     private static final int EVENTS_OF_LONG_LIFE = 700;
@@ -37,7 +35,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
 
     @Override
     public Arbitrary<List<Move>> get() {
-        return Scripts.of(NAME, Histories::write);
+        return Scripts.of("swim history", Histories::write);
     }
 
     /** The short ones come first, since their failures are easier to read. */
@@ -72,11 +70,9 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
         demandRulesOf(CRASHES, history);
     }
 
-    /** Searches all histories. Those that another check has played cost no calls. */
-    public static void demandNo(Symptom symptom) {
-        for (int number = 0; number < COUNT; number++) {
-            demandRulesOf(symptom.task(), Scripts.steps(NAME, number, Histories::write, UnaryOperator.identity()));
-        }
+    /** Fails only for that classic mistake. A history that another check has played costs no calls. */
+    public static void demandNo(Symptom symptom, List<Move> history) {
+        demandRulesOf(symptom.task(), history);
     }
 
     /** Returns the other tasks that the history blames. */

@@ -262,7 +262,9 @@ public final class Model {
 
     private Sends sends(Call call, boolean renewed) {
         probes.noteRequests(call);
-        return new Sends(call, renewed, config, view, referee);
+        Sends sends = new Sends(call, renewed, config, view, referee);
+        sends.judgeFlood();
+        return sends;
     }
 
     /** A tick or a timer after {@code leave}. */

@@ -29,6 +29,8 @@ import java.util.function.Function;
 /** The messages of one call. Each rule takes those that it explains; what nobody takes should not have been sent. */
 final class Sends {
 
+    private static final int REPEATS_MAX = 100;
+
     private record Copy(Address to, MemberId about) {}
 
     private final GossipConfig config;
@@ -53,6 +55,19 @@ final class Sends {
 
     List<Send> all() {
         return all;
+    }
+
+    /** G5: a flood ends the run, because judging each of its messages would use up the time of all checks. */
+    void judgeFlood() {
+        if (all.size() > REPEATS_MAX) {
+            long receivers = all.stream().map(Send::to).distinct().count();
+            if (all.size() - receivers > REPEATS_MAX) {
+                Clause.G5_ONE_MESSAGE_PER_ADDRESS.stop(
+                        referee,
+                        "at most one message to each address from this call",
+                        all.size() + " messages to " + receivers + (receivers == 1 ? " address" : " addresses"));
+            }
+        }
     }
 
     /** Removes and returns the messages of that kind. */

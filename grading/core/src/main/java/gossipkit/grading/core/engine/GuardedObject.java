@@ -149,6 +149,8 @@ final class GuardedObject implements InvocationHandler {
     static <T> T guarded(Call<T> call, Supplier<String> name, Budget budget) {
         T result = null;
         Throwable thrown = null;
+        // All threads share the count of steps, so an abandoned run would spoil that of later checks.
+        WorkerThread.requireNotAbandoned();
         calls++;
         Steps.begin();
         try {
@@ -156,6 +158,7 @@ final class GuardedObject implements InvocationHandler {
         } catch (Throwable e) {
             thrown = e;
         }
+        WorkerThread.requireNotAbandoned();
         budget.spendSteps(Steps.end());
         if (thrown instanceof ForbiddenCall forbidden) {
             throw stop(forbidden);
