@@ -54,10 +54,21 @@ public class Guarantees {
         overtake(value(3, 3), OUTDATED);
         takeTurns();
         keepWriting();
+        writeAtTheEdges();
         for (String writer : List.of("a", "b")) {
             List.of("eve", "leo").forEach(key -> writeAfterASync(FLAT, writer, key));
         }
         writeAfterASync(CONFIG.withDepth(3), "b", "eve");
+    }
+
+    /** These keys lie in the first and the last bucket. Each is the only difference, so no other one leads a sync to it. */
+    private static void writeAtTheEdges() {
+        Store store = new Store(CONFIG, "a", "b");
+        for (String key : List.of("key489", "key204")) {
+            store.write("a", Map.of(key, value(1, 1)));
+            store.settle(() -> store.sync("a", "b"));
+            store.outdatedKeys(OUTDATED).demandNone();
+        }
     }
 
     /** Two equal replicas have compared their hashes. Then one adds a key, and changes one of two. Only a begins syncs. */
