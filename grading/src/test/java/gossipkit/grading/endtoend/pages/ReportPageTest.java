@@ -73,7 +73,7 @@ class ReportPageTest {
         browser.all(".folded > details:not([open]) > summary").forEach(WebElement::click);
         List<WebElement> checks = browser.all(".folded > details");
 
-        assertThat(checks).hasSize(6);
+        assertThat(checks).hasSize(8);
         for (WebElement check : checks) {
             assertThat(check.getText())
                     .containsPattern(
