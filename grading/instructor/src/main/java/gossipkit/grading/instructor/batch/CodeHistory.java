@@ -60,7 +60,7 @@ final class CodeHistory {
         return Optional.empty();
     }
 
-    /** Those of the branches' last commits that no other one supersedes: one for each code, in the same order. */
+    /** The branches' last commits, less the superseded ones: one for each code, in the same order. */
     List<Commit> latestOf(List<Commit> tips) throws IOException {
         Map<String, Commit> latest = new LinkedHashMap<>();
         for (Commit tip : tips) {
