@@ -8,7 +8,9 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
@@ -21,6 +23,9 @@ final class ReferenceTwin {
 
     private final List<Call> calls;
     private final Set<Integer> runEnds = new TreeSet<>();
+
+    /** Each record that the mutant answered and the reference did not, with the number of its call. */
+    private final Map<Object, Integer> ownAnswers = new HashMap<>();
 
     /** @param name the first argument of its constructor */
     private record Twin(String name, InvocationHandler object) {}
@@ -78,9 +83,21 @@ final class ReferenceTwin {
             Object found = mutant.invoke(proxy, method, values);
             boolean query = method.getParameterCount() == 0 && !COMMANDS_WITHOUT_ARGUMENTS.contains(method.getName());
             boolean same = String.valueOf(answer).equals(String.valueOf(found));
+            Stream.ofNullable(values).flatMap(Stream::of).forEach(this::continueRunOf);
+            if (!same && found instanceof Record) {
+                ownAnswers.put(found, calls.size());
+            }
             calls.add(new Call(twin, method.getName(), query, answer, same));
             return found;
         };
+    }
+
+    /** A new object that is handed an earlier answer, such as a state to merge, belongs to that answer's run. */
+    private void continueRunOf(Object argument) {
+        Integer origin = ownAnswers.get(argument);
+        if (origin != null) {
+            runEnds.removeIf(end -> end > origin);
+        }
     }
 
     /** An object's random stream grows from the first number that it draws. */
