@@ -40,10 +40,13 @@ final class LastRun {
             if (earlier.isAnonymous()) {
                 kept.inherit("anonymous", "true");
             }
-            if (earlier.keptNoOptions()) {
+            boolean keptNoOptions = earlier.keptNoOptions();
+            if (keptNoOptions) {
                 inheritOptions(earlier);
             }
-            return Optional.of(earlier.marks());
+            MarkRecord last = earlier.marks();
+            hadUnsavedTables = keptNoOptions && last.marks().stream().anyMatch(RecordedMark::differsFromScore);
+            return Optional.of(last);
         } catch (UsageError e) {
             kept.warn("the last run's marks cannot be read, so changes are not listed: " + e.getMessage());
             return Optional.empty();
@@ -56,7 +59,6 @@ final class LastRun {
         if (ActiveCourse.folder().isEmpty() && earlier.suggestCourse()) {
             kept.warn("the last run seems to have had --course, and this one has not: give it again");
         }
-        hadUnsavedTables = earlier.marks().marks().stream().anyMatch(RecordedMark::differsFromScore);
     }
 
     /** Saves migrated marks before this run replaces the tables that they come from. */

@@ -25,9 +25,12 @@ import java.util.stream.Stream;
 /** What the tables and reports of a results folder tell about a run that left no {@link MarkRecord}. */
 public final class EarlierResults {
 
+    private static final JsonMapper JSON = new JsonMapper();
+
     private final Path out;
     private final Lab lab;
     private final List<List<String>> grades;
+    private final JsonNode cohort;
 
     /** The first report. All have the same settings. */
     private final JsonNode report;
@@ -38,11 +41,12 @@ public final class EarlierResults {
         this.lab = lab;
         Path table = out.resolve("grades.csv");
         this.grades = Files.exists(table) ? Table.cellsOf(table, "name", "score", "folder") : List.of();
+        this.cohort = json("class.json");
         this.report = grades.stream()
                 .map(this::reportOf)
                 .filter(JsonNode::isObject)
                 .findFirst()
-                .orElseGet(() -> json("class.json"));
+                .orElse(cohort);
     }
 
     /** Whether the folder has marks, and they are not known to be of another lab. */
@@ -59,14 +63,14 @@ public final class EarlierResults {
 
     /** Whether the cohort report hides the names. */
     public boolean isAnonymous() {
-        return json("class.json").path("anonymous").asBoolean();
+        return cohort.path("anonymous").asBoolean();
     }
 
     /** The seed of the code's grades, or {@code hidden}. */
     public Optional<String> seed() {
-        return Optional.of(json("class.json"))
+        return Optional.of(cohort)
                 .filter(JsonNode::isObject)
-                .map(cohort -> cohort.path("seed").asText("hidden"));
+                .map(found -> found.path("seed").asText("hidden"));
     }
 
     /** Whether the reports have a course's name or deadline, or other points or another pass mark than the lab. */
@@ -129,7 +133,7 @@ public final class EarlierResults {
 
     private JsonNode json(String file) {
         try {
-            return new JsonMapper().readTree(out.resolve(file).toFile());
+            return JSON.readTree(out.resolve(file).toFile());
         } catch (IOException | InvalidPathException missingOrDamaged) {
             // Reports only add detail to the tables, and the batch is about to replace them.
             return MissingNode.getInstance();
