@@ -1,5 +1,5 @@
-@import gossipkit.grading.instructor.classroom.AlikeSources
-@import gossipkit.grading.instructor.classroom.ClassPage
+@import gossipkit.grading.instructor.cohort.AlikeSources
+@import gossipkit.grading.instructor.cohort.ClassPage
 
 @param ClassPage page
 !{var alike = page.report().alike();}

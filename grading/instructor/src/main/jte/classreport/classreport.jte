@@ -1,5 +1,5 @@
 @import gossipkit.grading.core.engine.Fingerprint
-@import gossipkit.grading.instructor.classroom.ClassPage
+@import gossipkit.grading.instructor.cohort.ClassPage
 
 @param ClassPage page
 

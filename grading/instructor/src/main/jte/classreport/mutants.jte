@@ -1,5 +1,5 @@
-@import gossipkit.grading.instructor.classroom.ClassPage
-@import gossipkit.grading.instructor.classroom.Likeness
+@import gossipkit.grading.instructor.cohort.ClassPage
+@import gossipkit.grading.instructor.cohort.Likeness
 
 @param ClassPage page
 

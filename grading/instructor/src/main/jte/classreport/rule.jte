@@ -1,5 +1,5 @@
-@import gossipkit.grading.instructor.classroom.ClassPage
-@import gossipkit.grading.instructor.classroom.RuleStanding
+@import gossipkit.grading.instructor.cohort.ClassPage
+@import gossipkit.grading.instructor.cohort.RuleStanding
 @import gossipkit.grading.report.html.Tone
 
 @param RuleStanding one

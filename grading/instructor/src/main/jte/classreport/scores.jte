@@ -1,5 +1,5 @@
-@import gossipkit.grading.instructor.classroom.ClassPage
-@import gossipkit.grading.instructor.classroom.Spread
+@import gossipkit.grading.instructor.cohort.ClassPage
+@import gossipkit.grading.instructor.cohort.Spread
 
 @param ClassPage page
 !{var scores = page.report().scores();}

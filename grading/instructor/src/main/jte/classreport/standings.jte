@@ -1,5 +1,5 @@
-@import gossipkit.grading.instructor.classroom.ClassPage
-@import gossipkit.grading.instructor.classroom.ItemStanding
+@import gossipkit.grading.instructor.cohort.ClassPage
+@import gossipkit.grading.instructor.cohort.ItemStanding
 @import java.util.List
 
 @param ClassPage page

@@ -1,5 +1,5 @@
-@import gossipkit.grading.instructor.classroom.ClassPage
-@import gossipkit.grading.instructor.classroom.ClassReport.Row
+@import gossipkit.grading.instructor.cohort.ClassPage
+@import gossipkit.grading.instructor.cohort.ClassReport.Row
 
 @param ClassPage page
 @param Row row

@@ -1,4 +1,4 @@
-@import gossipkit.grading.instructor.classroom.ClassPage
+@import gossipkit.grading.instructor.cohort.ClassPage
 
 @param ClassPage page
 

@@ -1,6 +1,6 @@
 @import gossipkit.grading.core.base.KitVersion
 @import gossipkit.grading.core.base.Verdict
-@import gossipkit.grading.instructor.classroom.ClassPage
+@import gossipkit.grading.instructor.cohort.ClassPage
 @import gossipkit.grading.instructor.exam.TestsClassReport
 @import gossipkit.grading.report.html.Tone
 

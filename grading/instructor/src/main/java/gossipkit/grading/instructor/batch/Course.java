@@ -1,8 +1,8 @@
 package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.submission.SubjectSources;
-import gossipkit.grading.instructor.classroom.Comments;
 import gossipkit.grading.instructor.classroom.Gradebook;
+import gossipkit.grading.instructor.cohort.Comments;
 import java.util.List;
 
 /**

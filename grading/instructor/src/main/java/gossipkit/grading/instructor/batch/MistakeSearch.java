@@ -9,7 +9,7 @@ import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.submission.KnownMutant;
-import gossipkit.grading.instructor.classroom.Likeness;
+import gossipkit.grading.instructor.cohort.Likeness;
 import gossipkit.grading.instructor.mutation.FailureRecord;
 import gossipkit.grading.instructor.mutation.MutantRun;
 import java.nio.file.Path;

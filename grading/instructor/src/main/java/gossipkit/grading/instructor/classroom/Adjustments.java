@@ -121,7 +121,7 @@ public final class Adjustments {
             if (names.contains(column.name())
                     && hasOldColumns
                     && (filled.isEmpty() || filled.stream().anyMatch(wasValid))) {
-                notes.put(column.name(), Entry.printable(table.header().get(index)));
+                notes.put(column.name(), MarkSheet.printable(table.header().get(index)));
             }
         }
         return notes;
@@ -173,7 +173,7 @@ public final class Adjustments {
         table.header().stream()
                 .filter(header -> !header.isEmpty() && !isAmong(header, others))
                 .forEach(header -> warnings.accept(
-                        table.source() + ": the column \"" + Entry.printable(header) + "\" is ignored"));
+                        table.source() + ": the column \"" + MarkSheet.printable(header) + "\" is ignored"));
         List<Column> columns = Stream.concat(Stream.of(POINTS), others.stream())
                 .filter(column -> table.indexOf(column) >= 0 && !notes.contains(column.name()))
                 .toList();

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.classroom;
 
+import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.instructor.classroom.Gradebook.Problem;
@@ -26,6 +27,8 @@ public record MarkSheet(
         Map<String, List<Author>> authors,
         Optional<String> passes) {
 
+    private static final int NAME_CHARS_MAX = 200;
+
     /**
      * One author of a submission.
      *
@@ -40,7 +43,7 @@ public record MarkSheet(
         List<Problem> failed = new ArrayList<>();
         Map<String, List<Author>> authors = new HashMap<>();
         for (LearnerResult result : results) {
-            String name = Entry.printable(roster.labelOf(result.learner()));
+            String name = printable(roster.labelOf(result.learner()));
             Optional<Points> points = result.writtenMark().map(Mark::points);
             if (points.equals(Optional.of(Points.ZERO))) {
                 zeros.add(new Problem(name, result.remark()));
@@ -49,7 +52,7 @@ public record MarkSheet(
                     .filter(mark -> mark.failsDespite(passMark))
                     .ifPresent(mark -> failed.add(new Problem(name, mark.remark())));
             for (Submission submission : result.submissions()) {
-                String own = Entry.printable(submission.name());
+                String own = printable(submission.name());
                 authors.computeIfAbsent(own, first -> new ArrayList<>())
                         .add(new Author(roster.format().isPresent() ? name : own, result.mark(), result.isWritten()));
             }
@@ -66,24 +69,9 @@ public record MarkSheet(
                 : Optional.of(marks.stream().filter(Mark::passed).count() + " of " + marks.size() + " passed");
     }
 
-    /** This sheet without names. Both lists have the same submissions in the same order. */
-    MarkSheet anonymous(List<Entry> named, List<Entry> numbered) {
-        Map<String, List<Author>> hidden = new HashMap<>();
-        for (int index = 0; index < named.size(); index++) {
-            String number = numbered.get(index).name();
-            hidden.put(
-                    number,
-                    authorsOf(named.get(index).name()).stream()
-                            .map(author -> new Author(number, author.mark, author.written))
-                            .toList());
-        }
-        MarkSheet ofGrades = of(numbered);
-        return new MarkSheet(ofGrades.problems, ofGrades.zeros, List.of(), hidden, passes);
-    }
-
     /** The final marks of a submission's authors, in words; empty if they are just its score. */
     public String marksOf(String submission) {
-        List<Author> all = authorsOf(Entry.printable(submission));
+        List<Author> all = authorsOf(printable(submission));
         if (all.stream()
                 .allMatch(author ->
                         author.written && author.mark.orElseThrow().account().isEmpty())) {
@@ -96,28 +84,13 @@ public record MarkSheet(
                 .collect(Collectors.joining(", "));
     }
 
-    /** The sheet that follows from the grades alone, for a report that must not name learners. */
-    static MarkSheet of(List<Entry> entries) {
-        return new MarkSheet(
-                entries.stream()
-                        .filter(entry -> !entry.counts())
-                        .map(MarkSheet::problem)
-                        .toList(),
-                entries.stream()
-                        .filter(entry -> entry.counts() && entry.score().equals(Points.ZERO))
-                        .map(MarkSheet::problem)
-                        .toList(),
-                List.of(),
-                Map.of(),
-                Optional.empty());
-    }
-
-    private static Problem problem(Entry entry) {
-        return new Problem(entry.name(), entry.isGraded() ? "the checks give no points" : entry.whyNoGrade());
-    }
-
     /** Empty if the roster does not say whose that submission is. */
     public List<Author> authorsOf(String submission) {
         return authors.getOrDefault(submission, List.of());
+    }
+
+    /** A name as the cohort report shows it: in one line, and safe to print. */
+    public static String printable(String name) {
+        return Harmless.line(name, NAME_CHARS_MAX);
     }
 }

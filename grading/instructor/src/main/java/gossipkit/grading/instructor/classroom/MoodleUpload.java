@@ -79,7 +79,8 @@ record MoodleUpload(Worksheet worksheet, ImportFile file, List<LearnerResult> re
                             "Participant_" + number + "_assignsubmission_file/" + report.getFileName(), report));
                 }
             } else if (!files.isEmpty()) {
-                leftOut.accept("No report for " + Entry.printable(submission.name()) + ": " + obstacle.get() + ".\n");
+                leftOut.accept(
+                        "No report for " + MarkSheet.printable(submission.name()) + ": " + obstacle.get() + ".\n");
             }
         });
         return reports;

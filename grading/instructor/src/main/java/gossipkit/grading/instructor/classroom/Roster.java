@@ -140,7 +140,8 @@ public final class Roster {
                 && downloads.stream()
                         .allMatch(one -> gradebook.authorsOf(one.name()).isEmpty())) {
             throw new UsageError(file + " seems to be the worksheet of another assignment: no submission of the"
-                    + " download, such as " + Entry.printable(downloads.get(0).name()) + ", fits a row of it."
+                    + " download, such as "
+                    + MarkSheet.printable(downloads.get(0).name()) + ", fits a row of it."
                     + " Download the worksheet and the submissions from the same assignment");
         }
     }

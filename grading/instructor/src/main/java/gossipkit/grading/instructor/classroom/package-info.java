@@ -1,2 +1,2 @@
-/** Turns the grades of a batch into the class report and the gradebook. */
+/** Turns the grades of a batch into the gradebook. */
 package gossipkit.grading.instructor.classroom;

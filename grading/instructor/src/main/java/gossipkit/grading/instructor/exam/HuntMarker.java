@@ -16,9 +16,9 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.instructor.classroom.AlikeSources;
-import gossipkit.grading.instructor.classroom.Fingerprinting;
 import gossipkit.grading.instructor.classroom.Score;
+import gossipkit.grading.instructor.cohort.AlikeSources;
+import gossipkit.grading.instructor.cohort.Fingerprinting;
 import java.util.List;
 import java.util.Optional;
 

@@ -6,7 +6,7 @@ import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.instructor.batch.FakeBatch;
-import gossipkit.grading.instructor.classroom.KnownMistakes;
+import gossipkit.grading.instructor.cohort.KnownMistakes;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

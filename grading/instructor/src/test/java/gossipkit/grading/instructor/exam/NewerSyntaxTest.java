@@ -2,7 +2,7 @@ package gossipkit.grading.instructor.exam;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.instructor.classroom.Fingerprinting;
+import gossipkit.grading.instructor.cohort.Fingerprinting;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

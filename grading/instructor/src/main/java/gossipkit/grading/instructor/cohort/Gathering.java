@@ -1,10 +1,10 @@
-package gossipkit.grading.instructor.classroom;
+package gossipkit.grading.instructor.cohort;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
-import gossipkit.grading.instructor.classroom.Entry.Sources;
+import gossipkit.grading.instructor.cohort.Entry.Sources;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

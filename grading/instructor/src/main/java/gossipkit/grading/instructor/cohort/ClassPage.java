@@ -1,7 +1,8 @@
-package gossipkit.grading.instructor.classroom;
+package gossipkit.grading.instructor.cohort;
 
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.instructor.classroom.MarkSheet;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Share;
 import gossipkit.grading.report.html.Templates;
@@ -25,7 +26,7 @@ public record ClassPage(ClassReport report) {
     private static final String NOT_PASSED = "not passed";
 
     /** The page. It tells times, so no two batches write the same one. */
-    static String of(ClassReport report) {
+    public static String of(ClassReport report) {
         return Templates.fill("classreport/classreport.jte", new ClassPage(report));
     }
 

@@ -1,7 +1,7 @@
-package gossipkit.grading.instructor.classroom;
+package gossipkit.grading.instructor.cohort;
 
 import gossipkit.grading.core.engine.Fingerprint;
-import gossipkit.grading.instructor.classroom.Likeness.Near;
+import gossipkit.grading.instructor.cohort.Likeness.Near;
 import java.util.List;
 import java.util.stream.Collectors;
 

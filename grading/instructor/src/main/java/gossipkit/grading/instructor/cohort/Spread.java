@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.classroom;
+package gossipkit.grading.instructor.cohort;
 
 import gossipkit.grading.core.result.Points;
 import java.math.BigDecimal;

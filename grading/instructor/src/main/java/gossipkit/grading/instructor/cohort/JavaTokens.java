@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.classroom;
+package gossipkit.grading.instructor.cohort;
 
 import com.github.javaparser.GeneratedJavaParserConstants;
 import com.github.javaparser.GeneratedJavaParserTokenManager;

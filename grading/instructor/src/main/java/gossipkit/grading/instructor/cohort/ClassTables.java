@@ -1,8 +1,8 @@
-package gossipkit.grading.instructor.classroom;
+package gossipkit.grading.instructor.cohort;
 
 import gossipkit.grading.core.base.CsvLine;
-import gossipkit.grading.instructor.classroom.ClassReport.Row;
-import gossipkit.grading.instructor.classroom.Likeness.Near;
+import gossipkit.grading.instructor.cohort.ClassReport.Row;
+import gossipkit.grading.instructor.cohort.Likeness.Near;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.classroom;
+package gossipkit.grading.instructor.cohort;
 
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.Verdict;
@@ -15,9 +15,10 @@ import gossipkit.grading.core.result.Message;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.result.Suspects;
-import gossipkit.grading.instructor.classroom.ClassReport.Setting;
-import gossipkit.grading.instructor.classroom.Entry.Sources;
-import gossipkit.grading.instructor.classroom.KnownMistakes.KnownMistake;
+import gossipkit.grading.instructor.classroom.MarkSheet;
+import gossipkit.grading.instructor.cohort.ClassReport.Setting;
+import gossipkit.grading.instructor.cohort.Entry.Sources;
+import gossipkit.grading.instructor.cohort.KnownMistakes.KnownMistake;
 import gossipkit.grading.report.platform.Reports;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,7 +29,7 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /** Made-up classes: each item has one check, worth all of it, of the rule that is as many places down the list. */
-final class Classes {
+public final class Classes {
 
     static final KnownMistakes MISTAKES = KnownMistakes.of(List.of(
             new KnownMistake("forgets-leave", "leave does nothing", List.of("leave.check")),
@@ -73,7 +74,7 @@ final class Classes {
         return this;
     }
 
-    Classes with(String name, GradeReport report, String source) {
+    public Classes with(String name, GradeReport report, String source) {
         Sources sources = gathering.sources(source, List.of(source));
         gathering.add(
                 Entry.of(
@@ -105,10 +106,10 @@ final class Classes {
     }
 
     ClassReport report(KnownMistakes mistakes) {
-        return report(mistakes, MarkSheet.of(gathering.entries()));
+        return report(mistakes, AnonymousMarks.of(gathering.entries()));
     }
 
-    ClassReport report(MarkSheet marks) {
+    public ClassReport report(MarkSheet marks) {
         return report(MISTAKES, marks);
     }
 
@@ -122,7 +123,8 @@ final class Classes {
     }
 
     /** One that has failed the checks of those items, with that outcome and run, and says that. */
-    static GradeReport graded(Outcome outcome, Function<CheckReport, Message> saying, Diagram diagram, Item... failed) {
+    public static GradeReport graded(
+            Outcome outcome, Function<CheckReport, Message> saying, Diagram diagram, Item... failed) {
         return report(
                 Verdict.GRADED, Optional.empty(), items(Swim.LAB.exercise().items(), outcome, saying, diagram, failed));
     }

@@ -1,12 +1,12 @@
-package gossipkit.grading.instructor.classroom;
+package gossipkit.grading.instructor.cohort;
 
-import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.instructor.classroom.MarkSheet;
 import gossipkit.grading.report.text.NotGraded;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +46,6 @@ public record Entry(
         Optional<Sources> sources,
         OptionalLong millis) {
 
-    private static final int NAME_CHARS_MAX = 200;
-
     /**
      * What tells sources apart.
      *
@@ -58,13 +56,8 @@ public record Entry(
 
     /** Makes the name safe to print. */
     public Entry {
-        name = printable(name);
+        name = MarkSheet.printable(name);
         failed = List.copyOf(failed);
-    }
-
-    /** The name of a submission, as its entry has it. */
-    static String printable(String name) {
-        return Harmless.line(name, NAME_CHARS_MAX);
     }
 
     /** What that report says. */

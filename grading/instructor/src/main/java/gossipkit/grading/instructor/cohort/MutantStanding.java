@@ -1,8 +1,8 @@
-package gossipkit.grading.instructor.classroom;
+package gossipkit.grading.instructor.cohort;
 
 import static java.util.Collections.frequency;
 
-import gossipkit.grading.instructor.classroom.ClassReport.Row;
+import gossipkit.grading.instructor.cohort.ClassReport.Row;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.classroom;
+package gossipkit.grading.instructor.cohort;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.core.base.UsageError;

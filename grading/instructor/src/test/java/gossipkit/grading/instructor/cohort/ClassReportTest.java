@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.classroom;
+package gossipkit.grading.instructor.cohort;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -15,7 +15,7 @@ import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.Subjects;
-import gossipkit.grading.instructor.classroom.ClassReport.Row;
+import gossipkit.grading.instructor.cohort.ClassReport.Row;
 import gossipkit.grading.instructor.mutation.Samples;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.classroom;
+package gossipkit.grading.instructor.cohort;
 
 import gossipkit.grading.core.lab.Rule;
 import java.util.Comparator;

@@ -1,7 +1,9 @@
-package gossipkit.grading.instructor.classroom;
+package gossipkit.grading.instructor.cohort;
 
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.instructor.classroom.Gradebook;
+import gossipkit.grading.instructor.classroom.MarkSheet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -100,7 +102,8 @@ public record ClassReport(
                 setting,
                 attention(entries, setting.anonymous ? List.of() : marks.problems()),
                 setting.anonymous
-                        ? marks.anonymous(named.stream().sorted(SECRET_ORDER).toList(), entries)
+                        ? AnonymousMarks.of(
+                                marks, named.stream().sorted(SECRET_ORDER).toList(), entries)
                         : marks,
                 Scores.of(graded),
                 SharedMistake.of(graded, gathering.mistakes(), comments),

@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.classroom;
+package gossipkit.grading.instructor.cohort;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.instructor.classroom.ClassReport.Row;
+import gossipkit.grading.instructor.cohort.ClassReport.Row;
 import java.util.List;
 import java.util.function.Function;
 
