@@ -17,12 +17,14 @@ import java.util.regex.Pattern;
  */
 public final class CallMeter {
     private static final Duration THREADS_END_WITHIN = Duration.ofSeconds(2);
+
     private static final Pattern TODO = Pattern.compile("TODO B?\\d");
 
-    private static volatile CallMeter current = new CallMeter(Long.MAX_VALUE);
+    private static volatile CallMeter current = new CallMeter(new CallLimits(Long.MAX_VALUE, Long.MAX_VALUE));
     private static long debuggedCall = -1;
 
-    private final long callsMax;
+    private final CallLimits limits;
+    private final EndlessCall over = new EndlessCall("the test is over");
     private long steps;
     private long stepsOfCallMax;
     private long calls;
@@ -31,14 +33,23 @@ public final class CallMeter {
     private volatile String testLine = "";
     private volatile Throwable stop;
 
-    private CallMeter(long callsMax) {
-        this.callsMax = callsMax;
+    /** Fails the test without halting it, so that it can clean up for the next one. */
+    private volatile Throwable failure;
+
+    CallMeter(CallLimits limits) {
+        this.limits = limits;
     }
 
     static CallMeter begin(CallLimits limits) {
-        Steps.begin(limits.steps());
-        current = new CallMeter(limits.calls());
+        new CallMeter(limits).resume();
         return current;
+    }
+
+    /** From now on this meter counts, also after {@link #end}. */
+    void resume() {
+        stop = stop == over ? null : stop;
+        Steps.begin(limits.steps());
+        current = this;
     }
 
     /** Tests call this before each call of their own, with their file and line. */
@@ -70,7 +81,10 @@ public final class CallMeter {
     }
 
     static void stop(Throwable reason) {
-        if (current.stop == null || reason instanceof ForbiddenCall && !(current.stop instanceof ForbiddenCall)) {
+        if (!(reason instanceof EndlessCall || reason instanceof ForbiddenCall)) {
+            current.failure = current.stopped().orElse(reason);
+        } else if (current.stop == null
+                || reason instanceof ForbiddenCall && !(current.stop instanceof ForbiddenCall)) {
             current.stop = reason;
         }
     }
@@ -88,11 +102,11 @@ public final class CallMeter {
             stop(Steps.spent());
             return;
         }
-        if (addSteps(Steps.renew()) && callsOfCase > callsMax) {
+        if (addSteps(Steps.renew()) && callsOfCase > limits.calls()) {
             stop(new EndlessCall(String.format(
                     Locale.ROOT,
                     "the test was stopped after %,d calls: a loop never ends, or calls the test's objects too often",
-                    callsMax)));
+                    limits.calls())));
         }
     }
 
@@ -114,6 +128,9 @@ public final class CallMeter {
 
     /** Why the run was stopped, if it was. */
     Optional<Throwable> stopped() {
+        if (failure != null && !(stop instanceof ForbiddenCall)) {
+            return Optional.of(failure);
+        }
         return Optional.ofNullable(stop == null ? Steps.spent() : stop);
     }
 
@@ -123,13 +140,16 @@ public final class CallMeter {
     }
 
     /** Ends the run, and with it the threads that the test has left: they would spend the steps of the next run. */
-    Usage end() {
+    void end() {
         addSteps(Steps.renew());
-        stop(new EndlessCall("the test is over"));
+        stop(over);
         Steps.spendAll();
         TestThreads.others().forEach(Thread::interrupt);
         TestThreads.awaitIdle(THREADS_END_WITHIN);
         Steps.end();
+    }
+
+    Usage usage() {
         return new Usage(steps, stepsOfCallMax, calls, callsOfCaseMax);
     }
 }

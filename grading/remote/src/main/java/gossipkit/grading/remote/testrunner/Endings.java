@@ -53,6 +53,8 @@ record Endings(TestLoader loader) {
         }
         List<Throwable> causes = Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
                 .limit(CAUSES_MAX)
+                .filter(cause -> !(cause instanceof NoClassDefFoundError
+                        && cause.getCause() instanceof ExceptionInInitializerError))
                 .toList();
         for (Throwable cause : causes) {
             List<StackTraceElement> own =
@@ -113,6 +115,10 @@ record Endings(TestLoader loader) {
     }
 
     private static String text(Throwable thrown) {
+        if (thrown instanceof ExceptionInInitializerError && thrown.getMessage() != null) {
+            // The JVM's record of an initialiser that has failed in an earlier test.
+            return message(thrown).replaceAll("^Exception (\\w+[.$])*| \\[in thread .*", "");
+        }
         return thrown.getClass().getSimpleName() + (thrown.getMessage() == null ? "" : ": " + message(thrown));
     }
 

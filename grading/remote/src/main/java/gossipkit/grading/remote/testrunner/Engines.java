@@ -9,6 +9,7 @@ import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.LauncherDiscoveryListener;
+import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestPlan;
 import org.junit.platform.launcher.core.LauncherConfig;
@@ -52,9 +53,17 @@ public final class Engines {
     }
 
     /** Runs tests of one engine. It looks for classes, and for its own parts, by the thread's context class loader. */
-    public void execute(String engine, List<? extends DiscoverySelector> tests, TestExecutionListener listener) {
+    public void execute(
+            String engine,
+            List<? extends DiscoverySelector> tests,
+            TestExecutionListener listener,
+            PostDiscoveryFilter... filters) {
         launcher.execute(
-                request(tests).filters(EngineFilter.includeEngines(engine)).build(), listener);
+                request(tests)
+                        .filters(EngineFilter.includeEngines(engine))
+                        .filters(filters)
+                        .build(),
+                listener);
     }
 
     private static LauncherDiscoveryRequestBuilder request(List<? extends DiscoverySelector> selectors) {

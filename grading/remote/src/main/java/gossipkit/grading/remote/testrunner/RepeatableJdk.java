@@ -48,8 +48,13 @@ public final class RepeatableJdk {
 
     /** A run begins. */
     public static void reset(long seed) {
-        seeds = new SplittableRandom(seed);
+        reseed(seed);
         now = START;
+    }
+
+    /** The next test of a run begins. The clock goes on, since tests may share what they have read from it. */
+    static void reseed(long seed) {
+        seeds = new SplittableRandom(seed);
     }
 
     /** The seed for the constructor of a generator that was given no seed. */

@@ -1,8 +1,14 @@
 package gossipkit.grading.remote.testrunner;
 
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.support.descriptor.ClassSource;
+import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.TestExecutionListener;
 
 /**
@@ -20,5 +26,24 @@ public record TestName(String engine, List<String> classes, String method, Strin
                 : DiscoverySelectors.selectNestedMethod(
                         classes.subList(0, last), classes.get(last), method, parameters);
         Engines.SHARED.execute(engine, List.of(selector), listener);
+    }
+
+    /** Runs some tests of its class. If methods were selected instead, JUnit would keep the order of the selectors. */
+    void executeClass(PostDiscoveryFilter wanted, TestExecutionListener listener) {
+        Engines.SHARED.execute(engine, List.of(DiscoverySelectors.selectClass(classes.get(0))), listener, wanted);
+    }
+
+    /** Whether JUnit has found this method there. */
+    boolean names(TestDescriptor test) {
+        return test.getSource().orElse(null) instanceof MethodSource source
+                && source.getMethodName().equals(method)
+                && source.getClassName().equals(classes.get(classes.size() - 1))
+                && parameters.equals(Stream.of(source.getJavaMethod().getParameterTypes())
+                        .map(Class::getTypeName)
+                        .collect(Collectors.joining(",")))
+                && test.getAncestors().stream()
+                        .flatMap(around -> around.getSource().stream())
+                        .toList()
+                        .containsAll(classes.stream().map(ClassSource::from).toList());
     }
 }

@@ -1,0 +1,150 @@
+package gossipkit.grading.remote.testrunner;
+
+import gossipkit.grading.remote.host.Printed;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.junit.platform.engine.FilterResult;
+import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.UniqueId;
+import org.junit.platform.launcher.PostDiscoveryFilter;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
+
+/**
+ * Divides one JUnit execution among its checks. A turn begins when the previous test has finished, because JUnit makes the
+ * instance of a test before it reports the start. So the first check pays for the set-up of the class, and the last one
+ * for its clean-up.
+ */
+final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
+    private final List<RunningCheck> checks;
+    private final Printed printed;
+    private final Consumer<CheckProgress> progress;
+
+    /** The test methods that have not finished, in JUnit's order. Empty if a check runs alone. */
+    private final Map<UniqueId, RunningCheck> pending = new LinkedHashMap<>();
+
+    private final Set<UniqueId> unfinished = new HashSet<>();
+    private volatile RunningCheck current;
+
+    CheckTurns(List<RunningCheck> checks, Printed printed, Consumer<CheckProgress> progress) {
+        this.checks = checks;
+        this.printed = printed;
+        this.progress = progress;
+    }
+
+    RunningCheck current() {
+        return current;
+    }
+
+    /** Runs the checks. One that JUnit does not reach as a part of its class is skipped, or gets no answer. */
+    void run() {
+        begin(checks.get(0));
+        TestName first = current.request().test();
+        try {
+            if (checks.size() == 1) {
+                first.execute(this);
+            } else {
+                first.executeClass(this, this);
+            }
+        } catch (Throwable pastTheEngine) {
+            current.fail(pastTheEngine, "");
+        }
+        if (!unfinished.isEmpty() || pending.containsValue(current)) {
+            current.skip();
+        }
+        endTurn();
+        answer();
+    }
+
+    @Override
+    public FilterResult apply(TestDescriptor test) {
+        Optional<RunningCheck> check =
+                checks.stream().filter(one -> one.request().test().names(test)).findFirst();
+        check.ifPresent(one -> pending.put(test.getUniqueId(), one));
+        return FilterResult.includedIf(check.isPresent());
+    }
+
+    @Override
+    public void testPlanExecutionStarted(TestPlan plan) {
+        pending.values().stream().findFirst().ifPresent(this::turnTo);
+    }
+
+    @Override
+    public void executionStarted(TestIdentifier test) {
+        unfinished.add(test.getUniqueIdObject());
+        turnTo(pending.getOrDefault(test.getUniqueIdObject(), current));
+        CallMeter.nextCase();
+    }
+
+    @Override
+    public void executionSkipped(TestIdentifier test, String reason) {
+        ended(test, RunningCheck::skip);
+    }
+
+    @Override
+    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+        UniqueId id = test.getUniqueIdObject();
+        if (unfinished.removeIf(inner -> inner.hasPrefix(id) && !inner.equals(id))) {
+            current.skip();
+        }
+        ended(test, check -> check.finished(test, result));
+        unfinished.remove(id);
+    }
+
+    /** If the set-up of a class fails, JUnit says nothing of its tests. They all get the result of the class. */
+    private void ended(TestIdentifier test, Consumer<RunningCheck> result) {
+        UniqueId id = test.getUniqueIdObject();
+        List<UniqueId> methods = pendingIn(id);
+        boolean isRow = pending.keySet().stream().anyMatch(id::hasPrefix);
+        // Some runners of JUnit 4 ignore the filter, and run tests that are no checks.
+        if (methods.isEmpty() && (checks.size() == 1 || isRow || test.isContainer())) {
+            result.accept(current);
+        }
+        for (UniqueId method : methods) {
+            turnTo(pending.get(method));
+            result.accept(pending.remove(method));
+        }
+        test.getParentIdObject()
+                .flatMap(parent -> pendingIn(parent).stream().findFirst())
+                .map(pending::get)
+                .ifPresent(this::turnTo);
+    }
+
+    private List<UniqueId> pendingIn(UniqueId container) {
+        return pending.keySet().stream().filter(id -> id.hasPrefix(container)).toList();
+    }
+
+    private void turnTo(RunningCheck next) {
+        if (next != current) {
+            endTurn();
+            if (!pending.containsValue(current)) {
+                answer();
+            }
+            begin(next);
+        }
+    }
+
+    private void begin(RunningCheck next) {
+        progress.accept(new CheckProgress(checks.indexOf(next), Optional.empty()));
+        current = next;
+        current.beginTurn();
+    }
+
+    private void endTurn() {
+        if (!current.meter().isCurrent()) {
+            throw new IllegalStateException("this run was abandoned");
+        }
+        current.endTurn(printed.takeRecent());
+    }
+
+    private void answer() {
+        progress.accept(new CheckProgress(checks.indexOf(current), Optional.of(current.answer())));
+    }
+}

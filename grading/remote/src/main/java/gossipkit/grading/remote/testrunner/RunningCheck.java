@@ -1,0 +1,96 @@
+package gossipkit.grading.remote.testrunner;
+
+import gossipkit.grading.remote.host.Coverage;
+import gossipkit.grading.remote.host.Limits;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
+import java.io.ByteArrayOutputStream;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.launcher.TestIdentifier;
+
+/** What is known of one check while JUnit runs its class. */
+final class RunningCheck {
+    private final CheckRequest request;
+    private final Endings endings;
+    private final CallMeter meter;
+    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    private final BitSet probes = new BitSet();
+    private int turns;
+    private boolean passed;
+    private boolean skipped;
+    private Throwable failure;
+    private String testCase = "";
+    private String testLine = "";
+    private List<Object> sample = List.of();
+    private Optional<Ending> badEnding = Optional.empty();
+
+    RunningCheck(CheckRequest request, Endings endings) {
+        this.request = request;
+        this.endings = endings;
+        this.meter = new CallMeter(request.limits());
+    }
+
+    CheckRequest request() {
+        return request;
+    }
+
+    CallMeter meter() {
+        return meter;
+    }
+
+    void beginTurn() {
+        RepeatableJdk.reseed(request.seed() + turns++);
+        meter.resume();
+        Coverage.beginCall();
+    }
+
+    void skip() {
+        skipped = true;
+    }
+
+    /** Its test, one of its rows or the class around it has ended. */
+    void finished(TestIdentifier test, TestExecutionResult result) {
+        boolean isOneOfMany =
+                test.getUniqueIdObject().getLastSegment().getValue().matches("(?s)#.*|\\w+\\[.*");
+        switch (result.getStatus()) {
+            case SUCCESSFUL -> passed |= test.isTest();
+            case ABORTED -> skipped = true;
+            case FAILED ->
+                fail(result.getThrowable().orElseGet(AssertionError::new), isOneOfMany ? test.getDisplayName() : "");
+        }
+    }
+
+    void fail(Throwable thrown, String inCase) {
+        if (failure == null) {
+            failure = thrown;
+            testCase = inCase;
+            testLine = meter.testLine();
+        }
+    }
+
+    void falsifiedBy(List<Object> arguments) {
+        sample = arguments;
+    }
+
+    /** Describes a failure at once: its message may be the submission's code, whose steps count only in a turn. */
+    void endTurn(byte[] output) {
+        Coverage.endCall();
+        badEnding = meter.stopped()
+                .map(stop -> endings.of(stop, meter.testLine(), testCase, List.of()))
+                .or(() -> badEnding)
+                .or(() -> Optional.ofNullable(failure).map(thrown -> endings.of(thrown, testLine, testCase, sample)));
+        meter.end();
+        probes.or(Coverage.take());
+        if (printed.size() < Limits.PRINTED_BYTES) {
+            printed.writeBytes(output);
+        }
+    }
+
+    CheckAnswer answer() {
+        Ending ending = badEnding.orElse(Ending.of(passed && !skipped ? Kind.PASSED : Kind.SKIPPED, "", ""));
+        return new CheckAnswer(ending, meter.usage(), printed.toByteArray(), probes.toByteArray());
+    }
+}
