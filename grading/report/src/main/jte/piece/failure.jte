@@ -3,12 +3,17 @@
 @import java.util.List
 
 @param CheckReport check
+@param gg.jte.Content run = null
 
+!{var rule = check.message().flatMap(Message::rule);}
 <dl class="parts">
 @for(var part : check.message().map(Message::parts).orElse(List.of()))
-<div class="part ${part.label().equals("found") ? "found" : ""}"><dt>${part.label()}</dt><dd class="quoted ${part.text().contains("\n") ? "mono" : ""}">${part.text()}</dd></div>
+<div class="part ${part.label().equals("found") ? "found" : ""}"><dt>@if(rule.isPresent() && part.label().equals(Message.label(rule.get())))@template.piece.rule(rule = rule.get())@else${part.label()}@endif</dt><dd class="quoted ${part.text().contains("\n") ? "mono" : ""}">${part.text()}</dd></div>
 @endfor
+</dl>
+${run}
 @if(check.state().isPresent())
+<dl class="parts">
 !{var table = check.state().get();}
 <div class="part"><dt>state</dt><dd class="state"><table>
 <thead><tr><td></td>@for(var heading : table.headings())<th scope="col" class="quoted">${heading}</th>@endfor<td></td></tr></thead>
@@ -22,5 +27,5 @@
 <p class="soft">${table.more()}</p>
 @endif
 </dd></div>
-@endif
 </dl>
+@endif

@@ -1,9 +1,7 @@
 @import gossipkit.grading.report.html.Tone
-@import gossipkit.grading.core.diagram.Drawing
 @import gossipkit.grading.core.result.CheckReport
 @import gossipkit.grading.report.text.FailureText
 @import gossipkit.grading.report.html.ReportPage
-@import gossipkit.grading.report.html.SuspectsView
 
 @param CheckReport check
 @param ReportPage page
@@ -21,21 +19,6 @@
 </span>
 `, content = @`
 <div class="stack">
-@if(check.essential())
-<p class="soft">Essential: the task scores 0 until this check passes.</p>
-@endif
-@template.piece.failure(check = check)
-@if(check.diagram().isPresent())
-@template.report.drawing(drawing = new Drawing(check.diagram().get()), name = check.inWords())
-@endif
-@template.piece.hints(hints = check.hints(page.hintSteps()))
-@if(check.suspects().areShownWith(page.hintSteps()))
-@template.report.suspects(view = new SuspectsView(check.suspects()))
-@endif
-@if(check.replayCommand(page.subject()).isPresent())
-<div><p class="eyebrow">Run it again</p>
-@template.piece.command(line = check.replayCommand(page.subject()).get())
-</div>
-@endif
+@template.report.explanation(check = check, page = page)
 </div>
 `)

@@ -16,6 +16,9 @@
 <text class="member" x="${line.x()}" y="14">${line.name()}</text>
 <path class="life" d="${line.path()}"/>
 @endfor
+@for(var path : drawing.timerPaths())
+<path class="timer" d="${path}"/>
+@endfor
 @for(var gap : drawing.gaps())
 <text class="when" x="60" y="${gap.y() + 4}">⋯</text><text class="said" x="92" y="${gap.y() + 4}">${gap.text()}</text>
 @endfor
@@ -27,6 +30,13 @@
 @endfor
 </svg>
 </div>
-<p class="told soft quoted">Point at a message, or go to it with the Tab key, to read all of it.</p>
-<p class="legend soft"><span class="mono">o</span> call · <span class="mono">!</span> changed · <span class="mono">#</span> crashed · <span class="mono">X</span> lost · <span class="mono">*</span> done by the check · <span class="mono">&gt;</span> printed</p>
+<div class="chosen" aria-live="polite">
+<p class="told soft quoted">Choose a step with the pointer, Tab or the arrow keys to see its details.</p>
+@for(var row : drawing.diagram().rows())
+@if(row.call().flatMap(call -> call.held()).isPresent())
+@template.report.held(call = row.call().get())
+@endif
+@endfor
+</div>
+<p class="legend soft"><span class="mono">o</span> call · <span class="mono">[3]</span> its number · <span class="mono">┊</span> timer · <span class="mono">!</span> changed · <span class="mono">#</span> crashed · <span class="mono">X</span> lost · <span class="mono">*</span> done by the check · <span class="mono">&gt;</span> printed</p>
 </figure>

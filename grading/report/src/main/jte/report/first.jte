@@ -1,11 +1,15 @@
 @import gossipkit.grading.core.result.FailureGroup
+@import gossipkit.grading.report.html.ReportPage
+@import gossipkit.grading.report.html.Tone
+@import gossipkit.grading.report.text.FailureText
 
 @param FailureGroup group
+@param ReportPage page
 
-<section class="card stack first" aria-labelledby="first">
-<h2 id="first">What broke first</h2>
-<p><span class="soft">${group.item().item().id()}:</span> <a href="#${group.first().id()}">${group.first().inWords()}</a></p>
-@template.piece.failure(check = group.first())
+<section id="${group.first().id()}" class="card stack first" aria-labelledby="first">
+<div class="row"><h2 id="first">What broke first</h2>
+<p><span class="soft">${group.item().item().id()}:</span> <strong>${group.first().inWords()}</strong> @template.piece.badge(text = FailureText.word(group.first()), tone = Tone.BAD)</p></div>
+@template.report.explanation(check = group.first(), page = page)
 @if(group.repeatsInWords().isPresent())
 <p class="soft">${group.repeatsInWords().get()}.</p>
 @endif

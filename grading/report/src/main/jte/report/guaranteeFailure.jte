@@ -1,3 +1,4 @@
+@import gossipkit.grading.core.diagram.Drawing
 @import gossipkit.grading.core.result.CheckReport
 @import gossipkit.grading.report.html.ReportPage
 
@@ -6,6 +7,15 @@
 
 @if(check.message().isPresent())
 <p class="quoted">${check.message().get().found()}</p>
+@endif
+@if(check.diagram().isPresent())
+!{var diagram = check.diagram().get();}
+@if(diagram.beliefs().isPresent())
+@template.report.beliefs(chart = diagram.beliefs().get(), unit = diagram.unit())
+@endif
+@template.piece.fold(id = check.id(), open = diagram.beliefs().isEmpty() && check.breaksGuarantee(), summary = @`The run, step by step`, content = @`
+@template.report.drawing(drawing = new Drawing(diagram), name = check.inWords())
+`)
 @endif
 @if(page.report().diagnosis().leadingGuarantee().filter(check::equals).isPresent())
 @template.piece.hints(hints = check.hints(page.hintSteps()))

@@ -1,6 +1,7 @@
 @import gossipkit.grading.core.result.GuaranteeReport
 @import gossipkit.grading.report.html.ReportPage
 @import gossipkit.grading.report.text.GuaranteesText
+@import java.util.Comparator
 
 @param ReportPage page
 
@@ -9,8 +10,9 @@
 <p class="soft">All must hold for a pass${GuaranteesText.scope(page.report().lab())}.</p>
 !{var guarantees = GuaranteeReport.of(page.report());}
 !{var failed = page.report().diagnosis().guaranteeFailures();}
-@for(var guarantee : guarantees)
-<p>@template.piece.badge(text = GuaranteesText.word(guarantee), tone = page.tone(guarantee)) <strong>${guarantee.sentence()}</strong><span class="soft">${GuaranteesText.remark(guarantee)}</span></p>
+!{var holding = guarantees.stream().filter(guarantee -> guarantee.state() == GuaranteeReport.State.HOLDS).toList();}
+@for(var guarantee : guarantees.stream().filter(one -> !holding.contains(one)).sorted(Comparator.comparing(one -> !failed.contains(one.check()))).toList())
+@template.report.guarantee(page = page, guarantee = guarantee)
 @if(failed.contains(guarantee.check()))
 @template.report.guaranteeFailure(page = page, check = guarantee.check())
 @endif
@@ -19,6 +21,13 @@
 @template.report.guaranteeFailure(page = page, check = run.check())
 @endfor
 @endfor
+@if(!holding.isEmpty())
+@template.piece.fold(id = "guarantees-that-hold", summary = @`${holding.size()} of ${guarantees.size()} ${holding.size() == 1 ? "holds" : "hold"}`, content = @`
+@for(var guarantee : holding)
+@template.report.guarantee(page = page, guarantee = guarantee)
+@endfor
+`)
+@endif
 @if(GuaranteesText.legend(guarantees).isPresent())
 <p class="soft">${GuaranteesText.legend(guarantees).get()}.</p>
 @endif

@@ -12,7 +12,11 @@
 </span>
 `, content = @`
 @for(var failure : ForSupport.of(view.item().writtenFailures()))
-@template.report.check(check = failure.get(), page = view.page(), open = failure.isFirst())
+@if(view.page().isFirst(failure.get()))
+<p class="above"><a href="#${failure.get().id()}">${failure.get().inWords()}</a> <span class="soft">is shown above</span></p>
+@else
+@template.report.check(check = failure.get(), page = view.page(), open = failure.isFirst() && !view.open())
+@endif
 @endfor
 @template.report.names(heading = "Not written yet", names = view.unwritten())
 @template.report.names(heading = "Passed", names = view.passed())

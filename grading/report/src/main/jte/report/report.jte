@@ -23,11 +23,11 @@
 @endif
 <div class="answer">
 @template.report.score(page = page)
+@if(page.report().diagnosis().firstFailure().isPresent())
+@template.report.first(group = page.report().diagnosis().firstFailure().get(), page = page)
+@endif
 @if(page.report().diagnosis().leadingGuarantee().isPresent())
 @template.report.guarantees(page = page)
-@endif
-@if(page.report().diagnosis().firstFailure().isPresent())
-@template.report.first(group = page.report().diagnosis().firstFailure().get())
 @endif
 @if(!page.todos().isEmpty())
 @template.report.todos(todos = page.todos(), next = page.next())

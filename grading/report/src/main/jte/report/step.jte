@@ -2,7 +2,7 @@
 
 @param Step step
 
-<g class="step" role="img" data-told tabindex="${step.focusable() ? "0" : null}"><title>${step.title()}</title>
+<g class="step" role="img" data-told data-call="${step.call()}" tabindex="${step.focusable() ? "0" : null}"><title>${step.title()}</title>
 <rect class="ground" x="0" y="${step.y() - 15}" width="100%" height="30"/>
 <text class="when" x="60" y="${step.y() + 4}">${step.time()}</text>
 @for(var shaft : step.shafts())
@@ -23,5 +23,8 @@
 @if(step.label().isPresent())
 <text class="label" x="${step.label().get().x()}" y="${step.label().get().y()}">${step.label().get().text()}</text>
 @endif
-<text class="said" x="${step.textX()}" y="${step.y() + 4}">${step.text()}</text>
+<text class="said" x="${step.textX()}" y="${step.y() + (step.timers().isEmpty() ? 4 : -2)}">${step.text()}</text>
+@if(!step.timers().isEmpty())
+<text class="timers" x="${step.textX()}" y="${step.y() + 11}">${step.timers()}</text>
+@endif
 </g>

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
  * @param rows from the beginning of the run to its end
  * @param rowsInAll how many rows the run has, those that are left out included
  * @param printed the last lines that the subject printed in the run
+ * @param beliefs the whole run at a glance, if it breaks a guarantee
  */
 public record Diagram(
         String header,
@@ -27,7 +28,11 @@ public record Diagram(
         List<String> notes,
         List<DiagramRow> rows,
         int rowsInAll,
-        List<PrintedLine> printed) {
+        List<PrintedLine> printed,
+        Optional<BeliefChart> beliefs) {
+
+    /** The unit of a run that has a line for every call, and counts these instead of time. */
+    public static final String CALLS = "call";
 
     /** A run with at most so many rows is drawn whole. That is room for about 60 calls, and what they send. */
     public static final int WHOLE_ROWS_MAX = 100;
@@ -50,18 +55,48 @@ public record Diagram(
         printed = printed == null ? List.of() : List.copyOf(printed);
     }
 
+    /** A diagram without a chart. */
+    public Diagram(
+            String header,
+            String unit,
+            List<String> members,
+            List<String> notes,
+            List<DiagramRow> rows,
+            int rowsInAll,
+            List<PrintedLine> printed) {
+        this(header, unit, members, notes, rows, rowsInAll, printed, Optional.empty());
+    }
+
+    /** This diagram with that chart. */
+    public Diagram with(Optional<BeliefChart> chart) {
+        return new Diagram(header, unit, members, notes, rows, rowsInAll, printed, chart);
+    }
+
+    /** Puts the number of a call before a text, unless the column of the time shows it. */
+    static String numbered(String unit, Optional<Integer> call, String text) {
+        return call.filter(number -> !unit.equals(CALLS))
+                        .map(number -> "[" + number + "] ")
+                        .orElse("")
+                + text;
+    }
+
+    String numbered(DiagramRow row, String text) {
+        return numbered(unit, row.call().map(DiagramCall::number), text);
+    }
+
     /**
      * The diagram of a run; empty if there is nothing to draw.
      *
      * @param about the member whose story it tells, or none if it tells all
      */
     public static Optional<Diagram> of(Story story, Optional<String> about) {
-        return of(story, about, List.of());
+        return of(story, about, List.of(), List.of());
     }
 
-    /** The same with what the subject printed. */
-    public static Optional<Diagram> of(Story story, Optional<String> about, List<Print> prints) {
-        return new DiagramReader(story, prints).read(about);
+    /** The diagram of a run, with what the subject printed and with its recorded calls. */
+    public static Optional<Diagram> of(
+            Story story, Optional<String> about, List<Print> prints, List<RecordedCall> calls) {
+        return new DiagramReader(story, prints, calls).read(about);
     }
 
     static String legible(String text) {
@@ -70,7 +105,7 @@ public record Diagram(
 
     /** The same without what the subject printed. */
     public Diagram withoutPrinted() {
-        return new Diagram(header, unit, members, notes, rows, rowsInAll, List.of());
+        return new Diagram(header, unit, members, notes, rows, rowsInAll, List.of(), beliefs);
     }
 
     /** What was printed just above that row; below the last row, for the number of rows. */
@@ -80,7 +115,7 @@ public record Diagram(
 
     /** The same without the seed in its header. */
     public Diagram withoutSeed() {
-        return new Diagram(withoutSeed(header), unit, members, notes, rows, rowsInAll, printed);
+        return new Diagram(withoutSeed(header), unit, members, notes, rows, rowsInAll, printed, beliefs);
     }
 
     /** What is told of a run above it, without the seed. */

@@ -24,14 +24,16 @@ final class DiagramReader {
 
     private final Story story;
     private final List<Print> prints;
+    private final List<RecordedCall> calls;
 
-    DiagramReader(Story story, List<Print> prints) {
+    DiagramReader(Story story, List<Print> prints, List<RecordedCall> calls) {
         this.story = story;
         this.prints = prints;
+        this.calls = calls;
     }
 
     Optional<Diagram> read(Optional<String> about) {
-        List<Row> all = RowReader.rows(story, 0);
+        List<Row> all = RowReader.rows(story, calls, 0);
         if (all.isEmpty()) {
             return Optional.empty();
         }
@@ -40,7 +42,7 @@ final class DiagramReader {
             return Optional.of(diagram(select(all, true, about), unknown(), rowsInAll));
         }
         Story.Prelude prelude = story.prelude();
-        List<Row> rest = RowReader.rows(story, prelude.events());
+        List<Row> rest = RowReader.rows(story, calls, prelude.events());
         int earlier = all.size() - rest.size();
         if (earlier < PRELUDE_MIN) {
             return Optional.of(diagram(select(all, false, about), unknown(), rowsInAll));
@@ -111,7 +113,8 @@ final class DiagramReader {
                 row.arrow().filter(arrow -> arrow.isSeenBy(members)).map(arrow -> arrow(arrow, members)),
                 columns(row.down(), members),
                 shortened.apply(row.text(members)),
-                row.lastCall());
+                row.lastCall(),
+                row.begins().map(DiagramCall::of));
     }
 
     private static DiagramArrow arrow(Arrow arrow, List<String> members) {

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param text what stands at the right
  * @param lastCall whether it shows the last call of the run, after which the check stopped. Where a model judges each
  *     call, this is the call that failed, or a query or a timer that showed its mistake directly after it
+ * @param call the call of the subject that begins in this row, if that was recorded
  */
 public record DiagramRow(
         int leftOutBefore,
@@ -24,7 +25,8 @@ public record DiagramRow(
         Optional<DiagramArrow> arrow,
         List<Integer> down,
         String text,
-        boolean lastCall) {
+        boolean lastCall,
+        Optional<DiagramCall> call) {
 
     /** Nothing happens: the member lives on. */
     public static final char LIFE = '|';
@@ -41,5 +43,28 @@ public record DiagramRow(
     public DiagramRow {
         down = List.copyOf(down);
         text = Diagram.legible(text);
+    }
+
+    /** A row without a recorded call. */
+    public DiagramRow(
+            int leftOutBefore,
+            long at,
+            Optional<Integer> column,
+            char mark,
+            Optional<DiagramArrow> arrow,
+            List<Integer> down,
+            String text,
+            boolean lastCall) {
+        this(leftOutBefore, at, column, mark, arrow, down, text, lastCall, Optional.empty());
+    }
+
+    /** The timers that its call sets or handles; empty if there are none. */
+    public String timers() {
+        return call.map(DiagramCall::timers).orElse("");
+    }
+
+    /** Its text, followed by its timers. */
+    public String textWithTimers() {
+        return Row.joined(text, timers());
     }
 }

@@ -98,7 +98,9 @@ final class DiagramText {
         row.column().ifPresent(column -> line[at(column)] = row.mark());
         boolean labelled = row.arrow().map(arrow -> drawArrow(line, arrow)).orElse(true);
         String label = labelled ? "" : row.arrow().map(DiagramArrow::label).orElse("");
-        String text = shortened(Row.joined(label, row.text()), row.lastCall() ? LAST_CHARS_MAX : ROW_CHARS_MAX);
+        int charsMax = row.lastCall() ? LAST_CHARS_MAX : ROW_CHARS_MAX;
+        String said = shortened(Row.joined(label, row.text()), charsMax);
+        String text = diagram.numbered(row, Row.joined(said, shortened(row.timers(), charsMax)));
         String columns = new String(line);
         int room = width - line.length;
         if (text.length() <= room) {

@@ -2,7 +2,9 @@ package gossipkit.grading.core.diagram;
 
 import gossipkit.grading.core.base.Harmless;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -26,6 +28,9 @@ public final class Drawing {
     private static final int PITCH_MAX = 168;
     private static final int MARGIN = 32;
     private static final double CHAR_WIDTH = 7.3;
+
+    /** Brackets take turns, so that those of overlapping timers can be told apart. */
+    private static final List<Integer> TIMER_DEPTHS = List.of(14, 20, 26, 32);
 
     private final Diagram diagram;
     private final List<DiagramRow> rows;
@@ -85,8 +90,33 @@ public final class Drawing {
     }
 
     /** What is shown of the text of that row. */
-    static String text(DiagramRow row) {
-        return Harmless.line(row.text(), row.lastCall() ? LAST_CALL_CHARS_MAX : TEXT_CHARS_MAX);
+    String text(DiagramRow row) {
+        return diagram.numbered(row, Harmless.line(row.text(), row.lastCall() ? LAST_CALL_CHARS_MAX : TEXT_CHARS_MAX));
+    }
+
+    /** What is shown of the timers of that row. The delay comes last, so they get more room than other text. */
+    static String timers(DiagramRow row) {
+        return Harmless.line(row.timers(), LAST_CALL_CHARS_MAX);
+    }
+
+    /** A bracket beside a lifeline for each timer, from the row that sets it to the row in which it fires. */
+    public List<String> timerPaths() {
+        Map<Integer, Integer> rowOfCall = new HashMap<>();
+        List<String> paths = new ArrayList<>();
+        for (int row = 0; row < rows.size(); row++) {
+            DiagramRow here = rows.get(row);
+            if (here.call().isPresent() && here.column().isPresent()) {
+                rowOfCall.put(here.call().get().number(), row);
+                int depth = TIMER_DEPTHS.get(paths.size() % TIMER_DEPTHS.size());
+                String start = "M" + x(here.column().get()) + " " + y(row) + "h-" + depth;
+                here.call()
+                        .get()
+                        .setBy()
+                        .map(rowOfCall::get)
+                        .ifPresent(set -> paths.add(start + "V" + y(set) + "h" + depth));
+            }
+        }
+        return paths;
     }
 
     /** Returns where they end. */
@@ -153,8 +183,10 @@ public final class Drawing {
     }
 
     public int width() {
-        int textLengthMax =
-                rows.stream().mapToInt(row -> text(row).length()).max().orElse(0);
+        int textLengthMax = rows.stream()
+                .mapToInt(row -> Math.max(text(row).length(), timers(row).length()))
+                .max()
+                .orElse(0);
         int printedLengthMax = printed.stream()
                 .mapToInt(one -> one.line().text().length())
                 .max()

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * @param down whose process is down, so that no line is drawn for it
  * @param outcome what its call came to, if that leads to no other row: {@code returned nothing}
  * @param lastCall whether the last call of the run begins with it
+ * @param begins the call of the subject that begins with it, if that was recorded
  */
 record Row(
         int event,
@@ -36,16 +37,17 @@ record Row(
         boolean done,
         Set<String> down,
         String outcome,
-        boolean lastCall) {
+        boolean lastCall,
+        Optional<StoryCalls.Call> begins) {
 
     /** The same with what its call came to. */
     Row withOutcome(String text) {
-        return new Row(event, at, member, mark, arrow, changes, call, done, down, text, lastCall);
+        return new Row(event, at, member, mark, arrow, changes, call, done, down, text, lastCall, begins);
     }
 
     /** The same as the last call of the run. */
     Row asLastCall() {
-        return new Row(event, at, member, mark, arrow, changes, call, done, down, outcome, true);
+        return new Row(event, at, member, mark, arrow, changes, call, done, down, outcome, true, begins);
     }
 
     /** Whether it is a tick or a timer that has led to nothing. */
@@ -57,7 +59,7 @@ record Row(
      * This and another, if the other belongs to it: one call's message to one more, or one more belief of an instant.
      */
     Optional<Row> and(Row next) {
-        if (at != next.at || !member.equals(next.member) || !next.call.isEmpty()) {
+        if (at != next.at || !member.equals(next.member) || !next.call.isEmpty() || next.begins.isPresent()) {
             return Optional.empty();
         }
         boolean believed = mark == DiagramRow.BELIEF && next.mark == DiagramRow.BELIEF;
@@ -70,7 +72,13 @@ record Row(
         Optional<Arrow> both = arrow.map(first -> first.and(next.arrow.orElseThrow()));
         List<Event.Changed> all = new ArrayList<>(changes);
         all.addAll(next.changes);
-        return new Row(event, at, member, mark, both, all, call, done, down, outcome, lastCall || next.lastCall);
+        return new Row(
+                event, at, member, mark, both, all, call, done, down, outcome, lastCall || next.lastCall, begins);
+    }
+
+    /** What its call has to do with timers; empty if nothing. */
+    String timers() {
+        return begins.map(StoryCalls.Call::timers).orElse("");
     }
 
     boolean isInput() {

@@ -4,6 +4,7 @@ import gossipkit.tests.story.Event;
 import gossipkit.tests.story.Story;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,13 +21,18 @@ final class RowReader {
     private final Story story;
     private final Fates fates;
     private final int lastCall;
+
+    /** The calls that no row has taken yet, by event. */
+    private final Map<Integer, StoryCalls.Call> calls;
+
     private final List<Row> rows = new ArrayList<>();
     private Set<String> down = Set.of();
     private Event.Called pending;
     private int pendingNumber;
     private int number;
 
-    private RowReader(Story story) {
+    private RowReader(Story story, List<RecordedCall> recorded) {
+        this.calls = StoryCalls.of(story, recorded);
         this.story = story;
         this.fates = new Fates(story.events());
         int last = story.events().size() - 1;
@@ -41,8 +47,8 @@ final class RowReader {
      *
      * @param first the number of the first event to be read; before it nobody was down
      */
-    static List<Row> rows(Story story, int first) {
-        RowReader reader = new RowReader(story);
+    static List<Row> rows(Story story, List<RecordedCall> calls, int first) {
+        RowReader reader = new RowReader(story, calls);
         for (reader.number = first; reader.number < story.events().size(); reader.number++) {
             reader.read(story.events().get(reader.number));
         }
@@ -77,7 +83,7 @@ final class RowReader {
             Event.Called call = takePending(changed.member(), changed.at());
             add(row(call, changed.at(), changed.member(), DiagramRow.BELIEF, Optional.empty(), List.of(changed)));
         } else if (event instanceof Event.Returned returned) {
-            addOutcome("returned " + returned.what());
+            addOutcome(showsTimersOfCall() ? NO_MESSAGE : "returned " + returned.what());
         } else if (event instanceof Event.Noted noted && pending != null && isAnswerToPending(noted)) {
             addPending("");
             addOther(event);
@@ -85,6 +91,34 @@ final class RowReader {
             settlePending();
             addOther(event);
         }
+    }
+
+    /** Whether the row of the call that has just returned names its timers anyway. */
+    private boolean showsTimersOfCall() {
+        return pending != null
+                ? hasTimers(pendingNumber)
+                : !rows.isEmpty() && !rows.get(rows.size() - 1).timers().isEmpty();
+    }
+
+    private boolean hasTimers(int event) {
+        return calls.containsKey(event) && !calls.get(event).timers().isEmpty();
+    }
+
+    /** Whether the event after this arrival is what the receiver did, so that its row can stand for the call. */
+    private boolean isAnswered(int arrival) {
+        if (!calls.containsKey(arrival)
+                || !(story.events().get(arrival) instanceof Event.Arrived)
+                || arrival + 1 == story.events().size()) {
+            return false;
+        }
+        String receiver = calls.get(arrival).member();
+        Event next = story.events().get(arrival + 1);
+        return next instanceof Event.Sent sent && !sent.input() && sent.from().equals(receiver)
+                || next instanceof Event.Changed changed && changed.member().equals(receiver);
+    }
+
+    private Optional<StoryCalls.Call> takeCall(int event) {
+        return Optional.ofNullable(calls.remove(isAnswered(event - 1) ? event - 1 : event));
     }
 
     /** Some labs tell as a note what a call has told the application. */
@@ -96,8 +130,9 @@ final class RowReader {
         if (event instanceof Event.Called called) {
             pending = called;
             pendingNumber = number;
-        } else if (event instanceof Event.Arrived arrived && number == lastCall) {
-            addLastArrival(arrived);
+        } else if (event instanceof Event.Arrived arrived
+                && (number == lastCall || hasTimers(number) && !isAnswered(number))) {
+            addArrival(arrived);
         } else if (event instanceof Event.Crashed crashed) {
             add(note(event.at(), Optional.of(crashed.member()), DiagramRow.CRASH, "crashed"));
             markDown(crashed.member(), true);
@@ -112,7 +147,7 @@ final class RowReader {
     }
 
     /** Its arrow may be far above, or left out. */
-    private void addLastArrival(Event.Arrived arrived) {
+    private void addArrival(Event.Arrived arrived) {
         fates.sent(arrived).ifPresent(sent -> {
             Arrow arrow = new Arrow(sent.from(), sent.to().stream().toList(), sent.message(), "", List.of(), true);
             Row row = note(
@@ -138,11 +173,23 @@ final class RowReader {
             Event.Called call, long at, String member, char mark, Optional<Arrow> arrow, List<Event.Changed> changes) {
         int first = call == NOTHING ? number : pendingNumber;
         return new Row(
-                first, at, Optional.of(member), mark, arrow, changes, call.call(), !call.routine(), down, "", false);
+                first,
+                at,
+                Optional.of(member),
+                mark,
+                arrow,
+                changes,
+                call.call(),
+                !call.routine(),
+                down,
+                "",
+                false,
+                takeCall(first));
     }
 
     private Row note(long at, Optional<String> member, char mark, String text) {
-        return new Row(number, at, member, mark, Optional.empty(), List.of(), text, true, down, "", false);
+        return new Row(
+                number, at, member, mark, Optional.empty(), List.of(), text, true, down, "", false, takeCall(number));
     }
 
     private void add(Row plain) {
@@ -164,14 +211,16 @@ final class RowReader {
         return call;
     }
 
-    /** In a cluster, a routine call that led to nothing is not worth a line, unless the run ended with it. */
+    /** In a cluster, a routine call that led to nothing is not worth a line, except for a timer or at the end. */
     private void settlePending() {
         if (pending == null) {
             return;
         }
         if (!pending.routine()) {
             addPending("");
-        } else if (story.alone() || pending.at() == story.events().get(lastCall).at()) {
+        } else if (story.alone()
+                || hasTimers(pendingNumber)
+                || pending.at() == story.events().get(lastCall).at()) {
             addPending(NO_MESSAGE);
         }
         pending = null;

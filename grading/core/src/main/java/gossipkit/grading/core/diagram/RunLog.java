@@ -28,8 +28,8 @@ public record RunLog(String unit, long leftOut, List<Line> lines) {
     public record Line(long at, String member, String text, boolean printed, boolean last) {}
 
     /** The log of that run. */
-    public static RunLog of(Story story, List<Print> prints) {
-        List<Row> all = RowReader.rows(story, 0);
+    public static RunLog of(Story story, List<Print> prints, List<RecordedCall> calls) {
+        List<Row> all = RowReader.rows(story, calls, 0);
         int first = Math.max(0, all.size() - STEPS_MAX);
         Map<Integer, List<PrintedLine>> printed = prints.stream()
                 .flatMap(print -> print.lines(story, all).stream())
@@ -39,15 +39,17 @@ public record RunLog(String unit, long leftOut, List<Line> lines) {
             printed.getOrDefault(row, List.of())
                     .forEach(line -> lines.add(new Line(line.at(), "", line.text(), true, false)));
             if (row < all.size()) {
-                lines.add(step(all.get(row), row == all.size() - 1));
+                lines.add(step(story.unit(), all.get(row), row == all.size() - 1));
             }
         }
         return new RunLog(story.unit(), first + story.earlier(), lines);
     }
 
-    private static Line step(Row row, boolean last) {
+    private static Line step(String unit, Row row, boolean last) {
         // With the acting member as the only column, each message is told in words.
-        String text = ShortHashes.in(row.text(row.member().stream().toList()));
+        String said = ShortHashes.in(row.text(row.member().stream().toList()));
+        String text = Diagram.numbered(unit, row.begins().map(StoryCalls.Call::number), Row.joined(said, row.timers()))
+                .stripTrailing();
         return new Line(row.at(), Diagram.legible(row.member().orElse("")), Diagram.legible(text), false, last);
     }
 }

@@ -14,6 +14,8 @@ import java.util.stream.Collectors;
  * @param focusable whether there is more in the title than is to be seen
  * @param textX where its text begins
  * @param text what is said at the right
+ * @param timers what is said below that
+ * @param call the number of the call that begins here, or nothing
  * @param mark what stands in a column, if anything does
  * @param shafts its message, to each receiver
  * @param label of the message, if there is one
@@ -25,6 +27,8 @@ public record Step(
         boolean focusable,
         int textX,
         String text,
+        String timers,
+        String call,
         Optional<Mark> mark,
         List<Shaft> shafts,
         Optional<Label> label) {
@@ -74,9 +78,13 @@ public record Step(
                 drawing.y(number),
                 sameTime ? "" : Long.toString(row.at()),
                 title(diagram, row),
-                row.arrow().isPresent() || !Drawing.text(row).equals(row.text()),
+                row.arrow().isPresent()
+                        || row.call().isPresent()
+                        || !drawing.text(row).equals(row.text()),
                 drawing.textX(),
-                Drawing.text(row),
+                drawing.text(row),
+                Drawing.timers(row),
+                row.call().map(call -> Integer.toString(call.number())).orElse(""),
                 row.column()
                         .filter(column -> row.mark() != DiagramRow.LIFE)
                         .map(column -> new Mark(drawing.x(column), row.mark())),
@@ -101,9 +109,9 @@ public record Step(
                 .filter(arrow -> !arrow.isToItself())
                 .map(arrow -> " to " + receivers(diagram, arrow) + ", " + arrow.label())
                 .orElse("");
+        String text = row.textWithTimers();
         String actor = who.isEmpty() ? "" : ", " + who + sent;
-        return Harmless.line(
-                row.at() + " " + diagram.unit() + actor + (row.text().isEmpty() ? "" : ": " + row.text()), 2_000);
+        return Harmless.line(row.at() + " " + diagram.unit() + actor + (text.isEmpty() ? "" : ": " + text), 2_000);
     }
 
     private static String receivers(Diagram diagram, DiagramArrow arrow) {

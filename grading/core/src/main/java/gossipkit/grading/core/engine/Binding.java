@@ -81,6 +81,9 @@ public final class Binding implements Subject.Maker {
                 recorder.made(name, part.constructorCall());
             }
         }
+        if (recorder != null) {
+            recorder.watch(object, part);
+        }
         return Proxy.newProxyInstance(
                 type.getClassLoader(),
                 new Class<?>[] {type},

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.engine;
 
+import gossipkit.grading.core.diagram.Diagram;
 import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.tests.Run;
 import gossipkit.tests.story.Event;
@@ -29,7 +30,6 @@ import java.util.stream.Collectors;
 final class CallStory implements Run {
 
     private static final int CALLS_MAX = 5_000;
-    private static final String UNIT = "call";
 
     private final Deque<Call> calls = new ArrayDeque<>();
     private final Map<Object, String> owners = new IdentityHashMap<>();
@@ -130,7 +130,7 @@ final class CallStory implements Run {
         for (Call call : calls) {
             tell(call, ++number, events);
         }
-        return new Story("", UNIT, events, dropped, number, Story.Prelude.NONE);
+        return new Story("", Diagram.CALLS, events, dropped, number, Story.Prelude.NONE);
     }
 
     @Override

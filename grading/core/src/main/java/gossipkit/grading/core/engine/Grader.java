@@ -37,6 +37,7 @@ public final class Grader {
     private final GuaranteeRun guaranteeRun;
     private final BonusRun bonusRun;
     private final SuspectSearch suspects;
+    private final SuiteSettings settings;
 
     /** By check. An item alone has too few passing runs to compare with, and those of older sources can be tried. */
     private final Map<String, List<Sample>> passedInSteps = new TreeMap<>();
@@ -49,6 +50,7 @@ public final class Grader {
      */
     public Grader(CheckCatalogue catalogue, SuiteSettings settings) {
         this.catalogue = catalogue;
+        this.settings = settings;
         this.suite = new Suite(catalogue, settings);
         this.guaranteeRun = new GuaranteeRun(catalogue, suite);
         this.bonusRun = new BonusRun(catalogue, suite);
@@ -184,7 +186,9 @@ public final class Grader {
                     bonus.problem(),
                     all.printed(),
                     Optional.empty());
-            return suspects.addTo(report, subject, both(checks, ofBonus), all.passed());
+            Replay replay = new Replay(catalogue, new KillSwitch(settings.tryLimit()));
+            GradeReport shown = ShownStates.addTo(report, subject, both(checks, ofBonus), replay);
+            return suspects.addTo(shown, subject, both(checks, ofBonus), all.passed());
         } catch (GraderFault fault) {
             String reason = told(fault);
             return withoutGrade(subject.name(), subject.isolation(), seed, item, Verdict.GRADER_ERROR, reason);

@@ -122,10 +122,10 @@ final class GuardedObject implements InvocationHandler {
         }
         try {
             Object result = call(proxy, method, arguments);
-            recorder.called(name, method, arguments, result);
+            recorder.called(object, name, method, arguments, result);
             return result;
         } catch (Throwable thrown) {
-            recorder.called(name, method, arguments, thrown);
+            recorder.called(object, name, method, arguments, thrown);
             throw thrown;
         }
     }

@@ -3,6 +3,7 @@ package gossipkit.grading.core.engine;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.diagram.Print;
+import gossipkit.grading.core.diagram.RecordedCall;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.linking.Instrumentation;
 import gossipkit.grading.core.submission.LoadedSubject;
@@ -44,6 +45,7 @@ final class PlainRun implements TestExecutionListener {
     private Diagnosis failure;
     private Run story;
     private List<Print> prints = List.of();
+    private List<RecordedCall> recorded = List.of();
 
     /**
      * @param shrinkTriesMax how many tries a failing property gets to find a smaller sample
@@ -105,6 +107,11 @@ final class PlainRun implements TestExecutionListener {
     /** What the calls of {@link #story} printed. */
     List<Print> prints() {
         return prints;
+    }
+
+    /** The calls of {@link #story}. */
+    List<RecordedCall> calls() {
+        return recorded;
     }
 
     private boolean launch() {
@@ -189,6 +196,7 @@ final class PlainRun implements TestExecutionListener {
             if (counts || story == null) {
                 story = recorder.finish();
                 prints = recorder.prints();
+                recorded = recorder.calls();
             }
             recorder.restart();
         }

@@ -3,6 +3,7 @@ package gossipkit.grading.core.engine;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.diagram.Print;
+import gossipkit.grading.core.diagram.RecordedCall;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.CheckResult;
@@ -22,6 +23,9 @@ import java.util.Optional;
 /** Runs one check with the arguments and the seed of a {@link Token}. */
 public final class Replay {
 
+    /** States are read after so many calls at the end of a run. */
+    private static final int STATES_MAX = 3_000;
+
     private final CheckCatalogue catalogue;
     private final KillSwitch killSwitch;
 
@@ -40,15 +44,52 @@ public final class Replay {
      * @throws GraderFault if the check itself broke down
      */
     public CheckResult run(LoadedSubject subject, Token token) {
+        return run(subject, token, Integer.MAX_VALUE);
+    }
+
+    /**
+     * Repeats a run, and asks each member after each call what it holds. A faulty query may change the member, so the
+     * answers count only if the run is the same as without them. Call it only when all points are decided.
+     *
+     * @return the same result, with states in its calls if they could be read
+     */
+    public CheckResult withStates(LoadedSubject subject, CheckResult shown) {
+        List<RecordedCall> calls = shown.calls();
+        boolean hasQueries = subject.lab().parts().stream()
+                .anyMatch(part -> !part.queries().isEmpty() || part.view().isPresent());
+        if (calls.isEmpty() || !hasQueries || shown.outcome() == Outcome.TIMED_OUT) {
+            return shown;
+        }
+        subject.budget().renew();
+        int first = calls.size() <= STATES_MAX
+                ? 0
+                : calls.get(calls.size() - STATES_MAX).ordinal();
+        // The subject has printed the same before.
+        PrintedOutput dropped = new PrintedOutput();
+        try (dropped) {
+            CheckResult probed = run(subject, shown.token().orElseThrow(), first);
+            boolean same = probed.story().equals(shown.story())
+                    && probed.failure()
+                            .map(Failure::found)
+                            .equals(shown.failure().map(Failure::found));
+            return same ? shown.withCalls(probed.calls()) : shown;
+        } catch (GraderFault fault) {
+            // The result is complete, and missing states must not void it.
+            Grader.told(fault);
+            return shown;
+        }
+    }
+
+    private CheckResult run(LoadedSubject subject, Token token, int statesFrom) {
         CheckInfo check =
                 catalogue.check(token.checkId()).orElseThrow(() -> new UsageError("no such check: " + token.checkId()));
         List<Object> arguments = SampleJson.read(token.sample(), check);
-        try (RunRecorder recorder = new RunRecorder()) {
+        try (RunRecorder recorder = new RunRecorder(statesFrom)) {
             if (check.isPlain()) {
                 PlainRun run = new PlainRun(check, SuiteSettings.explaining().shrinkTriesMax(), recorder);
                 Optional<Diagnosis> diagnosis = run.on(subject, token.seed(), killSwitch);
                 Run story = run.story().orElseGet(recorder::finish);
-                return result(check, new Ran(diagnosis, story, run.prints(), Optional.empty()))
+                return result(check, new Ran(diagnosis, story, run.prints(), run.calls(), Optional.empty()))
                         .withToken(token);
             }
             Binding.bind(subject, token.seed(), recorder);
@@ -63,14 +104,23 @@ public final class Replay {
     }
 
     /** What went wrong, if anything did, and what had happened. */
-    private record Ran(Optional<Diagnosis> diagnosis, Run run, List<Print> prints, Optional<StateTable> state) {
+    private record Ran(
+            Optional<Diagnosis> diagnosis,
+            Run run,
+            List<Print> prints,
+            List<RecordedCall> calls,
+            Optional<StateTable> state) {
 
         /** After an exception the model has not seen the last call, so there is no state to compare. */
         static Ran of(Optional<Diagnosis> diagnosis, RunRecorder recorder) {
             boolean ruleBroken =
                     diagnosis.filter(found -> found.outcome() == Outcome.FAILED).isPresent();
             return new Ran(
-                    diagnosis, recorder.finish(), recorder.prints(), ruleBroken ? recorder.state() : Optional.empty());
+                    diagnosis,
+                    recorder.finish(),
+                    recorder.prints(),
+                    recorder.calls(),
+                    ruleBroken ? recorder.state() : Optional.empty());
         }
     }
 
@@ -85,6 +135,7 @@ public final class Replay {
                 Optional.empty(),
                 Optional.of(ran.run()),
                 ran.prints(),
+                ran.calls(),
                 List.of());
     }
 

@@ -3,6 +3,8 @@ package gossipkit.grading.core.engine;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.diagram.Print;
+import gossipkit.grading.core.diagram.RecordedCall;
+import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.result.StateTable;
 import gossipkit.grading.remote.host.CallName;
 import gossipkit.grading.remote.host.Limits;
@@ -13,11 +15,14 @@ import gossipkit.tests.Subject;
 import gossipkit.tests.story.Event;
 import gossipkit.tests.story.Moment;
 import gossipkit.tests.story.Story;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -31,6 +36,10 @@ final class RunRecorder implements AutoCloseable {
 
     private final Printed printed = new Printed(0, System.out);
     private final Deque<Taken> prints = new ArrayDeque<>();
+    private final CallRecorder numbered = new CallRecorder();
+    private final Map<InvocationHandler, MemberProbe> probes = new IdentityHashMap<>();
+    private final Map<MemberProbe, Map<String, String>> held = new IdentityHashMap<>();
+    private final int statesFrom;
     private CallStory calls = new CallStory();
     private long rehearsals = Subject.rehearsals();
 
@@ -38,6 +47,12 @@ final class RunRecorder implements AutoCloseable {
     private record Taken(Run run, Supplier<Moment> moment, String object, String call, String text) {}
 
     RunRecorder() {
+        this(Integer.MAX_VALUE);
+    }
+
+    /** @param statesFrom from the call with this ordinal on, each object is asked what it holds */
+    RunRecorder(int statesFrom) {
+        this.statesFrom = statesFrom;
         Holdings.takeOffer();
     }
 
@@ -52,13 +67,31 @@ final class RunRecorder implements AutoCloseable {
             Holdings.takeOffer();
         }
         calls.made(object);
+        numbered.constructed();
         takePrinted(object, call);
     }
 
+    /** The calls of that new object will be reported. */
+    void watch(InvocationHandler target, Part part) {
+        MemberProbe probe = new MemberProbe(numbered.count(), part, target);
+        probes.put(target, probe);
+        readState(probe);
+    }
+
+    /** What the object held when it was last asked, and what it holds now. */
+    private Optional<RecordedCall.State> readState(MemberProbe probe) {
+        Optional<Map<String, String>> now = numbered.count() < statesFrom ? Optional.empty() : probe.read();
+        return Optional.ofNullable(held.put(probe, now.orElse(null)))
+                .flatMap(before -> now.map(after -> new RecordedCall.State(before, after)));
+    }
+
     /** A call has returned that result, or thrown it. */
-    void called(String object, Method method, Object[] arguments, Object result) {
+    void called(InvocationHandler target, String object, Method method, Object[] arguments, Object result) {
         calls.add(object, method, arguments, result);
         takePrinted(object, CallName.of(method, arguments));
+        MemberProbe probe = probes.get(target);
+        boolean unread = probe.isQuery(method) || result instanceof Throwable;
+        numbered.add(run(), probe, method, arguments, result, unread ? Optional.empty() : readState(probe));
     }
 
     /** One try of an ordinary test is over, and the next has a story of its own. */
@@ -113,6 +146,11 @@ final class RunRecorder implements AutoCloseable {
         return event instanceof Event.Called
                 || event instanceof Event.Sent sent && sent.input()
                 || event instanceof Event.Arrived && !story.alone();
+    }
+
+    /** The calls of the last run. Only a guarded thread may ask. */
+    List<RecordedCall> calls() {
+        return numbered.of(run());
     }
 
     /** What the last calls of that run have printed. */

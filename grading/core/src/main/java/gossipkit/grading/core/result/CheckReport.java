@@ -2,6 +2,7 @@ package gossipkit.grading.core.result;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.KitCommand;
+import gossipkit.grading.core.diagram.BeliefChart;
 import gossipkit.grading.core.diagram.Diagram;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.ClassicMistake;
@@ -68,11 +69,17 @@ public record CheckReport(
                 result.failure().map(failure -> Message.of(check.lab(), check.id(), failure)),
                 check.lab().terms().allowed(Hints.of(check, result.outcome(), result.failure())),
                 result.token().map(Token::toString),
-                story.filter(run -> result.outcome() != Outcome.NOT_RUN)
-                        .flatMap(run -> Diagram.of(run, result.failure().flatMap(Failure::about), result.prints())),
+                story.filter(run -> result.outcome() != Outcome.NOT_RUN).flatMap(run -> diagram(run, result)),
                 story.map(CheckReport::isAlone).orElse(false),
                 result.playsHistory(),
                 Suspects.NONE);
+    }
+
+    private static Optional<Diagram> diagram(Story run, CheckResult result) {
+        Optional<String> about = result.failure().flatMap(Failure::about);
+        boolean charted = result.check().isGuarantee() && result.outcome() == Outcome.FAILED;
+        return Diagram.of(run, about, result.prints(), result.calls())
+                .map(diagram -> charted ? diagram.with(BeliefChart.of(run, result.calls(), about)) : diagram);
     }
 
     private static List<Rule> broken(CheckResult result) {

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.result;
 
 import gossipkit.grading.core.diagram.Print;
+import gossipkit.grading.core.diagram.RecordedCall;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.tests.Minimiser;
 import gossipkit.tests.Run;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param token names the smallest failing run, if there is one
  * @param run what happened in it
  * @param prints what the subject printed in it, call by call
+ * @param calls the calls of the subject in it
  * @param sample the arguments of the failing run
  */
 public record CheckResult(
@@ -26,12 +28,13 @@ public record CheckResult(
         Optional<Token> token,
         Optional<Run> run,
         List<Print> prints,
+        List<RecordedCall> calls,
         List<Object> sample) {
 
     /** The check has that outcome, and there is nothing more to say. */
     public static CheckResult of(CheckInfo check, Outcome outcome) {
         return new CheckResult(
-                check, outcome, Optional.empty(), Optional.empty(), Optional.empty(), List.of(), List.of());
+                check, outcome, Optional.empty(), Optional.empty(), Optional.empty(), List.of(), List.of(), List.of());
     }
 
     /** The check held. */
@@ -42,27 +45,41 @@ public record CheckResult(
     /** The check did not pass, and there is no run to show. */
     public static CheckResult of(CheckInfo check, Outcome outcome, Failure failure) {
         return new CheckResult(
-                check, outcome, Optional.of(failure), Optional.empty(), Optional.empty(), List.of(), List.of());
+                check,
+                outcome,
+                Optional.of(failure),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                List.of());
     }
 
     /** This, with the name of its failing run. */
     public CheckResult withToken(Token name) {
-        return new CheckResult(check, outcome, failure, Optional.of(name), run, prints, sample);
+        return new CheckResult(check, outcome, failure, Optional.of(name), run, prints, calls, sample);
     }
 
     /** This, with its failure first found after so many calls. */
-    public CheckResult after(int calls) {
-        return new CheckResult(check, outcome, failure.map(found -> found.after(calls)), token, run, prints, sample);
+    public CheckResult after(int count) {
+        return new CheckResult(
+                check, outcome, failure.map(found -> found.after(count)), token, run, prints, calls, sample);
+    }
+
+    /** This, with another record of the same calls. */
+    public CheckResult withCalls(List<RecordedCall> recorded) {
+        return new CheckResult(check, outcome, failure, token, run, prints, recorded, sample);
     }
 
     /** This, found with those arguments. */
     public CheckResult withSample(List<Object> arguments) {
-        return new CheckResult(check, outcome, failure, token, run, prints, arguments);
+        return new CheckResult(check, outcome, failure, token, run, prints, calls, arguments);
     }
 
     /** This, in a run that needs those unusual values. */
     public CheckResult needing(List<String> values) {
-        return new CheckResult(check, outcome, failure.map(found -> found.needing(values)), token, run, prints, sample);
+        return new CheckResult(
+                check, outcome, failure.map(found -> found.needing(values)), token, run, prints, calls, sample);
     }
 
     /** Whether the failing run is a generated history, and not a scene that was written for one purpose. */

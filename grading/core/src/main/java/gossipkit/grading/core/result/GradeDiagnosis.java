@@ -15,13 +15,9 @@ public record GradeDiagnosis(GradeReport report) {
                 .toList();
     }
 
-    /** Adds the failed guarantees to the given failures: in front if a guarantee is to be read first, else behind. */
+    /** Adds the failed guarantees behind the given failures, whose short runs are nearer to the cause. */
     public List<CheckReport> withUnmetGuarantees(List<CheckReport> failures) {
-        Stream<CheckReport> unmet = guaranteeFailures().stream();
-        return (leadingGuarantee().isPresent()
-                        ? Stream.concat(unmet, failures.stream())
-                        : Stream.concat(failures.stream(), unmet))
-                .toList();
+        return Stream.concat(failures.stream(), guaranteeFailures().stream()).toList();
     }
 
     /** The failure to read first, with those of the same cause; one of the bonus only if there is no other. */
@@ -62,7 +58,7 @@ public record GradeDiagnosis(GradeReport report) {
     }
 
     /**
-     * The guarantee that is the failure to read first. None is beside a classic mistake, which tells the cause, nor
+     * The guarantee that the result names. None is beside a classic mistake, which tells the cause, nor
      * while the learner is on the way to the pass mark, task by task.
      */
     public Optional<CheckReport> leadingGuarantee() {

@@ -71,13 +71,18 @@ public record Message(
         mistake.ifPresent(name -> parts.add(new Part(
                 "mistake",
                 name + ": the instructions list this classic mistake under that letter. It prevents a pass")));
-        rule.ifPresent(broken -> parts.add(new Part("rule " + broken, clause.orElse(broken.sentence()))));
+        rule.ifPresent(broken -> parts.add(new Part(label(broken), clause.orElse(broken.sentence()))));
         failure.expected().ifPresent(expected -> parts.add(new Part("expected", expected)));
         parts.add(new Part("found", found()));
         if (!failure.awkward().isEmpty() && failure.todo().isEmpty()) {
             parts.add(new Part("note", awkwardValues()));
         }
         return parts;
+    }
+
+    /** The label of the part that tells the broken rule. */
+    public static String label(Rule rule) {
+        return "rule " + rule;
     }
 
     private String awkwardValues() {

@@ -36,7 +36,7 @@ public record StateTable(List<String> headings, List<Entry> entries, String more
      */
     public record Entry(String name, List<String> cells, String note, boolean differs) {}
 
-    /** The table of those holdings; empty if there is nothing to show. */
+    /** The table of those holdings; empty if the member shows what it holds, and nothing of that differs. */
     public static Optional<StateTable> of(Holdings holdings) {
         List<String> headings = headings(holdings);
         Map<String, String> held = holdings.held().or(holdings::expected).orElseThrow();
@@ -65,7 +65,9 @@ public record StateTable(List<String> headings, List<Entry> entries, String more
         int rest = all.size() - entries.size();
         long wrong = all.stream().skip(ENTRIES_MAX).filter(Entry::differs).count();
         String more = rest == 0 ? "" : "and " + rest + " more" + (wrong == 0 ? "" : ", " + wrong + " of them wrong");
-        return Optional.of(new StateTable(headings, entries, more)).filter(table -> !entries.isEmpty());
+        boolean telling = entries.stream()
+                .anyMatch(entry -> entry.differs() || holdings.held().isEmpty());
+        return Optional.of(new StateTable(headings, entries, more)).filter(table -> telling);
     }
 
     /** Entries that say the same share a line, if their names are short enough: {@code node2..node9}. */

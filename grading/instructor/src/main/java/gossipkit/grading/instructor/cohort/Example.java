@@ -58,7 +58,7 @@ public record Example(String check, String message, Optional<Diagram> run, boole
                         row.mark(),
                         row.arrow(),
                         row.down(),
-                        mask.apply(row.text()),
+                        mask.apply(row.textWithTimers()),
                         row.lastCall()))
                 .toList();
         return new Diagram(run.header(), run.unit(), run.members(), run.notes(), rows, run.rowsInAll(), List.of());

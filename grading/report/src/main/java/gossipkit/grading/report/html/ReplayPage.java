@@ -29,7 +29,7 @@ public record ReplayPage(String title, CheckReport check, Optional<RunLog> log, 
     public static ReplayPage of(
             String subject, CheckResult result, CheckReport check, int hintSteps, boolean oldToken) {
         Optional<RunLog> log = result.story()
-                .map(story -> RunLog.of(story, result.prints()))
+                .map(story -> RunLog.of(story, result.prints(), result.calls()))
                 .filter(steps -> !steps.lines().isEmpty());
         return new ReplayPage(
                 Harmless.line(subject + ": " + check.id(), Harmless.CHARS_MAX), check, log, hintSteps, oldToken);

@@ -98,6 +98,14 @@ public record ReportPage(GradeReport report, String subject, int hintSteps, List
         return remark.isEmpty() ? "all " + checks.size() + " checks passed" : remark;
     }
 
+    /** Whether that is the failure at the top of the page. */
+    public boolean isFirst(CheckReport check) {
+        return report.diagnosis()
+                .firstFailure()
+                .filter(group -> group.first().id().equals(check.id()))
+                .isPresent();
+    }
+
     /** The items in the rubric's order. */
     public List<ItemView> items() {
         return views(report.items());

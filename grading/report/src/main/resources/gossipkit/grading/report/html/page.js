@@ -31,9 +31,22 @@ for (const kind of ["pointerover", "focusin"]) {
   document.addEventListener(kind, (event) => {
     const shape = event.target.closest("[data-told]");
     if (!shape) return;
-    shape.closest("figure").querySelector(".told").textContent = shape.querySelector("title").textContent;
+    const figure = shape.closest("figure");
+    // A step that was chosen stays while the pointer crosses others.
+    if (kind === "pointerover" && figure.querySelector(".step:focus")) return;
+    figure.querySelector(".told").textContent = shape.querySelector("title").textContent;
+    for (const held of figure.querySelectorAll(".held")) held.hidden = held.dataset.after !== shape.dataset.call;
   });
 }
+
+// The arrow keys go from step to step.
+document.addEventListener("keydown", (event) => {
+  const move = { ArrowUp: -1, ArrowDown: 1 }[event.key];
+  if (!move || !event.target.matches(".run .step")) return;
+  const steps = [...event.target.parentElement.querySelectorAll(".step[tabindex]")];
+  steps[steps.indexOf(event.target) + move]?.focus();
+  event.preventDefault();
+});
 
 // Paper cannot be unfolded.
 let folded = [];

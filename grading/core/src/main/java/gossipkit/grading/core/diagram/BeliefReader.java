@@ -1,0 +1,189 @@
+package gossipkit.grading.core.diagram;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.Legible;
+import gossipkit.grading.core.diagram.BeliefChart.Fault;
+import gossipkit.grading.core.diagram.BeliefChart.Lane;
+import gossipkit.grading.core.diagram.BeliefChart.Span;
+import gossipkit.tests.story.Event;
+import gossipkit.tests.story.Names;
+import gossipkit.tests.story.Story;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Makes a {@link BeliefChart}. A belief is what a member has delivered or, in a run without deliveries, what it holds. */
+final class BeliefReader {
+
+    private static final int LANES_MAX = 16;
+    private static final int LEGEND_MAX = 8;
+    private static final int FAULTS_MAX = 12;
+    private static final int TOPICS_MAX = 3;
+    private static final int CHARS_MAX = 300;
+
+    private final Story story;
+    private final List<Change> changes = new ArrayList<>();
+    private final List<Fault> faults = new ArrayList<>();
+
+    /** What each member that is running believes at the end. */
+    private final Map<String, Map<String, String>> last = new TreeMap<>(Names.BY_NAME);
+
+    /** @param beliefs empty if they are not known */
+    private record Change(long at, String member, Optional<Map<String, String>> beliefs, boolean down) {}
+
+    BeliefReader(Story story, List<RecordedCall> recorded) {
+        this.story = story;
+        Map<Integer, StoryCalls.Call> calls = StoryCalls.of(story, recorded);
+        Set<String> members =
+                calls.values().stream().map(StoryCalls.Call::member).collect(Collectors.toSet());
+        List<String> told = story.events().stream()
+                .flatMap(event -> event instanceof Event.Changed changed ? Stream.of(changed.about()) : Stream.empty())
+                .toList();
+        // A story that lacks its beginning cannot tell all that was delivered.
+        boolean delivers =
+                story.earlier() == 0 && !told.isEmpty() && told.stream().noneMatch(members::contains);
+        for (int index = 0; index < story.events().size(); index++) {
+            Event event = story.events().get(index);
+            StoryCalls.Call call = calls.get(index);
+            if (call != null && delivers && !last.containsKey(call.member())) {
+                believe(event.at(), call.member(), Map.of());
+            } else if (call != null && !delivers) {
+                call.state().ifPresent(state -> believe(event.at(), call.member(), state.after()));
+            }
+            if (delivers && event instanceof Event.Changed changed) {
+                Map<String, String> all = new HashMap<>(last.getOrDefault(changed.member(), Map.of()));
+                all.merge(
+                        changed.about(),
+                        changed.change(),
+                        (one, other) -> Harmless.part(one + ", " + other, CHARS_MAX));
+                believe(event.at(), changed.member(), all);
+            }
+            readFault(event);
+        }
+    }
+
+    private void believe(long at, String member, Map<String, String> beliefs) {
+        if (!beliefs.equals(last.put(member, beliefs))) {
+            changes.add(new Change(at, member, Optional.of(beliefs), false));
+        }
+    }
+
+    private void readFault(Event event) {
+        if (event instanceof Event.Crashed crashed) {
+            faults.add(new Fault(event.at(), safe(crashed.member()), "crashed"));
+            forget(event.at(), crashed.member(), true);
+        } else if (event instanceof Event.Noted noted) {
+            faults.add(new Fault(event.at(), safe(noted.member().orElse("")), safe(noted.what())));
+            noted.member().filter(member -> noted.restarts()).ifPresent(member -> forget(event.at(), member, false));
+        }
+    }
+
+    private void forget(long at, String member, boolean down) {
+        last.remove(member);
+        changes.add(new Change(at, member, Optional.empty(), down));
+    }
+
+    Optional<BeliefChart> read(Optional<String> about) {
+        if (last.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> topics = topics(about);
+        List<String> legend = legend(topics);
+        List<String> members = changes.stream()
+                .map(Change::member)
+                .distinct()
+                .sorted(Names.BY_NAME)
+                .toList();
+        List<Lane> lanes = members.stream()
+                .limit(LANES_MAX)
+                .map(member -> lane(member, topics, legend))
+                .toList();
+        int earlier = Math.max(0, faults.size() - FAULTS_MAX);
+        List<String> leftOut = Stream.of(
+                        count("more members", members.size() - lanes.size()),
+                        count("earlier faults", earlier),
+                        count(
+                                "lost messages",
+                                story.events().stream()
+                                        .filter(Event.Lost.class::isInstance)
+                                        .count()))
+                .flatMap(Optional::stream)
+                .toList();
+        long end = Math.max(
+                story.end(), story.events().get(story.events().size() - 1).at());
+        return Optional.of(new BeliefChart(
+                safe(String.join(", ", topics)),
+                story.events().get(0).at(),
+                end,
+                lanes,
+                legend.stream().map(BeliefReader::safe).toList(),
+                List.copyOf(faults.subList(earlier, faults.size())),
+                leftOut));
+    }
+
+    private static Optional<String> count(String what, long count) {
+        return count == 0 ? Optional.empty() : Optional.of(what + ": " + count);
+    }
+
+    /** The member that the failure is about; or else a few things on which the members differ at the end, if they do. */
+    private List<String> topics(Optional<String> about) {
+        List<String> names = last.values().stream()
+                .flatMap(beliefs -> beliefs.keySet().stream())
+                .distinct()
+                .sorted(Names.BY_NAME)
+                .toList();
+        return about.filter(names::contains)
+                .map(List::of)
+                .orElseGet(() -> names.stream()
+                        .filter(name -> last.values().stream()
+                                        .map(beliefs -> beliefs.get(name))
+                                        .distinct()
+                                        .count()
+                                > 1)
+                        .limit(TOPICS_MAX)
+                        .toList());
+    }
+
+    /** The beliefs at the end, then the latest of the others. */
+    private List<String> legend(List<String> topics) {
+        List<Change> newestFirst = new ArrayList<>(changes);
+        Collections.reverse(newestFirst);
+        return Stream.concat(last.values().stream(), newestFirst.stream().flatMap(change -> change.beliefs().stream()))
+                .map(beliefs -> text(beliefs, topics))
+                .distinct()
+                .limit(LEGEND_MAX)
+                .toList();
+    }
+
+    private Lane lane(String member, List<String> topics, List<String> legend) {
+        List<Span> spans = new ArrayList<>();
+        for (Change change :
+                changes.stream().filter(one -> one.member().equals(member)).toList()) {
+            int belief = change.beliefs()
+                    .map(beliefs -> legend.indexOf(text(beliefs, topics)))
+                    .orElse(change.down() ? Span.DOWN : Span.OTHER);
+            if (spans.isEmpty() || spans.get(spans.size() - 1).belief() != belief) {
+                spans.add(new Span(change.at(), belief));
+            }
+        }
+        return new Lane(safe(member), spans);
+    }
+
+    private static String text(Map<String, String> beliefs, List<String> topics) {
+        Stream<String> names = topics.isEmpty() ? beliefs.keySet().stream().sorted(Names.BY_NAME) : topics.stream();
+        String text = names.map(name -> name + ": " + beliefs.getOrDefault(name, "nothing"))
+                .collect(Collectors.joining("; "));
+        return text.isEmpty() ? "nothing" : text;
+    }
+
+    private static String safe(String text) {
+        return Harmless.part(Legible.line(text), CHARS_MAX);
+    }
+}

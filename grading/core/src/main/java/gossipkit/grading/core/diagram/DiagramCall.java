@@ -1,0 +1,67 @@
+package gossipkit.grading.core.diagram;
+
+import gossipkit.tests.story.Names;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The call of the subject that a row of a diagram begins. All text in it is safe to print.
+ *
+ * @param number see {@link RecordedCall#number}
+ * @param timers the timers that it sets, and when the one that fires was set; empty if there are none
+ * @param setBy the number of the call that has set the timer that fires
+ * @param held what the member held afterwards, the changes first; empty if that is not known
+ * @param moreHeld how many entries are left out
+ */
+public record DiagramCall(
+        int number, String member, String timers, Optional<Integer> setBy, Optional<List<Entry>> held, int moreHeld) {
+
+    private static final int ENTRIES_MAX = 12;
+    private static final String NOTHING = "-";
+
+    /**
+     * One thing that a member holds.
+     *
+     * @param before its earlier value, if the call has changed it
+     */
+    public record Entry(String name, String value, Optional<String> before) {}
+
+    static DiagramCall of(StoryCalls.Call call) {
+        Optional<List<Entry>> all = call.state().map(DiagramCall::entries);
+        return new DiagramCall(
+                call.number(),
+                Diagram.legible(call.member()),
+                Diagram.legible(call.timers()),
+                call.setBy(),
+                all.map(entries -> entries.stream().limit(ENTRIES_MAX).toList()),
+                Math.max(0, all.map(List::size).orElse(0) - ENTRIES_MAX));
+    }
+
+    private static List<Entry> entries(RecordedCall.State state) {
+        return Stream.concat(state.before().keySet().stream(), state.after().keySet().stream())
+                .distinct()
+                .sorted(Names.BY_NAME)
+                .map(name -> entry(
+                        name,
+                        state.before().getOrDefault(name, NOTHING),
+                        state.after().getOrDefault(name, NOTHING)))
+                .sorted(Comparator.comparing(entry -> entry.before().isEmpty()))
+                .toList();
+    }
+
+    private static Entry entry(String name, String before, String after) {
+        return new Entry(
+                Diagram.legible(name),
+                Diagram.legible(after),
+                before.equals(after) ? Optional.empty() : Optional.of(Diagram.legible(before)));
+    }
+
+    /** Whether the member's queries show a change. */
+    public boolean changesState() {
+        return held.stream()
+                .flatMap(List::stream)
+                .anyMatch(entry -> entry.before().isPresent());
+    }
+}

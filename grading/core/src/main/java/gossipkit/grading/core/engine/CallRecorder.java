@@ -1,0 +1,144 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.diagram.Diagram;
+import gossipkit.grading.core.diagram.RecordedCall;
+import gossipkit.net.TimerRequest;
+import gossipkit.sim.Step;
+import gossipkit.sim.Trace;
+import gossipkit.sim.TraceEvent;
+import gossipkit.tests.Run;
+import gossipkit.tests.TracedRun;
+import gossipkit.tests.story.Moment;
+import java.lang.reflect.Method;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Numbers the calls of a replayed run, and notes their timers and their places in its story. */
+final class CallRecorder {
+
+    /** No story reaches further back. */
+    private static final int CALLS_MAX = Trace.DEFAULT_CAPACITY;
+
+    /** A flood of timers must not fill the grader's memory. */
+    private static final int TIMERS_OF_CALL_MAX = 100;
+
+    private final Deque<Taken> taken = new ArrayDeque<>();
+    private Run run;
+    private int ordinal;
+    private int number;
+
+    /** @param traced how many events the trace had, if the run has one */
+    private record Taken(
+            int number,
+            int ordinal,
+            Supplier<Moment> moment,
+            long traced,
+            int object,
+            String method,
+            List<RecordedCall.Timer> timers,
+            Optional<String> fired,
+            Optional<RecordedCall.State> state) {}
+
+    /** How many calls have ended, with constructors and queries. */
+    int count() {
+        return ordinal;
+    }
+
+    void constructed() {
+        ordinal++;
+    }
+
+    /** A call has ended in that run. Only the last run of a check is kept. */
+    void add(
+            Run current,
+            MemberProbe member,
+            Method method,
+            Object[] arguments,
+            Object result,
+            Optional<RecordedCall.State> state) {
+        ordinal++;
+        if (current != run) {
+            run = current;
+            number = 0;
+            taken.clear();
+        }
+        boolean query = member.isQuery(method);
+        if (query && run instanceof TracedRun) {
+            return;
+        }
+        if (taken.size() == CALLS_MAX) {
+            taken.removeFirst();
+        }
+        long traced = run instanceof TracedRun simulated ? simulated.trace().count() : 0;
+        Optional<String> fired = method.getName().equals(Step.TIMER) && arguments != null
+                ? Optional.of(String.valueOf(arguments[0]))
+                : Optional.empty();
+        taken.add(new Taken(
+                query ? 0 : ++number,
+                ordinal,
+                run.bookmark(),
+                traced,
+                member.id(),
+                method.getName(),
+                timers(result),
+                fired,
+                state));
+    }
+
+    private static List<RecordedCall.Timer> timers(Object result) {
+        Stream<?> actions = result instanceof List<?> list ? list.stream() : Stream.empty();
+        return actions.filter(TimerRequest.class::isInstance)
+                .map(TimerRequest.class::cast)
+                .limit(TIMERS_OF_CALL_MAX)
+                .map(timer -> new RecordedCall.Timer(timer.name(), timer.delay()))
+                .toList();
+    }
+
+    /** The calls of that run, which is over. */
+    List<RecordedCall> of(Run shown) {
+        if (shown != run) {
+            return List.of();
+        }
+        Function<Taken, Moment> moments = run instanceof TracedRun traced
+                ? momentsIn(traced)
+                : call -> call.moment().get();
+        boolean countsCalls = !(run instanceof TracedRun) && run.story().unit().equals(Diagram.CALLS);
+        List<RecordedCall> calls = new ArrayList<>();
+        for (Taken call : taken) {
+            if (countsCalls || call.number() > 0) {
+                Moment moment = moments.apply(call);
+                calls.add(new RecordedCall(
+                        countsCalls ? (int) moment.at() : call.number(),
+                        call.ordinal(),
+                        moment,
+                        call.object(),
+                        call.method(),
+                        call.timers(),
+                        call.fired(),
+                        call.state()));
+            }
+        }
+        return calls;
+    }
+
+    /** Each bookmark of a trace reads the whole trace. This reads it once for all calls. */
+    private static Function<Taken, Moment> momentsIn(TracedRun run) {
+        // A lab may name messages in the order in which it is asked about them, so the story goes first.
+        run.story();
+        List<Moment> after = new ArrayList<>(List.of(new Moment(-1, 0)));
+        int told = 0;
+        for (TraceEvent event : run.trace().events()) {
+            boolean untold = event instanceof TraceEvent.Told action
+                    && !(action.action() instanceof TracedRun.OnlyTimers)
+                    && run.words().told(action).isEmpty();
+            after.add(new Moment(untold ? told : ++told, event.atMillis()));
+        }
+        return call -> after.get((int) Math.max(0, call.traced() - run.trace().dropped()));
+    }
+}

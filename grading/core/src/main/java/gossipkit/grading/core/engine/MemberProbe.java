@@ -1,0 +1,173 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.ShortHashes;
+import gossipkit.grading.core.lab.Part;
+import gossipkit.grading.core.submission.Budget;
+import gossipkit.grading.remote.host.Footprint;
+import gossipkit.net.Address;
+import gossipkit.tests.protocol.Nodes;
+import gossipkit.tests.story.Names;
+import java.lang.reflect.Array;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/** Reads what an object of the subject holds, through the queries that the lab's card names. */
+final class MemberProbe {
+
+    private static final int CHARS_MAX = 200;
+
+    /** Bounds the time and the memory that the answers of one object cost. */
+    private static final int CHARS_IN_ALL_MAX = 5_000_000;
+
+    private final int id;
+    private final Part part;
+    private final InvocationHandler object;
+    private final List<Method> queries;
+    private final Budget budget = new Budget();
+    private long chars;
+    private boolean answered;
+
+    MemberProbe(int id, Part part, InvocationHandler object) {
+        this.id = id;
+        this.part = part;
+        this.object = object;
+        List<Method> all = Stream.of(part.type().getMethods())
+                .filter(method -> isQuery(method) && method.getParameterCount() == 0)
+                .sorted(Comparator.comparing(Method::getName))
+                .toList();
+        queries = new ArrayList<>(
+                all.stream().filter(this::isTable).findFirst().map(List::of).orElse(all));
+    }
+
+    /** Tells it from the other objects of its run. */
+    int id() {
+        return id;
+    }
+
+    boolean isQuery(Method method) {
+        return part.queries().contains(method.getName()) || isView(method) || Footprint.isAskedBy(method);
+    }
+
+    private boolean isView(Method method) {
+        return part.view().equals(Optional.of(method.getName()));
+    }
+
+    /** A view that lists all entries makes the other queries redundant. */
+    private boolean isTable(Method method) {
+        return isView(method) && (method.getReturnType() == Map.class || method.getReturnType() == List.class);
+    }
+
+    /** A text for each thing that it holds, by the thing's name; empty if that cannot be told. */
+    Optional<Map<String, String>> read() {
+        if (queries.isEmpty() || chars > CHARS_IN_ALL_MAX) {
+            return Optional.empty();
+        }
+        Map<String, String> held = new HashMap<>();
+        for (Method query : List.copyOf(queries)) {
+            try {
+                held.putAll(GuardedObject.guarded(
+                        () -> entries(query, object.invoke(null, query, null)), query::getName, budget));
+            } catch (GraderFault fault) {
+                throw fault;
+            } catch (Throwable unanswered) {
+                // The query may be unwritten or endless. If it has answered before, its absence would look like a
+                // change.
+                queries.remove(query);
+                return read().filter(rest -> !answered);
+            }
+        }
+        answered = true;
+        held.forEach((name, value) -> chars += name.length() + value.length());
+        held.replaceAll((name, value) -> shortened(value));
+        return Optional.of(held);
+    }
+
+    /** The checksum shows a change in the part that is cut off. */
+    private static String shortened(String text) {
+        return text.length() <= CHARS_MAX
+                ? text
+                : Harmless.part(ShortHashes.in(text), CHARS_MAX) + " (checksum " + Integer.toHexString(text.hashCode())
+                        + ")";
+    }
+
+    private Map<String, String> entries(Method query, Object answer) {
+        Map<String, String> entries = new HashMap<>();
+        if (isTable(query) && answer instanceof Map<?, ?> map) {
+            map.forEach((key, value) -> entries.put(text(key), text(value)));
+        } else if (isTable(query)
+                && answer instanceof List<?> rows
+                && rows.stream().allMatch(MemberProbe::isPlainRecord)) {
+            for (Object row : rows) {
+                Map<String, String> fields = fields(row);
+                String key = fields.remove(fields.keySet().iterator().next());
+                entries.merge(key, joined(fields), (one, other) -> one + "; again: " + other);
+            }
+        } else if (isPlainRecord(answer)) {
+            fields(answer).forEach((name, value) -> entries.put(query.getName() + "()." + name, value));
+        } else {
+            entries.put(query.getName() + "()", text(answer));
+        }
+        return entries;
+    }
+
+    private static boolean isPlainRecord(Object value) {
+        return value instanceof Record
+                && value.toString().startsWith(value.getClass().getSimpleName() + "[");
+    }
+
+    private static Map<String, String> fields(Object value) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        for (RecordComponent field : value.getClass().getRecordComponents()) {
+            // The diagram tells when. A time stamp would make equal beliefs of two members look different.
+            if (field.getType() != Instant.class || fields.isEmpty()) {
+                fields.put(field.getName(), text(ReflectionSupport.invokeMethod(field.getAccessor(), value)));
+            }
+        }
+        return fields;
+    }
+
+    private static String joined(Map<String, String> fields) {
+        return fields.entrySet().stream().map(Object::toString).collect(Collectors.joining(", "));
+    }
+
+    /** Sets and maps are sorted, so that the text is the same in each process. */
+    private static String text(Object value) {
+        if (value instanceof Map<?, ?> map) {
+            return map.entrySet().stream()
+                    .map(entry -> text(entry.getKey()) + "=" + text(entry.getValue()))
+                    .sorted()
+                    .collect(Collectors.joining(", ", "{", "}"));
+        } else if (value instanceof Collection<?> elements) {
+            Stream<String> texts = elements.stream().map(MemberProbe::text);
+            return (value instanceof Set ? texts.sorted(Names.BY_NAME) : texts)
+                    .toList()
+                    .toString();
+        } else if (value instanceof Optional<?> optional) {
+            return optional.map(MemberProbe::text).orElse("none");
+        } else if (value instanceof Address address) {
+            return Nodes.name(address);
+        } else if (value != null && value.getClass().isArray()) {
+            return text(IntStream.range(0, Array.getLength(value))
+                    .mapToObj(index -> Array.get(value, index))
+                    .toList());
+        }
+        return isPlainRecord(value) ? "(" + joined(fields(value)) + ")" : String.valueOf(value);
+    }
+}

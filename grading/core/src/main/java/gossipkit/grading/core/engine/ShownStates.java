@@ -1,0 +1,33 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.result.FailureGroup;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.submission.LoadedSubject;
+import java.util.List;
+import java.util.Optional;
+
+/** Adds the members' states to the runs that a report's page draws. A grade without a failure costs nothing here. */
+final class ShownStates {
+
+    /** A longer run is repeated only for the first failure and for a guarantee. */
+    private static final int SHORT_RUN_CALLS_MAX = 100;
+
+    private ShownStates() {}
+
+    /** @param results those that the report was made from */
+    static GradeReport addTo(GradeReport report, LoadedSubject subject, List<CheckResult> results, Replay replay) {
+        Optional<CheckReport> first = report.diagnosis().firstFailure().map(FailureGroup::first);
+        return report.withEachCheck(check -> results.stream()
+                .filter(result -> check.isViolated()
+                        && !result.calls().isEmpty()
+                        && result.check().id().equals(check.id()))
+                .filter(result -> first.equals(Optional.of(check))
+                        || check.isGuarantee() && check.breaksGuarantee()
+                        || result.calls().size() <= SHORT_RUN_CALLS_MAX)
+                .findFirst()
+                .map(result -> CheckReport.of(replay.withStates(subject, result)))
+                .orElse(check));
+    }
+}
