@@ -1,10 +1,12 @@
 package gossipkit.grading.cli;
 
+import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.UserCache;
+import gossipkit.grading.core.compat.OldImport;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseBuild;
 import gossipkit.grading.core.course.CourseFolder;
@@ -13,9 +15,6 @@ import gossipkit.grading.core.lab.JavaSetting;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.File;
-import java.net.MalformedURLException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -104,7 +103,8 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
                 course,
                 kit,
                 UserCache.folder().resolve("courses"),
-                lab -> javaOf(course).of(lab)));
+                lab -> javaOf(course).of(lab),
+                lab -> OldImport.orCurrent(course, lab)));
         System.setProperty(
                 CLASS_PATH, classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
         System.setProperty(UNCHECKED, "true");
@@ -113,8 +113,7 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
         if (byOption) {
             System.setProperty(KitCommand.COURSE, folder);
         }
-        ClassLoader loader = new URLClassLoader(
-                classPath.stream().map(CourseLaunch::url).toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+        ClassLoader loader = CodeSources.loader(classPath, ClassLoader.getPlatformClassLoader());
         Thread.currentThread().setContextClassLoader(loader);
         try {
             Class.forName(Kit.class.getName(), true, loader)
@@ -155,13 +154,5 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
                 .map(entry -> Path.of(entry).toAbsolutePath())
                 .filter(entry -> !CourseBuild.isJarOfACourse(entry))
                 .toList();
-    }
-
-    private static URL url(Path entry) {
-        try {
-            return entry.toUri().toURL();
-        } catch (MalformedURLException e) {
-            throw new GraderFault(entry + " cannot be on a class path", e);
-        }
     }
 }

@@ -8,6 +8,7 @@ import gossipkit.grading.endtoend.releases.Release;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,7 +23,7 @@ class OldCardsTest {
                 .values();
 
         assertThat(cards).isNotEmpty().allSatisfy(card -> {
-            Lab lab = LabCard.read(CardNode.read(card.toString(), TextFile.read(card)), Labs.class.getClassLoader());
+            Lab lab = LabCard.read(CardNode.read(card.toString(), TextFile.read(card)), ProjectJar.of(Map.of()));
             CheckCatalogue checks = CheckCatalogue.of(lab);
 
             assertThat(checks.guarantees())

@@ -15,6 +15,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The checks of a course, compiled as each command compiles them, and loaded into this process. */
@@ -32,7 +33,8 @@ final class CompiledCourse implements AutoCloseable {
                 .toList();
         CourseBuild.Kit kit = new CourseBuild.Kit(classPath, Labs.namesOfKit(), "");
         List<URL> jars = new ArrayList<>();
-        for (Path jar : CourseBuild.jars(course, kit, root.resolveSibling("cache"), lab -> JavaRelease.DEFAULT)) {
+        for (Path jar : CourseBuild.jars(
+                course, kit, root.resolveSibling("cache"), lab -> JavaRelease.DEFAULT, lab -> Optional.empty())) {
             jars.add(jar.toUri().toURL());
         }
         loader = new URLClassLoader(jars.toArray(URL[]::new), getClass().getClassLoader());

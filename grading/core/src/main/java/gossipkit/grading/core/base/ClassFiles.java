@@ -77,4 +77,19 @@ public final class ClassFiles {
         type.accept(writer);
         return writer.toByteArray();
     }
+
+    /** The full name of a type in a package, which may be the unnamed one. */
+    public static String qualified(String packageName, String name) {
+        return packageName.isEmpty() ? name : packageName + "." + name;
+    }
+
+    /** The package in a full name; empty if there is none. */
+    public static String packageName(String name) {
+        return name.substring(0, Math.max(0, name.lastIndexOf('.')));
+    }
+
+    /** A full name without its package. */
+    public static String simpleName(String name) {
+        return name.substring(name.lastIndexOf('.') + 1);
+    }
 }

@@ -1,12 +1,16 @@
 package gossipkit.grading.core.base;
 
 import java.io.IOException;
+import java.net.MalformedURLException;
 import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -84,5 +88,18 @@ public final class CodeSources {
             }
         });
         return contents;
+    }
+
+    /** A class loader for those jars and folders. */
+    public static URLClassLoader loader(List<Path> classPath, ClassLoader parent) {
+        return new URLClassLoader(classPath.stream().map(CodeSources::url).toArray(URL[]::new), parent);
+    }
+
+    private static URL url(Path entry) {
+        try {
+            return entry.toUri().toURL();
+        } catch (MalformedURLException e) {
+            throw new GraderFault(entry + " cannot be on a class path", e);
+        }
     }
 }

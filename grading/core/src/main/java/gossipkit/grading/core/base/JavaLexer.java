@@ -1,8 +1,13 @@
 package gossipkit.grading.core.base;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Splits Java into words, literals and signs, without comments. It accepts any text in linear time, which a
@@ -115,5 +120,15 @@ public final class JavaLexer {
 
     private boolean isAtLineEnd() {
         return text.charAt(position) == '\n' || text.charAt(position) == '\r';
+    }
+
+    /** All that looks like a name in those texts, also in strings: tests may find classes by reflection. */
+    public static Set<String> words(Collection<String> texts) {
+        Pattern name = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_]*");
+        return texts.stream()
+                .flatMap(text -> tokens(text).stream())
+                .flatMap(token -> name.matcher(token).results())
+                .map(MatchResult::group)
+                .collect(Collectors.toCollection(HashSet::new));
     }
 }

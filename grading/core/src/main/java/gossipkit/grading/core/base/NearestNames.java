@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /** What someone may have meant by a name that does not exist. */
@@ -29,12 +30,17 @@ public final class NearestNames {
      * @param lead the words before the list of all, such as {@code the labs are}
      */
     public static String orAll(String name, Collection<String> known, String lead) {
+        return typoOf(name, known)
+                .map(nearest -> "; did you mean " + nearest + "?")
+                .orElse("; " + lead + " " + String.join(", ", known) + ".");
+    }
+
+    /** The nearest one, if it is near enough for a typo. */
+    public static Optional<String> typoOf(String name, Collection<String> known) {
         ToIntFunction<String> distance = one -> distance(name.toLowerCase(Locale.ROOT), one.toLowerCase(Locale.ROOT));
         return known.stream()
                 .min(Comparator.comparingInt(distance))
-                .filter(nearest -> distance.applyAsInt(nearest) <= Math.max(2, nearest.length() / 3))
-                .map(nearest -> "; did you mean " + nearest + "?")
-                .orElse("; " + lead + " " + String.join(", ", known) + ".");
+                .filter(nearest -> distance.applyAsInt(nearest) <= Math.max(2, nearest.length() / 3));
     }
 
     /** How many letters to insert, delete or replace to turn one name into the other. */

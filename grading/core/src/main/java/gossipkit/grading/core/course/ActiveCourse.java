@@ -21,6 +21,7 @@ public final class ActiveCourse {
     static final String FOLDER = "folder";
     static final String VOCABULARIES = "vocabularies";
     static final String CHECKS = "checks";
+    static final String REFERENCE = "reference.";
 
     private static final Properties ENTRIES = Resource.properties(text(INDEX).orElse(""));
 
@@ -46,6 +47,11 @@ public final class ActiveCourse {
         return path(CHECKS);
     }
 
+    /** A folder with a copy of the reference of an imported lab. */
+    public static Optional<Path> reference(String lab) {
+        return path(REFERENCE + lab);
+    }
+
     private static List<Path> classes() {
         return Stream.concat(vocabularies().stream(), checks().stream()).toList();
     }
@@ -61,7 +67,9 @@ public final class ActiveCourse {
 
     /** Whether that class was compiled from its sources. */
     public static boolean has(Class<?> type) {
-        return !classes().isEmpty() && classes().contains(CodeSources.of(type));
+        return !classes().isEmpty()
+                && type.getClassLoader() == ActiveCourse.class.getClassLoader()
+                && classes().contains(CodeSources.of(type));
     }
 
     /** Whether the lab is one of the course's own. */

@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.JarBytes;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.base.SourceCode;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
@@ -20,13 +21,15 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Turns a course into three jars: its vocabularies, its checks, and its settings. Each is named by a hash of what it is
+ * Turns a course into three jars: its vocabularies, its checks, and its settings; and one for each imported lab.
+ * Each is named by a hash of what it is
  * made from, so an edit never changes a jar that another command is using, and only an edit of sources compiles.
  */
 public final class CourseBuild {
@@ -35,6 +38,7 @@ public final class CourseBuild {
 
     private final CourseFolder course;
     private final Path cache;
+    private final Properties index = new Properties();
 
     private CourseBuild(CourseFolder course, Path cache) {
         this.course = course;
@@ -54,13 +58,20 @@ public final class CourseBuild {
      * The jars to add to the class path.
      *
      * @param cache where to keep them. If it cannot be written, they last as long as this process
+     * @param imports reads an own lab, if it is an imported one
      * @throws UsageError if a file of the course is out of place or does not compile
      */
     public static List<Path> jars(
-            CourseFolder course, Kit kit, Path cache, Function<String, JavaRelease> releaseOfLab) {
+            CourseFolder course,
+            Kit kit,
+            Path cache,
+            Function<String, JavaRelease> releaseOfLab,
+            Function<String, Optional<BundledLab>> imports) {
         new CourseLayout(course, kit.labs()).check();
+        SortedMap<String, BundledLab> bundled = new TreeMap<>();
+        course.ownLabs().forEach(lab -> imports.apply(lab).ifPresent(found -> bundled.put(lab, found)));
         try {
-            return new CourseBuild(course, writable(cache)).jars(kit, releaseOfLab);
+            return new CourseBuild(course, writable(cache)).jars(kit, releaseOfLab, bundled);
         } catch (IOException e) {
             throw new GraderFault("the course cannot be compiled into " + cache + ": " + FileErrors.reason(e), e);
         }
@@ -68,7 +79,8 @@ public final class CourseBuild {
 
     /** Whether an entry of a class path is a jar that was built from a course. */
     public static boolean isJarOfACourse(Path entry) {
-        return String.valueOf(entry.getFileName()).matches("[0-9a-f]{" + DIGITS + "}-(exercise|tests|course)\\.jar");
+        return String.valueOf(entry.getFileName())
+                .matches("[0-9a-f]{" + DIGITS + "}-(exercise|tests|course|project)\\.jar");
     }
 
     private static Path writable(Path cache) {
@@ -79,8 +91,9 @@ public final class CourseBuild {
         }
     }
 
-    private List<Path> jars(Kit kit, Function<String, JavaRelease> releaseOfLab) throws IOException {
-        CourseSources sources = new CourseSources(course);
+    private List<Path> jars(Kit kit, Function<String, JavaRelease> releaseOfLab, Map<String, BundledLab> bundled)
+            throws IOException {
+        CourseSources sources = new CourseSources(course, bundled.keySet());
         Sha256 key = new Sha256()
                 .addPart(kit.hash())
                 .addPart(Runtime.version().toString())
@@ -98,13 +111,59 @@ public final class CourseBuild {
         if (!Files.exists(checks)) {
             List<Path> classPath = new ArrayList<>(kit.classPath());
             classPath.add(vocabularies);
-            write(checks, ImportedChecks.compile(sources.checks(), classPath, releaseOfLab));
+            write(checks, CourseCompiler.compile(sources.checks(), classPath, releaseOfLab));
         }
-        return List.of(vocabularies, checks, settings(index(sources, vocabularies, checks)));
+        List<Path> jars = new ArrayList<>(List.of(vocabularies, checks));
+        for (Map.Entry<String, BundledLab> lab : bundled.entrySet()) {
+            jars.add(bundle(lab.getKey(), lab.getValue(), kit, releaseOfLab.apply(lab.getKey())));
+        }
+        jars.add(settings(index(sources, vocabularies, checks)));
+        return jars;
+    }
+
+    private Path bundle(String id, BundledLab lab, Kit kit, JavaRelease release) throws IOException {
+        String hash = lab.hash(true);
+        String stem = new Sha256()
+                .addPart(kit.hash())
+                .addPart(Runtime.version() + " " + release)
+                .addPart(lab.card())
+                .addPart(hash)
+                .hex()
+                .substring(0, DIGITS);
+        Path jar = cache.resolve(stem + "-project.jar");
+        if (!Files.exists(jar)) {
+            write(jar, lab.build(release));
+        }
+        index.setProperty(ActiveCourse.hashKey(id, true), hash);
+        index.setProperty(ActiveCourse.hashKey(id, false), lab.hash(false));
+        if (course.isProject(id)) {
+            index.setProperty(
+                    ActiveCourse.REFERENCE + id, copyOf(lab.reference()).toString());
+        }
+        return jar;
+    }
+
+    /** In a project, the reference lies among other files. Mutants and PIT need it in a folder of its own. */
+    private Path copyOf(SortedMap<String, String> reference) throws IOException {
+        Path folder = cache.resolve(SourceCode.hash(reference).substring(0, DIGITS) + "-reference");
+        if (!Files.exists(folder)) {
+            Map<String, byte[]> files = new TreeMap<>();
+            reference.forEach((name, text) -> files.put(name, text.getBytes(StandardCharsets.UTF_8)));
+            try (TemporaryFolder unfinished = new TemporaryFolder(Files.createTempDirectory(cache, "unfinished"))) {
+                Path secret = Files.createTempDirectory(unfinished.path(), "reference");
+                CodeSources.write(files, secret);
+                Files.move(secret, folder, StandardCopyOption.ATOMIC_MOVE);
+            } catch (IOException e) {
+                // Another command may have been quicker.
+                if (!Files.exists(folder)) {
+                    throw e;
+                }
+            }
+        }
+        return folder;
     }
 
     private String index(CourseSources sources, Path vocabularies, Path checks) throws IOException {
-        Properties index = new Properties();
         index.setProperty(ActiveCourse.FOLDER, course.root().toString());
         index.setProperty(ActiveCourse.VOCABULARIES, vocabularies.toString());
         index.setProperty(ActiveCourse.CHECKS, checks.toString());

@@ -24,6 +24,9 @@ public record CourseFolder(Path root) {
     /** The name of the file with the settings. */
     public static final String SETTINGS = "course.yaml";
 
+    /** What the class of a hidden check gets before its name, if an imported lab has a class of that name. */
+    public static final String NAMESAKE = "Hidden_";
+
     /** What git, editors and file managers leave behind. */
     private static final Pattern LEFTOVER =
             Pattern.compile("[.#].*|.*~|.*\\.iml|__MACOSX|Thumbs\\.db|desktop\\.ini", Pattern.CASE_INSENSITIVE);
@@ -51,13 +54,38 @@ public record CourseFolder(Path root) {
         return mutants().resolve("drafts");
     }
 
-    /** The course's own labs. The folder of each has the four modules of a kit. */
+    /** The course's own labs. The folder of each has the four modules of a kit, or an imported project. */
     public Path labs() {
         return root.resolve("labs");
     }
 
+    /** Whether the folder of that lab has a card and a teacher's project, in place of four modules. */
+    public boolean isProject(String lab) {
+        return Stream.of("lab.yaml", "project")
+                .map(labs().resolve(lab)::resolve)
+                .anyMatch(Files::exists);
+    }
+
+    /** The folder with the diffs of an own lab. */
+    public Path diffsOf(String lab) {
+        return labs().resolve(
+                        lab + "/mutants" + (isProject(lab) ? "" : "/src/main/resources/gossipkit/mutants/" + lab));
+    }
+
+    /** The file of a top-level test class of an imported lab, or else the lab's card. */
+    public Path sourceOfTest(String lab, String className) {
+        String name = className.replaceFirst("^" + NAMESAKE, "") + ".java";
+        return Stream.of(checks(), labs())
+                .flatMap(top -> files(top.resolve(lab)).stream())
+                .filter(file -> file.endsWith(name))
+                .findFirst()
+                .orElse(card(lab));
+    }
+
     public Path card(String lab) {
-        return labs().resolve(lab + "/tests/src/main/resources/gossipkit/tests/" + lab + "/lab.yaml");
+        return isProject(lab)
+                ? labs().resolve(lab + "/lab.yaml")
+                : labs().resolve(lab + "/tests/src/main/resources/gossipkit/tests/" + lab + "/lab.yaml");
     }
 
     /** The names of the course's own labs, sorted. */
@@ -82,8 +110,7 @@ public record CourseFolder(Path root) {
             entries(mutants().resolve(lab)).forEach(file -> diffs.put(file, lab));
         }
         for (String lab : ownLabs()) {
-            entries(labs().resolve(lab + "/mutants/src/main/resources/gossipkit/mutants/" + lab))
-                    .forEach(file -> diffs.put(file, lab));
+            entries(diffsOf(lab)).forEach(file -> diffs.put(file, lab));
         }
         diffs.keySet().removeIf(file -> !file.toString().endsWith(".diff") || file.startsWith(drafts()));
         return diffs;

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -45,20 +46,25 @@ final class CourseSources {
     private final SortedMap<String, Source> vocabularies = new TreeMap<>();
     private final SortedMap<String, Source> checks = new TreeMap<>();
 
-    CourseSources(CourseFolder course) {
-        for (String lab : course.ownLabs()) {
+    /** @param bundled the labs that have jars of their own */
+    CourseSources(CourseFolder course, Set<String> bundled) {
+        for (String lab : without(bundled, course.ownLabs())) {
             for (String kind : List.of("java", "resources")) {
                 addAll(vocabularies, lab, course.labs().resolve(lab + "/exercise/src/main/" + kind));
                 addAll(checks, lab, course.labs().resolve(lab + "/tests/src/main/" + kind));
             }
         }
         vocabularies.keySet().removeIf(name -> name.startsWith("gossipkit/exercise/"));
-        for (String lab : CourseFolder.labsIn(course.checks())) {
+        for (String lab : without(bundled, CourseFolder.labsIn(course.checks()))) {
             CourseFolder.entries(course.checks().resolve(lab)).stream()
                     .filter(file -> file.toString().endsWith(".java"))
                     .forEach(
                             file -> add(checks, lab, "gossipkit/tests/" + lab + "/hidden/" + file.getFileName(), file));
         }
+    }
+
+    private static List<String> without(Set<String> bundled, List<String> labs) {
+        return labs.stream().filter(lab -> !bundled.contains(lab)).toList();
     }
 
     private static void addAll(SortedMap<String, Source> module, String lab, Path top) {

@@ -3,8 +3,6 @@ package gossipkit.grading.core.engine;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.lab.CheckInfo;
-import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.linking.ImportedClasses;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Todo;
@@ -44,6 +42,10 @@ public final class ImportedRun {
     static Optional<Diagnosis> run(
             CheckInfo check, LoadedSubject loaded, long seed, int shrinkTries, KillSwitch killSwitch) throws TimedOut {
         LinkedSubject subject = (LinkedSubject) loaded.instances();
+        Optional<CheckAnswer> notCompiled = subject.notCompiled(check);
+        if (notCompiled.isPresent()) {
+            return diagnosis(notCompiled.get().ending());
+        }
         int factor = subject.classes().limitFactor();
         CheckRequest request = request(check, subject, seed, shrinkTries, CallLimits.times(factor));
         CheckAnswer answer;
@@ -51,8 +53,8 @@ public final class ImportedRun {
             subject.observations().requireAllowed();
             loaded.budget().require();
             answer = subject.sandbox().isPresent()
-                    ? subject.sandbox().get().run(subject.classes(), request)
-                    : runHere(check.lab(), subject, request, killSwitch);
+                    ? subject.sandbox().get().run(subject.tests(check.hidden()), subject.classes(), request)
+                    : runHere(check, subject, request, killSwitch);
         } catch (HostGone | EndlessCall | ForbiddenCall stopped) {
             return Optional.of(Diagnosis.of(stopped));
         }
@@ -70,28 +72,27 @@ public final class ImportedRun {
         return diagnosis(answer.ending());
     }
 
-    private static CheckAnswer runHere(Lab lab, LinkedSubject subject, CheckRequest request, KillSwitch usual)
+    private static CheckAnswer runHere(CheckInfo check, LinkedSubject subject, CheckRequest request, KillSwitch usual)
             throws TimedOut {
-        Duration limit = CheckSandbox.timeLimit(lab);
+        Duration limit = CheckSandbox.timeLimit(check.lab());
         KillSwitch killSwitch =
                 limit.compareTo(KillSwitch.limit()) > 0 ? SLOWER.computeIfAbsent(limit, KillSwitch::new) : usual;
-        return killSwitch.call(() -> CheckRunner.run(ImportedClasses.of(lab).tests(), subject.classes(), request));
+        return killSwitch.call(() -> CheckRunner.run(
+                subject.tests(check.hidden()),
+                subject.classes(),
+                request,
+                check.lab().project().libraryLoader()));
     }
 
     /** The request for one check. It holds a hash of the grade's seed, from which no other check's seed follows. */
     public static CheckRequest request(
             CheckInfo check, LinkedSubject subject, long seed, int shrinkTries, CallLimits limits) {
-        ImportedClasses lab = ImportedClasses.of(check.lab());
-
-        Optional<Path> resources =
-                subject.sandbox().map(LinkedSubject.Sandbox::resources).or(lab::localResources);
+        Path resources = subject.sandbox()
+                .map(sandbox -> sandbox.resources(check.hidden()))
+                .orElseGet(() -> check.lab().project().resourceFolder(check.hidden()));
         Subject.bind(null, seed);
         return new CheckRequest(
-                check.testName(lab::nameInRun),
-                Subject.seedFor(check.id()),
-                shrinkTries,
-                limits,
-                resources.map(Path::toString).orElse(""));
+                check.testName(), Subject.seedFor(check.id()), shrinkTries, limits, resources.toString());
     }
 
     /** What an ending means for its check; empty if it has passed. */
@@ -106,6 +107,7 @@ public final class ImportedRun {
             case FAILED ->
                 Optional.of(
                         ending.copy().map(ImportedRun::ofRule).orElseGet(() -> failed(Outcome.FAILED, text, ending)));
+            case NOT_COMPILED -> Optional.of(failed(Outcome.FAILED, text, ending));
             case CRASHED -> Optional.of(failed(Outcome.CRASHED, text, ending));
         };
     }

@@ -120,7 +120,7 @@ final class PlainRun implements TestExecutionListener {
         // The engines look for classes, and for their own parts, by it.
         worker.setContextClassLoader(loader);
         try {
-            check.testName(name -> name).execute(this);
+            check.testName().execute(this);
         } catch (RuntimeException | Error pastTheEngine) {
             ended(pastTheEngine, "");
         } finally {

@@ -67,7 +67,16 @@ public final class CardNode {
         return find(key).orElseThrow(() -> wrong("lacks " + key));
     }
 
-    Optional<CardNode> find(String key) {
+    /** The text or the list of texts under that key; none if it is missing. */
+    public List<String> texts(String key) {
+        return find(key)
+                .filter(value -> !value.is(""))
+                .map(CardNode::oneOrMoreTexts)
+                .orElse(List.of());
+    }
+
+    /** The value of that key, if it is there. */
+    public Optional<CardNode> find(String key) {
         return Optional.ofNullable(entries().get(key));
     }
 
@@ -96,7 +105,7 @@ public final class CardNode {
      *
      * @param kind what a key is, such as {@code lab}
      */
-    Map<String, CardNode> entriesAmong(List<String> known, String kind) {
+    public Map<String, CardNode> entriesAmong(List<String> known, String kind) {
         Map<String, CardNode> entries = entriesIfAny();
         entries.forEach((word, value) -> {
             if (!known.contains(word)) {
@@ -169,7 +178,8 @@ public final class CardNode {
                 + (text.isEmpty() ? "" : ", not " + Harmless.part(text, WORD_CHARS_MAX)));
     }
 
-    boolean yesOrNo() {
+    /** The value as true or false. */
+    public boolean yesOrNo() {
         if (!(node instanceof ScalarNode scalar) || !scalar.getValue().matches("(?i)true|yes|on|false|no|off")) {
             throw wrongKey("must be true or false");
         }

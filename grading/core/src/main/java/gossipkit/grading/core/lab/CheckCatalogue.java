@@ -46,12 +46,12 @@ public final class CheckCatalogue {
     public CheckCatalogue(Lab lab, Collection<Class<?>> shown, Collection<Class<?>> hidden) {
         this.lab = lab;
         List<CheckInfo> ofLab =
-                shown.stream().flatMap(type -> checksIn(type, false)).toList();
+                counted(shown.stream().flatMap(type -> checksIn(type, false))).toList();
         Set<String> taken = ofLab.stream().map(CheckInfo::id).collect(Collectors.toSet());
         List<CheckInfo> all = Stream.concat(
                         ofLab.stream(),
                         hidden.stream()
-                                .flatMap(type -> checksIn(type, true))
+                                .flatMap(type -> counted(checksIn(type, true)))
                                 .map(check -> taken.contains(check.id()) ? check.renamed("-hidden") : check))
                 .sorted(ORDER)
                 .toList();
@@ -101,12 +101,22 @@ public final class CheckCatalogue {
 
     /** The classes of that lab's checks that learners see. */
     public static List<Class<?>> shownClasses(Lab lab) {
-        return classesIn(PACKAGE + lab);
+        return classesOf(lab, false);
     }
 
     /** The classes of that lab's hidden checks. */
     public static List<Class<?>> hiddenClasses(Lab lab) {
-        return classesIn(PACKAGE + lab + HIDDEN);
+        return classesOf(lab, true);
+    }
+
+    private static List<Class<?>> classesOf(Lab lab, boolean hidden) {
+        if (!lab.isImported()) {
+            return classesIn(PACKAGE + lab + (hidden ? HIDDEN : ""));
+        }
+        lab.java().requireAvailable();
+        return lab.project().listed().classes(hidden).stream()
+                .filter(type -> type.isAnnotationPresent(Checks.class))
+                .toList();
     }
 
     private static List<Class<?>> classesIn(String packageName) {
@@ -136,10 +146,19 @@ public final class CheckCatalogue {
                 .or(() -> Optional.of(Item.GUARANTEES).filter(none -> none.id().equals(checks.value())))
                 .orElseThrow(() -> new GraderFault(type.getName() + " is about the task " + checks.value()
                         + ", which the lab.yaml of " + lab + " does not have"));
-        Set<String> leftOut =
-                lab.exercise().imported().map(Part.Imported::leftOut).orElse(Set.of());
-        Stream<CheckInfo> found = checksIn(item, hidden, type, List.of());
-        return (lab.isImported() && !hidden ? numbered(found) : found).filter(check -> !leftOut.contains(check.id()));
+        return checksIn(item, hidden, type, List.of());
+    }
+
+    private Stream<CheckInfo> counted(Stream<CheckInfo> found) {
+        return lab.exercise()
+                .imported()
+                .map(card -> numbered(found).filter(check -> !card.leftOut().contains(check.id())))
+                .orElse(found);
+    }
+
+    /** A visible test class of an imported lab may have hidden parts. */
+    private static boolean isCutFromHandout(Class<?> type, Method method) {
+        return type.getClassLoader() instanceof ListedTests tests && (tests.isHidden(type) || tests.isHidden(method));
     }
 
     /** Tests that were not written for the kit may be overloaded, or differ only as {@code addOne} and {@code add_one} do. */
@@ -156,7 +175,8 @@ public final class CheckCatalogue {
         Class<?> inner = nested.isEmpty() ? type : nested.get(nested.size() - 1);
         Stream<CheckInfo> own =
                 ReflectionSupport.findMethods(inner, CheckCatalogue::isCheck, HierarchyTraversalMode.TOP_DOWN).stream()
-                        .map(method -> CheckInfo.of(lab, item, hidden, type, nested, method, ""));
+                        .map(method -> CheckInfo.of(
+                                lab, item, hidden || isCutFromHandout(inner, method), type, nested, method, ""));
         Stream<CheckInfo> deeper = ReflectionSupport.findNestedClasses(inner, CheckCatalogue::mayHoldChecks).stream()
                 .filter(one -> one != type && !nested.contains(one))
                 .flatMap(one -> checksIn(

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.Property;
@@ -85,23 +84,20 @@ public record CheckInfo(
                                 .anyMatch(type -> type.getName().equals("junit.framework.TestCase"));
     }
 
-    /** How an engine finds it, if its classes have the names that the function gives. */
-    public TestName testName(UnaryOperator<String> className) {
-        List<String> classes = new ArrayList<>(List.of(className.apply(type.getName())));
+    /** How an engine finds it. */
+    public TestName testName() {
+        List<String> classes = new ArrayList<>(List.of(type.getName()));
         for (Class<?> inner : nested) {
             if (Modifier.isStatic(inner.getModifiers()) || isOfJqwik()) {
                 classes.clear();
             }
-            classes.add(className.apply(inner.getName()));
+            classes.add(inner.getName());
         }
         return new TestName(
                 engine(),
                 classes,
                 method.getName(),
-                Stream.of(method.getParameterTypes())
-                        .map(Class::getTypeName)
-                        .map(className)
-                        .collect(Collectors.joining(",")));
+                Stream.of(method.getParameterTypes()).map(Class::getTypeName).collect(Collectors.joining(",")));
     }
 
     private String engine() {

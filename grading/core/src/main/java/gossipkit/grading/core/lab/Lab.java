@@ -125,6 +125,11 @@ public record Lab(
         return exercise.imported().isPresent();
     }
 
+    /** The teacher's project, if the lab is an imported one. */
+    public Project project() {
+        return exercise.imported().orElseThrow().project();
+    }
+
     /** The package of what the learner's class speaks of. */
     public String vocabulary() {
         return exercise.hasInterface() ? exercise.type().getPackageName() : "gossipkit." + id;

@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Reads the card of a lab. */
 public final class LabCard {
@@ -22,23 +21,23 @@ public final class LabCard {
     private static final int LAST = 100;
 
     private final CardNode card;
-    private final ClassLoader checks;
+    private final ProjectJar files;
     private int rulesSoFar;
     private final Set<String> essential = new TreeSet<>();
     private final Map<String, List<String>> hints = new TreeMap<>();
     private final Map<String, Clause> clauses = new TreeMap<>();
 
-    private LabCard(CardNode card, ClassLoader checks) {
-        this.checks = checks;
+    private LabCard(CardNode card, ProjectJar files) {
+        this.files = files;
         this.card = card;
     }
 
     /**
-     * @param checks the class loader that has the checks, if the lab is an imported one
+     * @param files those of its project, if the lab is an imported one
      * @throws UsageError if something in the card is missing or wrong, with the line
      */
-    public static Lab read(CardNode card, ClassLoader checks) {
-        return new LabCard(card, checks).lab();
+    public static Lab read(CardNode card, ProjectJar files) {
+        return new LabCard(card, files).lab();
     }
 
     private Lab lab() {
@@ -71,8 +70,7 @@ public final class LabCard {
     }
 
     private Part part(CardNode part, boolean bonus) {
-        Optional<Part.Imported> imported = part.find("imported")
-                .map(node -> imported(node, part.get("class").text()));
+        Optional<Part.Imported> imported = part.find("imported").map(this::imported);
         List<Rule> rules = part.find("rules").map(CardNode::entries).orElse(Map.of()).entrySet().stream()
                 .map(rule ->
                         new Rule(rule.getKey(), ++rulesSoFar, rule.getValue().text()))
@@ -89,7 +87,7 @@ public final class LabCard {
                     .forEach((check, texts) -> hints.put(id + "." + check, texts.oneOrMoreTexts()));
         });
 
-        Class<?> type = imported.isPresent() && part.find("implements").isEmpty()
+        Class<?> type = imported.isPresent()
                 ? Object.class
                 : type(part.get("implements"), part.get("implements").text());
         return new Part(
@@ -111,21 +109,11 @@ public final class LabCard {
                 .toList();
     }
 
-    private Part.Imported imported(CardNode node, String className) {
-        String stub = "gossipkit.tests." + card.get("id").text() + "." + className;
+    private Part.Imported imported(CardNode node) {
         return new Part.Imported(
-                ReflectionSupport.tryToLoadClass(stub, checks)
-                        .getOrThrow(missing -> node.wrong("needs a class that does not exist: " + stub)),
-                node.find("classes").map(CardNode::texts).orElse(List.of(className)),
-                list(node, "given"),
-                node.find("runsIn").map(CardNode::text).orElse(""),
-                list(node, "packages"),
-                new TreeSet<>(list(node, "leftOut")),
+                new Project(card.get("id").text(), files),
+                new TreeSet<>(node.texts("leftOut")),
                 Math.max(1, node.find("limitFactor").map(CardNode::number).orElse(1)));
-    }
-
-    private static List<String> list(CardNode node, String key) {
-        return node.find(key).map(CardNode::texts).orElse(List.of());
     }
 
     private static int points(CardNode points) {

@@ -119,7 +119,7 @@ public final class Labs {
         try {
             return READ.computeIfAbsent(
                     id,
-                    name -> LabCard.read(card(name), Labs.class.getClassLoader())
+                    name -> LabCard.read(card(name), ProjectJar.onClassPath(name))
                             .with(release));
         } catch (UnsupportedClassVersionError ownLabInAHandout) {
             java().newest().requireAvailable();

@@ -35,22 +35,11 @@ public record Part(
     /**
      * What {@code lab import} has made of an exercise.
      *
-     * @param stub the declarations of the learner's class, which the checks are compiled against
-     * @param classes the simple names of all classes that learners write
-     * @param given the simple names of the classes that they get
-     * @param runsIn the package that tests and submission see themselves in; empty for none
-     * @param packages where the exercise was before: submissions may be there too
+     * @param project its files
      * @param leftOut the ids of the tests that are no checks
      * @param limitFactor multiplies the limits of steps and calls
      */
-    public record Imported(
-            Class<?> stub,
-            List<String> classes,
-            List<String> given,
-            String runsIn,
-            List<String> packages,
-            Set<String> leftOut,
-            int limitFactor) {}
+    public record Imported(Project project, Set<String> leftOut, int limitFactor) {}
 
     /**
      * What it costs if answers depend on an order or a hash code that the JVM chooses.
@@ -79,7 +68,7 @@ public record Part(
         return imported.isPresent() ? List.of() : Contract.problems(type, constructor);
     }
 
-    /** Whether the class implements one of the lab's API types. Of the imported labs, only those of release 1.2.0 do. */
+    /** Whether the class implements one of the lab's API types. That of an imported lab does not. */
     public boolean hasInterface() {
         return type != Object.class;
     }

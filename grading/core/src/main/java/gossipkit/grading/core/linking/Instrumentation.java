@@ -75,6 +75,16 @@ public final class Instrumentation {
                 .forEach(one -> one.values.set(one.values.indexOf("timeout") + 1, 0L));
     }
 
+    /** A class of a test without the marks that disable its tests. */
+    public static byte[] enabled(byte[] classFile) {
+        return ClassFiles.edited(
+                classFile,
+                type -> Stream.concat(
+                                Stream.ofNullable(type.visibleAnnotations),
+                                type.methods.stream().flatMap(method -> Stream.ofNullable(method.visibleAnnotations)))
+                        .forEach(marks -> marks.removeIf(mark -> mark.desc.matches(".*/(Disabled|Ignore);"))));
+    }
+
     /** A class of a test that reports its calls to the {@link CallMeter}, and takes its seeds from the run. */
     public static byte[] metered(byte[] classFile) {
         return ClassFiles.edited(

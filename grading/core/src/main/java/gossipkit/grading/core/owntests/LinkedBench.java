@@ -1,7 +1,6 @@
 package gossipkit.grading.core.owntests;
 
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.linking.ImportedClasses;
 import gossipkit.grading.core.linking.Instrumentation;
 import gossipkit.grading.core.linking.Linker;
 import gossipkit.grading.core.sandbox.TestProcess;
@@ -10,30 +9,34 @@ import gossipkit.grading.core.submission.CompiledTests;
 import gossipkit.grading.remote.testrunner.LinkedClasses;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Links the implementations of an imported lab with the tests of one learner, each of them once. */
 final class LinkedBench {
-    private final Linker linker;
+    private final Set<String> testNames;
     private final TestProcess process;
     private final Map<Implementation, LinkedClasses> linked = new HashMap<>();
 
-    /** Gives the process the tests, and the stubs that JUnit needs to find them. */
+    /** Gives the process the tests, and the declarations that JUnit needs to find them. */
     LinkedBench(Lab lab, CompiledTests tests, TestProcess process, long seed) {
-        String packageName = "gossipkit.exercise." + lab;
+
         SortedMap<String, byte[]> metered = new TreeMap<>(tests.classes());
         metered.replaceAll((name, bytes) -> Instrumentation.metered(bytes));
-        this.linker = new Linker(lab, packageName, metered);
+        this.testNames = metered.keySet();
         this.process = process;
         process.load(new CompiledTests(tests.name(), tests.leftOut(), metered), seed);
-        process.use(linker.link(packageName, ImportedClasses.of(lab).apiIn(packageName)));
+        process.use(Linker.link(lab, lab.project().declarations()));
     }
 
     /** The next tests run on that implementation. */
     void use(Implementation implementation) {
         CompiledSubject compiled = implementation.compiled();
         process.use(linked.computeIfAbsent(
-                implementation, first -> linker.link(compiled.packageName(), compiled.classes())));
+                implementation,
+                first -> Linker.link(
+                        compiled.lab(),
+                        Linker.withFreeNames(compiled.lab(), compiled.classes(), testNames::contains))));
     }
 }

@@ -2,7 +2,6 @@ package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.linking.ImportedClasses;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.LinkedSubject;
 import gossipkit.grading.remote.host.Limits;
@@ -12,6 +11,7 @@ import gossipkit.grading.remote.testrunner.LinkedClasses;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 
 /** Starts the processes in which the checks of one imported lab run together with a submission. */
 public final class CheckSandbox implements AutoCloseable {
@@ -62,16 +62,15 @@ public final class CheckSandbox implements AutoCloseable {
 
         Session(Budget budget) {
             this.budget = budget;
-            process.loadChecks(ImportedClasses.of(lab).tests());
         }
 
         @Override
-        public Path resources() {
-            return folder.path().resolve(JARS).resolve(ImportedClasses.RESOURCES);
+        public Path resources(boolean hidden) {
+            return folder.path().resolve(JARS).resolve(TestHostJars.resources(hidden));
         }
 
         @Override
-        public CheckAnswer run(LinkedClasses subject, CheckRequest request) {
+        public CheckAnswer run(Map<String, byte[]> tests, LinkedClasses subject, CheckRequest request) {
             deaths = subject == last ? deaths : 0;
             last = subject;
             if (deaths >= DEATHS_MAX) {
@@ -81,6 +80,7 @@ public final class CheckSandbox implements AutoCloseable {
             }
             Duration before = process.computed();
             try {
+                process.loadChecks(tests);
                 process.use(subject);
                 return process.check(request);
             } catch (HostGone gone) {

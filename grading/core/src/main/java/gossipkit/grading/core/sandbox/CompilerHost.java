@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.CompiledChecks;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.CompiledTests;
 import gossipkit.grading.core.submission.LeftOut;
@@ -104,6 +105,7 @@ final class CompilerHost {
 
     private void write(CompiledSubject compiled) {
         answer.u8(COMPILED);
+        Codec.of(CompiledChecks.class).write(answer, compiled.checks());
         answer.text(compiled.packageName());
         answer.classes(compiled.classes());
     }

@@ -3,6 +3,7 @@ package gossipkit.grading.core.sandbox;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.process.ChildProcess;
 import gossipkit.grading.core.submission.Bonus;
+import gossipkit.grading.core.submission.CompiledChecks;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.CompiledTests;
 import gossipkit.grading.core.submission.LeftOut;
@@ -11,6 +12,7 @@ import gossipkit.grading.core.submission.StandIn;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.remote.host.Codec;
 import gossipkit.grading.remote.host.Decoder;
 import gossipkit.grading.remote.host.Encoder;
 import gossipkit.grading.remote.host.Limits;
@@ -49,10 +51,11 @@ final class CompilerProcess implements AutoCloseable {
     }
 
     private CompiledSubject compile(int kind, SubjectSources sources) throws Ungradable {
-        CompiledSubject compiled = exchange(
-                kind,
-                sources,
-                answer -> new CompiledSubject(sources.name(), sources.lab(), answer.text(), answer.classes()));
+        CompiledSubject compiled = exchange(kind, sources, answer -> {
+            CompiledChecks checks =
+                    (CompiledChecks) Codec.of(CompiledChecks.class).read(answer);
+            return new CompiledSubject(sources.name(), sources.lab(), answer.text(), answer.classes()).with(checks);
+        });
         // Once more here: the process that said so has seen the submission.
         Subjects.requireAllowed(compiled);
         return compiled;
@@ -94,7 +97,7 @@ final class CompilerProcess implements AutoCloseable {
     private void requireWorkingCompiler(SubjectSources sources) throws Ungradable {
         String problem;
         try {
-            exchangeOnce(CompilerHost.BASE, StandIn.subject(sources.lab()), Decoder::text);
+            exchangeOnce(CompilerHost.BASE, StandIn.subject(sources.lab()), Decoder::takeRest);
             return;
         } catch (IOException died) {
             problem = endDeadCompiler().isPresent()

@@ -1,8 +1,8 @@
 package gossipkit.grading.core.sandbox;
 
+import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.linking.ImportedClasses;
 import gossipkit.grading.core.submission.OwnTestsCompiler;
 import gossipkit.grading.core.submission.TestLibrary;
 import gossipkit.grading.remote.client.RemoteObject;
@@ -51,7 +51,17 @@ final class TestHostJars {
             HostJar.add(jar, Story.class);
             addService(jar, ArbitraryProvider.class, FalseFirst.class);
         }
-        ImportedClasses.of(lab).writeResources(folder.resolve(ImportedClasses.RESOURCES));
+        for (Path library : lab.project().allLibraries()) {
+            Files.write(folder.resolve("lab-" + library.getFileName()), Files.readAllBytes(library));
+        }
+        for (boolean hidden : List.of(false, true)) {
+            CodeSources.write(lab.project().resources(hidden), folder.resolve(resources(hidden)));
+        }
+    }
+
+    /** The folder, beside the jars, with the resources of hidden or of visible checks. */
+    static String resources(boolean hidden) {
+        return hidden ? "all-resources" : "resources";
     }
 
     private static JarOutputStream begin(Path folder, List<TestLibrary> libraries, Class<?> hook) throws IOException {

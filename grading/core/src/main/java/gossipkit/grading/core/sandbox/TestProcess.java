@@ -89,6 +89,10 @@ public final class TestProcess implements AutoCloseable {
     }
 
     void loadChecks(Map<String, byte[]> checks) {
+        if (loaded && tests != checks && child != null) {
+            tests = checks;
+            sendTests();
+        }
         tests = checks;
     }
 

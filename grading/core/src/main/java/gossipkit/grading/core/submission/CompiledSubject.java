@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -14,12 +15,18 @@ import org.objectweb.asm.tree.ClassNode;
  *
  * @param name as reports write it, see {@link LoadedSubject#name()}
  * @param lab what it is an answer to
- * @param packageName the package of all its classes
+ * @param packageName the package of its main class
  * @param classes the class files, by binary name
  * @param bonus its expert part, compiled apart
+ * @param checks the tests of an imported lab, compiled against it
  */
 public record CompiledSubject(
-        String name, Lab lab, String packageName, SortedMap<String, byte[]> classes, Bonus<CompiledSubject> bonus) {
+        String name,
+        Lab lab,
+        String packageName,
+        SortedMap<String, byte[]> classes,
+        Bonus<CompiledSubject> bonus,
+        CompiledChecks checks) {
 
     /** Copies the map. */
     public CompiledSubject {
@@ -28,17 +35,22 @@ public record CompiledSubject(
 
     /** One without the expert part. */
     public CompiledSubject(String name, Lab lab, String packageName, SortedMap<String, byte[]> classes) {
-        this(name, lab, packageName, classes, Bonus.none());
+        this(name, lab, packageName, classes, Bonus.none(), CompiledChecks.NONE);
     }
 
     /** The same with that expert part. */
     public CompiledSubject with(Bonus<CompiledSubject> other) {
-        return new CompiledSubject(name, lab, packageName, classes, other);
+        return new CompiledSubject(name, lab, packageName, classes, other, checks);
+    }
+
+    /** This subject with tests that were compiled against it. */
+    public CompiledSubject with(CompiledChecks tests) {
+        return new CompiledSubject(name, lab, packageName, classes, bonus, tests);
     }
 
     /** The same with other class files. */
     public CompiledSubject with(SortedMap<String, byte[]> rewritten) {
-        return new CompiledSubject(name, lab, packageName, rewritten, bonus);
+        return new CompiledSubject(name, lab, packageName, rewritten, bonus, checks);
     }
 
     /**
@@ -54,6 +66,14 @@ public record CompiledSubject(
 
     /** The full name that its class for that part of the lab must have. */
     public String className(Part part) {
-        return packageName + "." + part.className();
+        return ClassFiles.qualified(packageName, part.className());
+    }
+
+    /** The binary names of its classes, without those that an imported lab gives to learners. */
+    public List<String> writtenClasses() {
+        List<String> given = lab.isImported() ? lab.project().outline().given() : List.of();
+        return classes.keySet().stream()
+                .filter(name -> !given.contains(ClassFiles.topLevel(name)))
+                .toList();
     }
 }

@@ -56,8 +56,8 @@ final class CompilerMessages implements DiagnosticListener<JavaFileObject> {
             Optional<String> newerJava = NewerJava.causeOf(message, lineOf(diagnostic), release);
             if (diagnostic.getSource() instanceof SourceText source) {
                 String text = newerJava.orElse(sentence(diagnostic));
-                located.add(
-                        new Located(source, (int) diagnostic.getPosition(), (int) diagnostic.getLineNumber(), text));
+                located.add(new Located(
+                        source, (int) diagnostic.getPosition(), (int) diagnostic.getLineNumber(), text, message));
             }
             newerJava
                     .or(() -> missingPackage(message))
@@ -98,8 +98,29 @@ final class CompilerMessages implements DiagnosticListener<JavaFileObject> {
                 .orElse("");
     }
 
-    /** An error in a source, at that character and line. */
-    record Located(SourceText source, int position, int line, String text) {}
+    /**
+     * An error in a source, at that character and line.
+     *
+     * @param text the error on one line
+     * @param message the error as javac words it
+     */
+    record Located(SourceText source, int position, int line, String text, String message) {
+
+        private static final Pattern UNKNOWN_NAME = Pattern.compile(
+                "(?:cannot find symbol\\s+symbol:\\s+\\w+ |package (?=\\S+ does not exist))([^\\s(.]+)");
+
+        /** The name that javac cannot resolve, if that is the error. */
+        Optional<String> unknownName() {
+            return Optional.of(UNKNOWN_NAME.matcher(message))
+                    .filter(Matcher::lookingAt)
+                    .map(found -> found.group(1));
+        }
+    }
+
+    /** Adds a sentence that stands before the errors. */
+    void addCause(String cause) {
+        causes.putIfAbsent(cause, "");
+    }
 
     List<Located> located() {
         return located;

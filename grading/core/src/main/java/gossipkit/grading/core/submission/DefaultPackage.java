@@ -18,6 +18,9 @@ public record DefaultPackage(SortedMap<String, String> files, List<String> remar
 
     /** A file is not moved if the package already has a type of its name: it is probably an old copy. */
     public static DefaultPackage move(Lab lab, SortedMap<String, String> texts) {
+        if (lab.isImported()) {
+            return new DefaultPackage(Relocation.intoLab(lab, texts), List.of());
+        }
         String target = SubjectPackage.ofLearners(lab);
         String line = "package " + target + ";";
         Set<String> declared = new HashSet<>();

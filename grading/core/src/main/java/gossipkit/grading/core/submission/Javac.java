@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
@@ -36,6 +37,26 @@ final class Javac {
     @FunctionalInterface
     interface Inspection {
         void inspect(Iterable<? extends CompilationUnitTree> units) throws Ungradable;
+
+        /** Looks at a file whose names are resolved. It may report errors through javac. */
+        default void inspectResolved(JavacTask task, CompilationUnitTree unit) {
+            // Most inspections need only the syntax.
+        }
+
+        /** An inspection of resolved files alone. */
+        static Inspection afterAnalysis(BiConsumer<JavacTask, CompilationUnitTree> action) {
+            return new Inspection() {
+                @Override
+                public void inspect(Iterable<? extends CompilationUnitTree> units) {
+                    // The syntax does not tell what a name means.
+                }
+
+                @Override
+                public void inspectResolved(JavacTask task, CompilationUnitTree unit) {
+                    action.accept(task, unit);
+                }
+            };
+        }
     }
 
     /**
@@ -79,6 +100,8 @@ final class Javac {
         stopAtErrors(sources, messages);
         inspection.inspect(units);
         task.analyze();
+        stopAtErrors(sources, messages);
+        units.forEach(unit -> inspection.inspectResolved(task, unit));
         stopAtErrors(sources, messages);
         task.generate();
         stopAtErrors(sources, messages);

@@ -8,9 +8,11 @@ import gossipkit.grading.core.base.UserCache;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.ListedTests;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -64,10 +66,11 @@ public record KitFolder(Path root) {
 
     /** The folder with the four modules that have that lab: the root, unless the lab is a course's own. */
     public Path rootOf(Lab lab) {
-        return ActiveCourse.folder()
-                .filter(course -> ActiveCourse.owns(lab.id()))
-                .map(course -> course.labs().resolve(lab.id()))
-                .orElse(root);
+        return ownerOf(lab).map(course -> course.labs().resolve(lab.id())).orElse(root);
+    }
+
+    private static Optional<CourseFolder> ownerOf(Lab lab) {
+        return ActiveCourse.folder().filter(course -> ActiveCourse.owns(lab.id()));
     }
 
     /** Where the learner's class of that lab lives, below the root. */
@@ -77,7 +80,7 @@ public record KitFolder(Path root) {
 
     /** Where the learner's class of that lab lives. */
     public Path exercise(Lab lab) {
-        return rootOf(lab).resolve(placeOf(lab));
+        return rootOf(lab).resolve(ActiveCourse.reference(lab.id()).isPresent() ? "starter" : placeOf(lab));
     }
 
     /** The folder of what is written for learners of that lab. */
@@ -87,7 +90,8 @@ public record KitFolder(Path root) {
 
     /** Where the reference lives; a learners' kit has no such folder. */
     public Path solution(Lab lab) {
-        return rootOf(lab).resolve("solution/src/main/java/gossipkit/solution/" + lab);
+        return ActiveCourse.reference(lab.id())
+                .orElse(rootOf(lab).resolve("solution/src/main/java/gossipkit/solution/" + lab));
     }
 
     /** Whether it was handed out to learners: there is no reference in it. */
@@ -170,7 +174,9 @@ public record KitFolder(Path root) {
     }
 
     private Path diffsInModule(Lab lab) {
-        return rootOf(lab).resolve("mutants/src/main/resources/gossipkit/mutants/" + lab);
+        return ownerOf(lab)
+                .map(course -> course.diffsOf(lab.id()))
+                .orElse(root.resolve("mutants/src/main/resources/gossipkit/mutants/" + lab));
     }
 
     /** The diff of that mutant. */
@@ -186,13 +192,18 @@ public record KitFolder(Path root) {
     public Path sourceOf(Class<?> checks) {
         String name = checks.getNestHost().getName().replace('.', '/') + ".java";
         return ActiveCourse.folder()
-                .flatMap(course -> course.sourceOfChecks(name))
+                .flatMap(course -> checks.getClassLoader() instanceof ListedTests tests
+                        ? Optional.of(course.sourceOfTest(
+                                tests.getName(), checks.getNestHost().getSimpleName()))
+                        : course.sourceOfChecks(name))
                 .orElse(root.resolve("tests/src/main/java/" + name));
     }
 
     /** The source of that lab's card; only a checkout has it. */
     public Path card(Lab lab) {
-        return rootOf(lab).resolve("tests/src/main/resources/gossipkit/tests/" + lab + "/lab.yaml");
+        return ownerOf(lab)
+                .map(course -> course.card(lab.id()))
+                .orElse(root.resolve("tests/src/main/resources/gossipkit/tests/" + lab + "/lab.yaml"));
     }
 
     /** The bugs of a hunt; a learners' kit has no such file. */

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.linking.Linker;
 import gossipkit.grading.remote.host.Observations;
 import gossipkit.grading.remote.testrunner.CheckAnswer;
@@ -8,21 +9,23 @@ import gossipkit.grading.remote.testrunner.CheckRequest;
 import gossipkit.grading.remote.testrunner.LinkedClasses;
 import java.lang.reflect.InvocationHandler;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 
 /** The classes of a submission for an imported lab. Its tests make the objects themselves. */
 public final class LinkedSubject implements Instances {
     private final LinkedClasses classes;
+    private final CompiledChecks checks;
     private final Optional<Sandbox> sandbox;
     private Observations observations = Observations.NONE;
 
     /** A process that runs the checks of one imported lab. */
     public interface Sandbox extends AutoCloseable {
         /** The folder with the tests' resources, as the process sees it. */
-        Path resources();
+        Path resources(boolean hidden);
 
         /** Runs one check. */
-        CheckAnswer run(LinkedClasses subject, CheckRequest request);
+        CheckAnswer run(Map<String, byte[]> tests, LinkedClasses subject, CheckRequest request);
 
         @Override
         void close();
@@ -30,13 +33,24 @@ public final class LinkedSubject implements Instances {
 
     /** Links a submission, to run in that sandbox or else in this process. */
     public LinkedSubject(CompiledSubject compiled, Optional<Sandbox> sandbox) {
-        this.classes = Linker.forChecks(compiled.lab()).link(compiled.packageName(), compiled.classes());
+        this.classes = Linker.link(compiled.lab(), compiled.classes());
+        this.checks = compiled.checks();
         this.sandbox = sandbox;
     }
 
     /** Its class files, ready to run. */
     public LinkedClasses classes() {
         return classes;
+    }
+
+    /** The class files of the tests that a hidden or a visible check runs with. */
+    public Map<String, byte[]> tests(boolean hidden) {
+        return checks.of(hidden).files();
+    }
+
+    /** The answer of a check whose method was cut because it does not compile; empty if it can run. */
+    public Optional<CheckAnswer> notCompiled(CheckInfo check) {
+        return checks.whyMissing(check).map(reason -> CheckAnswer.of(CheckAnswer.Kind.NOT_COMPILED, reason));
     }
 
     /** Empty if it runs in this process. */

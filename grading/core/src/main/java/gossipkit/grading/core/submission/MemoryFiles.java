@@ -1,8 +1,8 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.linking.ImportedClasses;
 import gossipkit.grading.remote.host.SubmissionLoader;
 import gossipkit.net.Bytes;
 import java.io.ByteArrayInputStream;
@@ -13,12 +13,12 @@ import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.tools.FileObject;
@@ -35,7 +35,7 @@ final class MemoryFiles extends ForwardingJavaFileManager<StandardJavaFileManage
 
     private final TreeMap<String, ClassFile> made = new TreeMap<>();
     private final Predicate<String> visible;
-    private Function<String, Map<String, byte[]>> provided = packageName -> Map.of();
+    private final Map<String, List<JavaFileObject>> provided = new HashMap<>();
 
     /**
      * @param classPath jars and folders
@@ -45,24 +45,35 @@ final class MemoryFiles extends ForwardingJavaFileManager<StandardJavaFileManage
         super(files);
         this.visible = visible;
         files.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath);
+        // A library may have its sources in its jar.
+        files.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of());
     }
 
     /** The simulator lies in the same jar, the starter too: neither is for the subject to use. */
     static MemoryFiles vocabularyOnly(StandardJavaFileManager files, Lab lab) throws IOException {
-        Class<?> type = lab.exercise().hasInterface() ? lab.exercise().type() : Bytes.class;
-        MemoryFiles world = new MemoryFiles(
+        return new MemoryFiles(
                 files,
-                Stream.of(type, Bytes.class).map(CodeSources::of).distinct().toList(),
+                Stream.of(lab.exercise().type(), Bytes.class)
+                        .map(CodeSources::of)
+                        .distinct()
+                        .toList(),
                 Set.of(lab.vocabulary(), SubmissionLoader.SHARED)::contains);
-        return world.providing(name -> lab.isImported() && name.matches("gossipkit\\.(exercise|solution)\\.\\w+")
-                ? ImportedClasses.of(lab).givenIn(name)
-                : Map.of());
     }
 
-    /** Adds to each package the class files that the function gives for its name. */
-    MemoryFiles providing(Function<String, Map<String, byte[]>> classesOfPackage) {
-        provided = classesOfPackage;
+    /** Puts class files, by binary name, at the front of the class path. */
+    MemoryFiles providing(Map<String, byte[]> classes) {
+        classes.forEach((name, bytes) -> {
+            ClassFile file = new ClassFile(name);
+            file.bytes.writeBytes(bytes);
+            provided.computeIfAbsent(ClassFiles.packageName(name), first -> new ArrayList<>())
+                    .add(file);
+        });
         return this;
+    }
+
+    /** Makes one class of the kit visible, without the rest of its package. */
+    MemoryFiles providing(Class<?> type) {
+        return providing(Map.of(type.getName(), ClassFiles.read(type.getClassLoader(), type.getName())));
     }
 
     @Override
@@ -73,16 +84,13 @@ final class MemoryFiles extends ForwardingJavaFileManager<StandardJavaFileManage
     @Override
     public Iterable<JavaFileObject> list(
             Location location, String packageName, Set<JavaFileObject.Kind> kinds, boolean recurse) throws IOException {
-        boolean hidden = location == StandardLocation.CLASS_PATH && !visible.test(packageName);
-        if (!hidden) {
+        if (location != StandardLocation.CLASS_PATH) {
             return super.list(location, packageName, kinds, recurse);
         }
-        List<JavaFileObject> files = new ArrayList<>();
-        provided.apply(packageName).forEach((name, bytes) -> {
-            ClassFile file = new ClassFile(name);
-            file.bytes.writeBytes(bytes);
-            files.add(file);
-        });
+        List<JavaFileObject> files = new ArrayList<>(provided.getOrDefault(packageName, List.of()));
+        if (visible.test(packageName)) {
+            super.list(location, packageName, kinds, recurse).forEach(files::add);
+        }
         return files;
     }
 

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.Sha256;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ import java.util.stream.IntStream;
  * @param codeHash equal for files that differ only in layout, comments and encoding
  * @param beginsLikeJava whether its first word can begin a Java file
  */
-record Outline(
+public record Outline(
         String packageName,
         List<String> types,
         Optional<String> publicType,
@@ -31,7 +32,8 @@ record Outline(
     /** Names of types and packages become names of files, which systems limit. */
     private static final int NAME_CHARS_MAX = 80;
 
-    static Outline of(String text) {
+    /** Reads a source. */
+    public static Outline of(String text) {
         List<String> tokens = JavaLexer.tokens(text.replace("\r\n", "\n"));
         List<String> types = new ArrayList<>();
         Optional<String> publicType = Optional.empty();
@@ -59,13 +61,35 @@ record Outline(
     }
 
     /** The full name of a type in this file's package. */
-    String qualified(String type) {
-        return packageName.isEmpty() ? type : packageName + "." + type;
+    public String qualified(String type) {
+        return ClassFiles.qualified(packageName, type);
     }
 
     /** The full names of its top-level types. */
-    List<String> qualifiedTypes() {
+    public List<String> qualifiedTypes() {
         return types.stream().map(this::qualified).toList();
+    }
+
+    /** Its package as a folder, relative to the base package if it is below that. */
+    public String folderFrom(String base) {
+        String own = qualified("");
+        String prefix = ClassFiles.qualified(base, "");
+        if (base.isEmpty()) {
+            // A file without a package will be compiled in the package of its lab.
+            own = own.replaceFirst("^gossipkit\\.exercise\\.\\w+\\.", "");
+        }
+        return (own.startsWith(prefix) ? own.substring(prefix.length()) : own).replace('.', '/');
+    }
+
+    /** The name that javac expects for the file, which its author has saved under that one. */
+    public String fileName(String saved) {
+        return publicType
+                .or(() -> types.stream()
+                        .filter(type -> saved.equals(type + ".java"))
+                        .findFirst())
+                .or(() -> types.stream().findFirst())
+                .map(type -> type + ".java")
+                .orElse(saved);
     }
 
     private static String packageIn(List<String> tokens) {

@@ -4,7 +4,6 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.linking.ImportedClasses;
 import gossipkit.grading.core.linking.RepeatableTests;
 import gossipkit.grading.remote.testrunner.RepeatableJdk;
 import gossipkit.grading.remote.testrunner.Trap;
@@ -34,13 +33,6 @@ public final class OwnTestsCompiler {
     /** What tests of any lab may use of the kit, beside the lab's vocabulary. */
     private static final List<String> SHARED = List.of(Address.class.getPackageName(), Cluster.class.getPackageName());
 
-    /** The package of the real class is hidden from tests. */
-    private static final String TRAP = "package " + Trap.class.getPackageName()
-            + "; public final class Trap { public static Error reached(String reason) { throw null; } }";
-
-    /** One cut can cause the next error. After so many attempts, a file with an error is left out whole. */
-    private static final int ATTEMPTS_BY_MEMBER = 6;
-
     /** Each run loads the tests anew, and would link each concatenation by {@code invokedynamic} again. */
     private final Javac javac = new Javac(ToolProvider.getSystemJavaCompiler(), "-g", "-XDstringConcat=inline");
 
@@ -66,13 +58,13 @@ public final class OwnTestsCompiler {
 
     /** As {@link #compile}, but what is forbidden stays. */
     CompiledTests compileAnything(SubjectSources sources) throws Ungradable {
-        TestSources tests = new TestSources(sources);
-        for (int attempt = 1; ; attempt++) {
+        SourceCuts tests = TestSources.of(sources);
+        while (true) {
             CompilerMessages messages = new CompilerMessages(AVAILABLE, sources.lab());
             try {
                 return new CompiledTests(sources.name(), tests.leftOut(), compile(sources, tests.files(), messages));
             } catch (Ungradable why) {
-                if (!tests.cut(messages.located(), attempt > ATTEMPTS_BY_MEMBER)) {
+                if (!tests.cut(messages.located())) {
                     throw why;
                 }
             }
@@ -87,14 +79,16 @@ public final class OwnTestsCompiler {
         if (!lab.isImported()) {
             files.put("kit//" + lab.exercise().file(), StandIn.source(lab));
         }
-        files.put("kit//Trap.java", TRAP);
+        if (files.isEmpty()) {
+            return new TreeMap<>();
+        }
         SortedMap<String, byte[]> classes = new TreeMap<>(javac.compile(
                 new SubjectSources(sources.name(), lab, files),
                 libraries -> world(libraries, lab),
                 units -> {},
                 messages));
         classes.remove(classUnderTest(lab));
-        classes.remove(Trap.class.getName());
+
         return classes;
     }
 
@@ -112,7 +106,7 @@ public final class OwnTestsCompiler {
 
     private static Gate gate(Lab lab) {
         List<String> types = new ArrayList<>(List.of(RepeatableJdk.class.getName()));
-        SubjectPackage.classesOf(lab).forEach(name -> types.add(SubjectPackage.ofLearners(lab) + "." + name));
+        types.addAll(lab.isImported() ? lab.project().outline().types() : List.of(classUnderTest(lab)));
         return Gate.forTests(lab.vocabulary(), types, Trap.class);
     }
 
@@ -121,9 +115,8 @@ public final class OwnTestsCompiler {
         classPath.add(CodeSources.of(Address.class));
         ActiveCourse.vocabularies().ifPresent(classPath::add);
         return new MemoryFiles(files, classPath, name -> isVisible(name, lab))
-                .providing(name -> lab.isImported() && name.equals(SubjectPackage.ofLearners(lab))
-                        ? ImportedClasses.of(lab).apiIn(name)
-                        : Map.of());
+                .providing(Trap.class)
+                .providing(lab.isImported() ? lab.project().declarations() : Map.of());
     }
 
     private static boolean isVisible(String packageName, Lab lab) {

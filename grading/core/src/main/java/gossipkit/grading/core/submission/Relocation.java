@@ -1,12 +1,14 @@
 package gossipkit.grading.core.submission;
 
-import gossipkit.grading.core.base.CodeSources;
-import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.base.JavaLexer;
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Part;
-import java.io.IOException;
-import java.util.HashSet;
+import gossipkit.grading.core.lab.ProjectOutline;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -16,96 +18,134 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Moves sources from the packages that an exercise was written in to those of its lab. Lines keep their numbers.
- *
- * @param from the old packages
- * @param names the new full name of each type that has a fixed place, by its simple name
+ * Moves sources for an imported lab into the packages of its project, if they are in the kit's packages for that lab,
+ * or in none. Lines keep their numbers.
  */
-public record Relocation(Set<String> from, SortedMap<String, String> names) {
+public final class Relocation {
 
-    /** For what learners hand in for that lab. Only an imported lab has old packages, and types with a fixed place. */
+    private static final ProjectOutline NO_PROJECT =
+            new ProjectOutline("", List.of(), List.of(), List.of(), false, false, false);
+
+    private final ProjectOutline project;
+    private final NavigableSet<String> from;
+
+    /** The full name of each type that has a fixed place, by its simple name. */
+    private final SortedMap<String, String> names = new TreeMap<>();
+
+    public Relocation(ProjectOutline project, Collection<String> from) {
+        this.project = project;
+        this.from = new TreeSet<>(from);
+        project.types().forEach(type -> names.putIfAbsent(ClassFiles.simpleName(type), type));
+        names.put(ClassFiles.simpleName(project.mainClass()), project.mainClass());
+    }
+
+    /** For what learners hand in. It moves nothing unless the lab is an imported one. */
     static Relocation of(Lab lab) {
-        SortedMap<String, String> names = new TreeMap<>();
         if (!lab.isImported()) {
-            return new Relocation(Set.of(), names);
+            return new Relocation(NO_PROJECT, List.of());
         }
-        Part.Imported imported = lab.exercise().imported().orElseThrow();
-        if (!lab.exercise().hasInterface()) {
-            imported.given().forEach(name -> names.put(name, SubjectPackage.ofLearners(lab) + "." + name));
-            return new Relocation(Set.copyOf(imported.packages()), names);
+        ProjectOutline project = lab.project().outline();
+        List<String> from = new ArrayList<>(List.of(SubjectPackage.ofLearners(lab), "gossipkit.solution." + lab));
+        if (!project.converted()) {
+            from.add(lab.vocabulary());
         }
-        try {
-            CodeSources.packageOf(lab.exercise().type()).keySet().stream()
-                    .filter(name -> !name.contains("$"))
-                    .forEach(name -> names.put(name.substring(name.lastIndexOf('.') + 1), name));
-        } catch (IOException e) {
-            throw new GraderFault("the API types of " + lab + " cannot be read: " + e.getMessage(), e);
-        }
-        return new Relocation(Set.copyOf(imported.packages()), names);
+        from.remove(project.mainPackage());
+        from.addAll(project.otherPackages());
+        return new Relocation(project, from);
     }
 
-    /** Whether a file is where the exercise was written, or in no package. */
+    /** For checks that are written in the kit's packages. */
+    public static Relocation ofChecks(String lab, ProjectOutline project) {
+        String tests = "gossipkit.tests." + lab;
+        return new Relocation(project, List.of(tests, tests + ".hidden", "gossipkit." + lab));
+    }
+
+    /** Whether a file would be moved. */
     boolean covers(Outline file) {
-        return file.packageName().isEmpty()
-                || from.stream().anyMatch(old -> (file.packageName() + ".").startsWith(old + "."));
+        if (file.packageName().isEmpty()) {
+            return Collections.disjoint(file.types(), project.types());
+        }
+        return from.stream().anyMatch(old -> (file.packageName() + ".").startsWith(old + "."));
     }
 
-    /** Whether it is a copy of the vocabulary that came with the exercise. */
+    /** The full names that the types of a file have after the move. */
+    List<String> typesOf(Outline file) {
+        String target = covers(file) ? targetOf(file) : file.packageName();
+        return file.types().stream()
+                .map(type -> ClassFiles.qualified(target, type))
+                .toList();
+    }
+
+    /** Whether a file declares nothing but given types. */
     boolean isCopy(Outline file) {
-        return (covers(file) || names.values().containsAll(file.qualifiedTypes()))
-                && !file.types().isEmpty()
-                && names.keySet().containsAll(file.types());
+        return !file.types().isEmpty() && project.given().containsAll(typesOf(file));
     }
 
-    /** Returns all files. For an imported lab, those that its relocation covers are moved to the learners' package. */
+    private String targetOf(Outline file) {
+        return project.types().stream()
+                .filter(type -> file.types().contains(ClassFiles.simpleName(type)) && names.containsValue(type))
+                .findFirst()
+                .map(ClassFiles::packageName)
+                .orElse(project.mainPackage());
+    }
+
+    /** Returns all files, in the packages in which they are compiled. Sub-packages of a moved package are merged. */
     static SortedMap<String, String> intoLab(Lab lab, SortedMap<String, String> files) {
-        return lab.isImported() ? of(lab).move(files, SubjectPackage.ofLearners(lab)) : files;
-    }
-
-    private SortedMap<String, String> move(SortedMap<String, String> files, String target) {
-        Set<String> packages = new TreeSet<>(from);
-        files.values().stream().map(Outline::of).filter(this::covers).forEach(file -> packages.add(file.packageName()));
-        Relocation all = new Relocation(packages, names);
         SortedMap<String, String> moved = new TreeMap<>(files);
-        moved.replaceAll((name, text) -> covers(Outline.of(text)) ? all.move(text, target) : text);
+        if (lab.isImported()) {
+            Relocation relocation = of(lab);
+            relocation.from.addAll(files.values().stream()
+                    .map(Outline::of)
+                    .filter(file -> !file.packageName().isEmpty() && relocation.covers(file))
+                    .map(Outline::packageName)
+                    .toList());
+            moved.replaceAll((name, text) -> relocation.move(text));
+        }
         return moved;
     }
 
-    /** Moves one file to that package. A type of the old packages that has no fixed place is taken to be there too. */
-    public String move(String text, String target) {
-        Outline outline = Outline.of(text);
+    /** Moves one file if its package is an old one, and corrects the names in it. */
+    public String move(String text) {
+        Outline file = Outline.of(text);
+        boolean moves = file.packageName().isEmpty() ? covers(file) : from.contains(file.packageName());
+        String target = moves ? targetOf(file) : file.packageName();
         String moved = text;
-        for (String old : new TreeSet<>(from).descendingSet()) {
-            if (!old.isEmpty()) {
-                moved = moved.replaceAll("\\bimport\\s+" + Pattern.quote(old) + "\\.\\*\\s*;", "");
-                moved = Pattern.compile("(?<![\\w.\"])" + Pattern.quote(old) + "\\.(\\p{Lu}[\\p{L}\\w]*)")
-                        .matcher(moved)
-                        .replaceAll(type -> Matcher.quoteReplacement(
-                                names.getOrDefault(type.group(1), target + "." + type.group(1))));
-            }
+        for (String old : from.descendingSet()) {
+            moved = moved.contains(old) ? withoutPackage(old, moved, target) : moved;
         }
-        String head = "package " + target + ";" + imports(moved, outline, target);
-        return outline.packageName().isEmpty()
+        if (target.equals(file.packageName()) && moved.equals(text)) {
+            return text;
+        }
+        String head = (target.isEmpty() ? "" : "package " + target + ";") + imports(moved, file, target);
+        return file.packageName().isEmpty()
                 ? head + " " + moved
                 : moved.replaceFirst(
-                        "\\bpackage\\s+" + Pattern.quote(outline.packageName()) + "\\s*;",
-                        Matcher.quoteReplacement(head));
+                        "\\bpackage\\s+" + Pattern.quote(file.packageName()) + "\\s*;", Matcher.quoteReplacement(head));
     }
 
-    /**
-     * Imports types one by one: with a star, a {@code Stack} of the vocabulary would clash with that of {@code
-     * java.util.*}.
-     */
+    /** A type of the old package that has no fixed place is taken to be beside the main class. */
+    private String withoutPackage(String old, String text, String target) {
+        String main = project.mainPackage();
+        String all = main.isEmpty() || main.equals(target) ? "" : "import " + main + ".*;";
+        // A string that begins with the teacher's package may be part of an answer.
+        String notAfter = old.startsWith("gossipkit.") ? "(?<![\\w.])" : "(?<![\\w.\"])";
+        return Pattern.compile(notAfter + Pattern.quote(old) + "\\.(\\p{Lu}[\\p{L}\\w]*)")
+                .matcher(text.replaceAll("\\bimport\\s+" + Pattern.quote(old) + "\\.\\*\\s*;", all))
+                .replaceAll(type -> Matcher.quoteReplacement(
+                        names.getOrDefault(type.group(1), ClassFiles.qualified(main, type.group(1)))))
+                // Nothing can be imported from the unnamed package.
+                .replaceAll("\\bimport\\s+\\p{Lu}\\w*\\s*;", "");
+    }
+
+    /** Imports types one by one: with a star, the project's {@code Stack} would clash with that of {@code java.util.*}. */
     private String imports(String text, Outline outline, String target) {
-        Set<String> words = new HashSet<>(JavaLexer.tokens(text));
+        Set<String> used = new References(text).simple();
         return names.entrySet().stream()
+                .filter(type -> used.contains(type.getKey()) && !outline.types().contains(type.getKey()))
+                .map(Map.Entry::getValue)
                 .filter(type ->
-                        words.contains(type.getKey()) && !outline.types().contains(type.getKey()))
-                .filter(type -> !type.getValue().equals(target + "." + type.getKey()))
-                .filter(type -> !Pattern.compile("\\bimport\\s+[\\w.]+\\." + Pattern.quote(type.getKey()) + "\\s*;")
-                        .matcher(text)
-                        .find())
-                .map(type -> " import " + type.getValue() + ";")
+                        type.contains(".") && !ClassFiles.packageName(type).equals(target))
+                .map(type -> " import " + type + ";")
                 .collect(Collectors.joining());
     }
 }

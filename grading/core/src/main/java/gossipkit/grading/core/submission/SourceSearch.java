@@ -1,19 +1,24 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.FileSelection;
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.lab.Part;
+import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,11 +54,15 @@ final class SourceSearch {
         if (used.texts().get(wanted.file()).isBlank()) {
             throw new Ungradable(Verdict.NOT_FOUND, name, main.name() + " is empty: hand in your class");
         }
-        addOtherClasses(wanted.lab(), main, used);
+        if (wanted.lab().isImported()) {
+            addOtherClasses(wanted.lab(), main, used);
+        }
         used = withBonus(wanted, main, helpers).orElse(used);
         passedOver.putAll(used.passedOver());
-        SortedMap<String, String> files = Relocation.intoLab(wanted.lab(), used.texts());
-        List<String> remarks = DefaultPackage.move(wanted.lab(), files).remarks();
+        SortedMap<String, String> files = new TreeMap<>(used.texts());
+        List<String> remarks = wanted.lab().isImported()
+                ? addChangedCopies(wanted, used, files)
+                : DefaultPackage.move(wanted.lab(), files).remarks();
         FileSelection selection = new LeftOutFiles(inventory, wanted, main).selection(used, passedOver, remarks);
         return new SubjectSources(name, wanted.lab(), files, Optional.of(selection));
     }
@@ -104,19 +113,39 @@ final class SourceSearch {
 
     /** An imported lab may ask for classes that its first class does not use. A missing one fails only its tests. */
     private void addOtherClasses(Lab lab, SourceFile main, UsedFiles used) throws IOException, Ungradable {
-        for (String type : lab.exercise().imported().map(Part.Imported::classes).orElse(List.of())) {
+        Relocation relocation = Relocation.of(lab);
+        for (String type : lab.project().outline().required()) {
             List<SourceFile> files = inventory.sources().stream()
-                    .filter(file -> file.declares(type)
-                            && !SubjectPackage.isProvided(file.outline().packageName()))
+                    .filter(file -> relocation.typesOf(file.outline()).contains(type))
                     .toList();
             if (!files.isEmpty() && files.stream().map(SourceFile::path).noneMatch(used.paths()::contains)) {
                 Copies copies = rank(
-                        UsedFiles.preferNear(new Copies(name, type, files), main), WantedClass.of(lab, lab.exercise()));
+                        UsedFiles.preferNear(new Copies(name, ClassFiles.simpleName(type), files), main),
+                        WantedClass.of(lab, lab.exercise()));
                 SourceFile chosen = copies.choose();
                 passedOver.putAll(copies.passedOver());
-                used.add(chosen.outline().publicType().orElse(type) + ".java", chosen);
+                used.add(used.nameOf(chosen), chosen);
             }
         }
+    }
+
+    /** A changed copy of a given file is not compiled, but it may explain an error. Returns a remark for each. */
+    private List<String> addChangedCopies(WantedClass wanted, UsedFiles used, SortedMap<String, String> files)
+            throws IOException, Ungradable {
+        Relocation relocation = Relocation.of(wanted.lab());
+        GivenCopies copies = new GivenCopies(wanted.lab());
+        List<String> remarks = new ArrayList<>();
+        for (SourceFile file : inventory.sources()) {
+            if (relocation.isCopy(file.outline()) && !files.containsKey(used.nameOf(file))) {
+                String text = TextFile.decode(file.tree().read(file.path(), Limits.SOURCE_FILE_BYTES));
+                if (!copies.changedIn(text).isEmpty()) {
+                    files.put(used.nameOf(file), text);
+                    remarks.add(Harmless.line(file.path(), Harmless.CHARS_MAX)
+                            + " differs from the given file, which the grader used instead");
+                }
+            }
+        }
+        return remarks;
     }
 
     /** Copies of the kit's types are no helpers: the grader has its own. Neither are other copies of the class. */

@@ -35,8 +35,7 @@ public final class StandIn {
     static String source(Lab lab) {
         Part part = lab.exercise();
         if (part.imported().isPresent()) {
-            return "package " + SubjectPackage.ofLearners(lab) + "; abstract class " + part.className()
-                    + (part.hasInterface() ? " implements " + name(part.type()) : "") + " {}";
+            return "package " + SubjectPackage.ofLearners(lab) + "; abstract class " + part.className() + " {}";
         }
         String methods = Stream.of(part.type().getMethods())
                 .filter(method -> Modifier.isAbstract(method.getModifiers()))

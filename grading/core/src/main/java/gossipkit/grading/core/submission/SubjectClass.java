@@ -6,10 +6,7 @@ import gossipkit.grading.remote.host.SubmissionLoader;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.stream.Collectors;
-import org.objectweb.asm.ClassTooLargeException;
-import org.objectweb.asm.MethodTooLargeException;
 
 /** Loads a compiled subject, without running any of it, and checks that its class can be used. */
 final class SubjectClass {
@@ -32,9 +29,7 @@ final class SubjectClass {
      *     interface of the lab, or lacks the constructor
      */
     Instances load() throws Ungradable {
-        if (part.imported().isPresent()) {
-            return linked();
-        }
+
         Class<?> type = find();
         require(Modifier.isPublic(type.getModifiers()), type + " is not public");
         require(!type.isInterface(), type + " must be a class");
@@ -47,18 +42,6 @@ final class SubjectClass {
             return new SubjectConstructor(constructor(type));
         } catch (IllegalAccessException e) {
             throw notFound(type + " cannot be used: " + e.getMessage());
-        }
-    }
-
-    private Instances linked() throws Ungradable {
-        require(subject.classes().containsKey(name), part.file() + " declares no class " + part.className());
-        require(
-                !part.hasInterface() || part.type().isAssignableFrom(find()),
-                "class " + name + " does not implement " + part.type().getName());
-        try {
-            return new LinkedSubject(subject, Optional.empty());
-        } catch (MethodTooLargeException | ClassTooLargeException e) {
-            throw notFound(e.getMessage() + ": split it");
         }
     }
 

@@ -2,8 +2,6 @@ package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Verdict;
-import java.util.SortedMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
@@ -68,14 +66,6 @@ final class SubjectCompiler {
     }
 
     private CompiledSubject compileOnce(SubjectSources sources, CompilerMessages messages) throws Ungradable {
-        AtomicReference<String> packageName = new AtomicReference<>();
-        DefaultPackage moved = DefaultPackage.move(sources.lab(), sources.files());
-        SortedMap<String, byte[]> classes = javac.compile(
-                new SubjectSources(sources.name(), sources.lab(), moved.files()),
-                files -> MemoryFiles.vocabularyOnly(files, sources.lab()),
-                // Before the types are resolved: in the wrong package every one of them may be an error.
-                units -> packageName.set(SubjectPackage.of(sources, units)),
-                messages);
-        return new CompiledSubject(sources.name(), sources.lab(), packageName.get(), classes);
+        return LabKind.of(sources.lab()).compile(javac, sources, messages);
     }
 }

@@ -1,9 +1,9 @@
 package gossipkit.grading.core.submission;
 
 import com.sun.source.tree.CompilationUnitTree;
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.linking.ImportedClasses;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,12 +25,17 @@ final class SubjectPackage {
     /** The simple names of the classes that a learner's tests find in that package. */
     static List<String> classesOf(Lab lab) {
         return lab.isImported()
-                ? ImportedClasses.of(lab).apiNames()
+                ? lab.project().outline().types().stream()
+                        .map(ClassFiles::simpleName)
+                        .toList()
                 : List.of(lab.exercise().className());
     }
 
     /** Whether the class of that lab may lie in that package. */
     static boolean isAccepted(Lab lab, String packageName) {
+        if (lab.isImported() && !lab.project().isConverted()) {
+            return packageName.equals(lab.project().outline().mainPackage());
+        }
         return packageName.equals(ofLearners(lab)) || packageName.equals(OF_REFERENCES + lab);
     }
 

@@ -3,21 +3,12 @@ package gossipkit.grading.core.submission;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.linking.ImportedClasses;
-import gossipkit.grading.core.linking.Instrumentation;
-import gossipkit.grading.remote.host.ForbiddenCall;
-import gossipkit.grading.remote.testrunner.RepeatableJdk;
 import gossipkit.tests.purity.Gate;
 import gossipkit.tests.purity.Violation;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.objectweb.asm.ClassTooLargeException;
-import org.objectweb.asm.MethodTooLargeException;
 
 /**
  * The path from a SUBJECT to something that can be graded: find its sources, compile them, put traps in the place of
@@ -121,7 +112,7 @@ public final class Subjects implements SubjectLoader {
      */
     public CompiledSubject compileTogether(SubjectSources sources) throws Ungradable {
         CompiledSubject compiled = compileWithoutGate(sources);
-        CompiledSubject withTraps = compiled.with(gate(compiled.lab()).rewrite(withGivenTypes(compiled)));
+        CompiledSubject withTraps = LabKind.of(compiled.lab()).gated(compiled);
         requireAllowed(withTraps);
         return withTraps;
     }
@@ -137,7 +128,7 @@ public final class Subjects implements SubjectLoader {
 
     /** @throws Ungradable if the classes have forbidden code that is not behind a trap */
     public static void requireAllowed(CompiledSubject compiled) throws Ungradable {
-        List<Violation> violations = gate(compiled.lab()).violations(compiled.classes());
+        List<Violation> violations = LabKind.of(compiled.lab()).gate().violations(compiled.classes());
         if (!violations.isEmpty()) {
             throw new Ungradable(Verdict.FORBIDDEN, compiled.name(), listed(violations, Violation::toString));
         }
@@ -155,7 +146,7 @@ public final class Subjects implements SubjectLoader {
                 compiled.name(),
                 lab,
                 Isolation.NONE,
-                new SubjectClass(compiled, lab.exercise()).load(),
+                LabKind.of(lab).load(compiled),
                 compiled.bonus().then(this::loadBonus),
                 new Budget());
     }
@@ -168,30 +159,6 @@ public final class Subjects implements SubjectLoader {
      */
     public Instances loadBonus(CompiledSubject compiled) throws Ungradable {
         return new SubjectClass(compiled, compiled.lab().bonus().orElseThrow()).load();
-    }
-
-    /** The given types of an imported lab replace the submission's own. They pass the gate too, since it can call them. */
-    private static SortedMap<String, byte[]> withGivenTypes(CompiledSubject compiled) throws Ungradable {
-        SortedMap<String, byte[]> classes = new TreeMap<>(compiled.classes());
-        if (compiled.lab().isImported()) {
-            classes.putAll(ImportedClasses.of(compiled.lab()).givenIn(compiled.packageName()));
-            try {
-                classes.replaceAll((name, bytes) -> Instrumentation.repeatable(bytes));
-            } catch (MethodTooLargeException | ClassTooLargeException e) {
-                throw new Ungradable(Verdict.NOT_COMPILED, compiled.name(), e.getMessage() + ": split it");
-            }
-        }
-        return classes;
-    }
-
-    private static Gate gate(Lab lab) {
-        if (lab.isImported()) {
-            // A given type may name a class that the submission lacks.
-            List<String> types = new ArrayList<>(List.of(RepeatableJdk.class.getName()));
-            SubjectPackage.classesOf(lab).forEach(name -> types.add(SubjectPackage.ofLearners(lab) + "." + name));
-            return Gate.forImportedLab(lab.vocabulary(), types, ForbiddenCall.class);
-        }
-        return new Gate(lab.vocabulary(), lab.exercise().constructor(), ForbiddenCall.class);
     }
 
     static String listed(List<Violation> violations, Function<Violation, String> line) {

@@ -3,7 +3,7 @@ package gossipkit.grading.core.submission;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.linking.ImportedClasses;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -42,6 +42,9 @@ public enum TestLibrary {
     /** What learners write their own tests with. */
     public static final List<TestLibrary> OF_LEARNERS = List.of(PLATFORM, ASSERTJ);
 
+    /** The name of the list, in the index of a project, of the libraries that its tests use. */
+    public static final String INDEX = "test-libraries.txt";
+
     private final Pattern users;
     private final List<String> classOfEachJar;
 
@@ -50,10 +53,21 @@ public enum TestLibrary {
         this.classOfEachJar = List.of(classOfEachJar);
     }
 
-    /** The libraries that the checks of an imported lab need. */
+    /** The libraries that the checks of an imported lab need; all of them until it is built. */
     public static List<TestLibrary> of(Lab lab) {
+        return lab.project()
+                .index(INDEX, false)
+                .map(names -> names.stream().map(TestLibrary::valueOf).toList())
+                .orElse(List.of(values()));
+    }
+
+    /** The names of the libraries that those sources or class files mention. */
+    public static List<String> usedBy(List<byte[]> files) {
         return Stream.of(values())
-                .filter(library -> ImportedClasses.of(lab).mentions(library.users))
+                .filter(library -> files.stream()
+                        .map(bytes -> new String(bytes, StandardCharsets.ISO_8859_1).replace('.', '/'))
+                        .anyMatch(library.users.asPredicate()))
+                .map(TestLibrary::name)
                 .toList();
     }
 

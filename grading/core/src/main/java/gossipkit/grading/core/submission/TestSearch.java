@@ -72,7 +72,7 @@ final class TestSearch {
         }
         texts.values().removeIf(text -> text.contains(OF_TASKS));
         SortedMap<String, String> tests = testsAndHelpers(texts, lab);
-        return new SubjectSources(name, lab, Relocation.intoLab(lab, tests));
+        return new SubjectSources(name, lab, tests);
     }
 
     private List<SourceFile> candidates(Lab lab) {

@@ -21,6 +21,9 @@ public final class TrustedCompiler {
      * @throws gossipkit.grading.core.base.GraderFault if one does not compile
      */
     public List<CompiledSubject> compile(List<SubjectSources> all) {
+        if (all.stream().anyMatch(one -> one.lab().isImported())) {
+            return all.stream().map(this::compileInProject).toList();
+        }
         List<CompiledSubject> compiled = new ArrayList<>();
         List<SubjectSources> group = new ArrayList<>();
         int chars = 0;
@@ -35,6 +38,16 @@ public final class TrustedCompiler {
             }
         }
         return compiled;
+    }
+
+    /** The classes of an imported lab keep their packages, so each implementation needs its own run. */
+    private CompiledSubject compileInProject(SubjectSources one) {
+        CompilerMessages messages = new CompilerMessages(SubjectCompiler.AVAILABLE, one.lab());
+        return new CompiledSubject(
+                one.name(),
+                one.lab(),
+                one.lab().project().outline().mainPackage(),
+                Ungradable.orFault(() -> new ProjectCompiler(javac, one).compileWhole(messages)));
     }
 
     private List<CompiledSubject> compileAtOnce(List<SubjectSources> group) {

@@ -164,22 +164,10 @@ final class UsedFiles {
 
     /** The package of a file as a folder, relative to the package of the main file if it is below that. */
     private static String subfolder(SourceFile file, SourceFile main) {
-        String own = file.outline().qualified("");
-        String base = main.outline().qualified("");
-        if (base.isEmpty()) {
-            // The main file will be compiled in the package of its lab.
-            own = own.replaceFirst("^gossipkit\\.exercise\\.\\w+\\.", "");
-        }
-        return (own.startsWith(base) ? own.substring(base.length()) : own).replace('.', '/');
+        return file.outline().folderFrom(main.outline().packageName());
     }
 
-    private String nameOf(SourceFile helper) {
-        Outline outline = helper.outline();
-        String type = outline.publicType()
-                .or(() -> outline.types().stream()
-                        .filter(one -> helper.name().equals(one + ".java"))
-                        .findFirst())
-                .orElse(outline.types().get(0));
-        return subfolder(helper, main) + type + ".java";
+    String nameOf(SourceFile helper) {
+        return subfolder(helper, main) + helper.outline().fileName(helper.name());
     }
 }

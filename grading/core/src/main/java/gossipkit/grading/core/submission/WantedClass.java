@@ -1,11 +1,14 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
+import gossipkit.grading.core.lab.Project;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
+import org.objectweb.asm.Opcodes;
 
 /**
  * A class that a submission is searched for.
@@ -20,14 +23,18 @@ record WantedClass(Lab lab, String name, Predicate<SourceFile> isStarter) {
      * kit's own copy cannot tell: learners edit it, and their handout may be older.
      */
     static WantedClass of(Lab lab, Part part) {
-        long methods = Arrays.stream((part.hasInterface()
-                                ? part.type()
-                                : part.imported().orElseThrow().stub())
-                        .getDeclaredMethods())
-                .filter(method ->
-                        part.hasInterface() ? Modifier.isAbstract(method.getModifiers()) : !method.isSynthetic())
-                .count();
+        long methods = part.hasInterface()
+                ? Arrays.stream(part.type().getDeclaredMethods())
+                        .filter(method -> Modifier.isAbstract(method.getModifiers()))
+                        .count()
+                : methodsOfMainClass(lab.project());
         return new WantedClass(lab, part.className(), file -> file.outline().stubs() >= Math.max(1, methods));
+    }
+
+    private static long methodsOfMainClass(Project project) {
+        return ClassFiles.parse(project.declarations().get(project.outline().mainClass())).methods.stream()
+                .filter(method -> !method.name.equals("<init>") && (method.access & Opcodes.ACC_SYNTHETIC) == 0)
+                .count();
     }
 
     /** The class of each of those labs, without their bonuses. */

@@ -13,6 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,7 +44,8 @@ class CourseBuildTest {
 
     private List<Path> jars() {
         CourseBuild.Kit kit = new CourseBuild.Kit(List.of(CodeSources.of(Check.class)), List.of("sets", "swim"), "1");
-        return CourseBuild.jars(new CourseFolder(course), kit, cache, lab -> JavaRelease.DEFAULT);
+        return CourseBuild.jars(
+                new CourseFolder(course), kit, cache, lab -> JavaRelease.DEFAULT, lab -> Optional.empty());
     }
 
     private static List<String> classesIn(Path jar) throws IOException {
@@ -98,7 +101,7 @@ class CourseBuildTest {
     }
 
     private String hashOfSets() {
-        return new CourseSources(new CourseFolder(course)).hash("sets", true);
+        return new CourseSources(new CourseFolder(course), Set.of()).hash("sets", true);
     }
 
     @Test

@@ -8,6 +8,7 @@ import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Fingerprint;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -172,7 +173,7 @@ public class CourseSettingsTest {
                 Resource.text(Labs.class, "/gossipkit/tests/versions/lab.yaml").replaceFirst("points: 10", "points: 0");
 
         assertThatExceptionOfType(UsageError.class)
-                .isThrownBy(() -> LabCard.read(CardNode.read("lab.yaml", card), Labs.class.getClassLoader()))
+                .isThrownBy(() -> LabCard.read(CardNode.read("lab.yaml", card), ProjectJar.of(Map.of())))
                 .withMessageMatching("lab.yaml, line \\d+: points must be at least 1.*course.yaml.*");
     }
 }

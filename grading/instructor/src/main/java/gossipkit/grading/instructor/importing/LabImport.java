@@ -4,29 +4,23 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.course.CourseBuild;
+import gossipkit.grading.core.compat.OldImport;
 import gossipkit.grading.core.course.CourseFolder;
-import gossipkit.grading.core.lab.CardNode;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.LabCard;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.linking.ImportedClasses;
+import gossipkit.grading.core.project.ProjectBuild;
+import gossipkit.grading.core.project.ProjectSources;
 import gossipkit.grading.instructor.importing.Exercise.Role;
-import java.io.File;
 import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import javax.lang.model.SourceVersion;
 
 /** Makes a lab of an exercise. It tries the lab in a temporary course, and writes into the real one only at the end. */
@@ -102,38 +96,10 @@ public final class LabImport {
         Files.writeString(course.settings(), "");
         Path folder = course.labs().resolve(lab);
         write(files, options, folder);
-        List<URL> jars = new ArrayList<>();
-        for (Path jar : compiled(course, work.resolve("jars"))) {
-            jars.add(jar.toUri().toURL());
-        }
-        try (URLClassLoader checks =
-                new URLClassLoader(jars.toArray(URL[]::new), getClass().getClassLoader())) {
-            Lab draft = LabCard.read(CardNode.read("lab.yaml", files.card()), checks)
-                    .with(Labs.java().of(lab));
-            List<Class<?>> classes = files.tasks().stream()
-                    .<Class<?>>map(task -> Class.forName(
-                            checks.getUnnamedModule(),
-                            "gossipkit.tests." + lab + "." + task.test().name()))
-                    .toList();
-            return LabTrial.run(new CheckCatalogue(draft, classes, List.of()), folder, progress);
-        }
-    }
-
-    private List<Path> compiled(CourseFolder course, Path cache) {
-        try {
-            return CourseBuild.jars(
-                    course, new CourseBuild.Kit(JavaText.classPath(), Labs.namesOfKit(), ""), cache, Labs.java()::of);
-        } catch (UsageError refused) {
-            String message = refused.getMessage()
-                    .replaceAll(Pattern.quote(course.labs().toString()) + "\\S*[/\\\\]", "")
-                    .replace(course.labs() + File.separator, "");
-            throw new UsageError(
-                    message
-                            + (message.contains("does not compile")
-                                    ? "\nIn the lab, all classes share one package, and tests see only the declarations of the learner's classes. Rename what clashes, or hand the class out with --given."
-                                    : ""),
-                    refused);
-        }
+        Lab draft = ProjectBuild.lab(
+                (ProjectSources) OldImport.orCurrent(course, lab).orElseThrow(),
+                Labs.java().of(lab));
+        return LabTrial.run(new CheckCatalogue(draft, CheckCatalogue.shownClasses(draft), List.of()), folder, progress);
     }
 
     /** Writes the lab whole or not at all. A course ignores a folder whose name begins with a dot. */
@@ -159,7 +125,7 @@ public final class LabImport {
         texts.forEach((path, text) -> contents.put(path, text.getBytes(StandardCharsets.UTF_8)));
         for (Map.Entry<String, Path> file :
                 exercise.folder().resources(exercise.with(Role.TEST)).entrySet()) {
-            String path = files.resourcePath(ImportedClasses.RESOURCES + file.getKey());
+            String path = files.resourcePath("resources/" + file.getKey());
             contents.put(path, Files.readAllBytes(file.getValue()));
         }
         CodeSources.write(contents, folder);

@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.importing;
 import com.sun.source.tree.AnnotationTree;
 import com.sun.source.tree.CaseTree;
 import com.sun.source.util.TreePath;
+import gossipkit.grading.core.lab.ProjectOutline;
 import gossipkit.grading.core.submission.Relocation;
 import gossipkit.grading.instructor.importing.Exercise.Role;
 import gossipkit.tests.Checks;
@@ -22,14 +23,13 @@ final class LabSources {
     private final String lab;
     private final Exercise exercise;
     private final List<Task> tasks;
-    private final Relocation relocation;
+
     private final SortedMap<String, String> files = new TreeMap<>();
 
     private LabSources(String lab, Exercise exercise, List<Task> tasks) {
         this.lab = lab;
         this.exercise = exercise;
         this.tasks = tasks;
-        this.relocation = new Relocation(packages(exercise), new TreeMap<>());
     }
 
     static SortedMap<String, String> of(String lab, Exercise exercise, List<Task> tasks, boolean includeDisabled) {
@@ -66,7 +66,18 @@ final class LabSources {
     }
 
     private void add(String module, Source type, String text) {
-        String moved = relocation.move(text, "gossipkit." + module + "." + lab);
+        String moved = new Relocation(
+                        new ProjectOutline(
+                                "gossipkit." + module + "." + lab + ".Main",
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                true,
+                                true,
+                                false),
+                        Stream.concat(packages(exercise).stream(), Stream.of("unnamed"))
+                                .toList())
+                .move(text);
         // Elsewhere lines keep their numbers, so that messages fit the teacher's own files.
         files.put(folder(module, lab) + type.name() + ".java", module.equals("exercise") ? tidied(moved) : moved);
     }

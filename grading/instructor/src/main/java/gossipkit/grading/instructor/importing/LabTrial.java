@@ -7,7 +7,6 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.linking.ImportedClasses;
 import gossipkit.grading.core.sandbox.CheckSandbox;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.CompiledSubject;
@@ -103,8 +102,8 @@ public final class LabTrial {
 
     private Result run(List<CheckInfo> all, Path folder, Consumer<String> progress) throws IOException, Ungradable {
         SubjectSources reference = read("the reference", folder.resolve(LabSources.folder("solution", lab.id())));
-        Pattern chance = Pattern.compile("(?i)random|shuffle|net/jqwik|Subject.*seed");
-        int seeds = ImportedClasses.of(lab).mentions(chance)
+        Pattern chance = Pattern.compile("(?i)random|shuffle|jqwik|Subject.*seed");
+        int seeds = lab.project().tests(true).values().stream().anyMatch(chance.asPredicate())
                         || reference.files().values().stream().anyMatch(chance.asPredicate())
                 ? SEEDS
                 : 1;
@@ -171,7 +170,7 @@ public final class LabTrial {
         CallLimits limits = CallLimits.times(limitFactor());
         for (CheckInfo check : List.copyOf(checks.keySet())) {
             Ending ending = bench.run(starter, check, 1, limits).ending();
-            if (ending.message().startsWith(CheckAnswer.MISSING)) {
+            if (ending.kind() == Kind.NOT_COMPILED) {
                 missingInStarter.add(ending.message());
             } else if (ending.kind() == Kind.PASSED
                     && bench.run(nothing, check, 1, limits).ending().kind() == Kind.PASSED) {

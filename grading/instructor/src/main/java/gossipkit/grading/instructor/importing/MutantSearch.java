@@ -2,7 +2,6 @@ package gossipkit.grading.instructor.importing;
 
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.lab.CheckInfo;
-import gossipkit.grading.core.linking.ImportedClasses;
 import gossipkit.grading.core.submission.LinkedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
@@ -145,7 +144,7 @@ public final class MutantSearch {
         if (mutation.method().equals("<init>")) {
             return "a constructor";
         }
-        return ImportedClasses.of(reference.lab()).apiIn("").values().stream()
+        return reference.lab().project().declarations().values().stream()
                         .flatMap(stub -> ClassFiles.parse(stub).methods.stream())
                         .anyMatch(method -> method.name.equals(mutation.method()))
                 ? mutation.method() + "()"

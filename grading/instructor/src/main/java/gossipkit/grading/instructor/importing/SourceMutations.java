@@ -89,7 +89,7 @@ final class SourceMutations {
         Map<String, SourceMutations> files = new HashMap<>();
         sources.files().forEach((file, text) -> files.put(file, new SourceMutations(file, text)));
         List<List<Mutation>> all = new ArrayList<>();
-        compiled.classes().keySet().stream()
+        compiled.writtenClasses().stream()
                 .flatMap(name -> pit.findMutations(ClassName.fromString(name)).stream())
                 .sorted(Comparator.comparing(MutationDetails::getFilename)
                         .thenComparingInt(MutationDetails::getLineNumber)

@@ -8,9 +8,7 @@ import gossipkit.grading.core.submission.LinkedSubject;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.remote.testrunner.CallLimits;
 import gossipkit.grading.remote.testrunner.CheckAnswer;
-import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
-import gossipkit.grading.remote.testrunner.CheckAnswer.Usage;
 import java.util.Optional;
 
 /** Runs checks on one version of a lab's classes after another, all in one warm process in the sandbox. */
@@ -25,10 +23,13 @@ record TrialBench(Subjects subjects, LinkedSubject.Sandbox sandbox) {
     /** A run that loses its process counts as endless. */
     CheckAnswer run(LinkedSubject subject, CheckInfo check, long seed, CallLimits limits) {
         try {
-            return sandbox.run(subject.classes(), ImportedRun.request(check, subject, seed, 0, limits));
+            return subject.notCompiled(check)
+                    .orElseGet(() -> sandbox.run(
+                            subject.tests(check.hidden()),
+                            subject.classes(),
+                            ImportedRun.request(check, subject, seed, 0, limits)));
         } catch (HostGone gone) {
-            return new CheckAnswer(
-                    Ending.of(Kind.ENDLESS, gone.getMessage(), ""), new Usage(0, 0, 0, 0), new byte[0], new byte[0]);
+            return CheckAnswer.of(Kind.ENDLESS, gone.getMessage());
         }
     }
 }

@@ -3,7 +3,6 @@ package gossipkit.grading.instructor.mutation;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.TemporaryFolder;
-import gossipkit.grading.core.linking.ImportedClasses;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.remote.host.Coverage;
 import java.io.IOException;
@@ -62,10 +61,7 @@ final class PitMutants {
         Log.disable();
         this.original = original;
         ClassByteArraySource libraries = new ClassloaderByteArraySource(PitMutants.class.getClassLoader());
-        Map<String, byte[]> own = new HashMap<>(original.classes());
-        if (original.lab().isImported()) {
-            own.putAll(ImportedClasses.of(original.lab()).givenIn(original.packageName()));
-        }
+        Map<String, byte[]> own = original.classes();
         // The kit may contain a starter of the same name.
         ClassByteArraySource classes =
                 name -> Optional.ofNullable(own.get(name.replace('/', '.'))).or(() -> libraries.getBytes(name));
@@ -78,7 +74,7 @@ final class PitMutants {
             TestPrioritiser noTests = mutation -> List.of();
             MutationSource source =
                     new MutationSource(config, noTests, classes, filters(folder.path(), classes, noTests));
-            this.details = original.classes().keySet().stream()
+            this.details = original.writtenClasses().stream()
                     .flatMap(name -> source.createMutations(ClassName.fromString(name)).stream())
                     .sorted(CODE_ORDER)
                     .toList();
@@ -99,7 +95,7 @@ final class PitMutants {
         ReportOptions options = new ReportOptions();
         options.setClassPathElements(List.of(folder.toString()));
         options.setCodePaths(List.of(folder.toString()));
-        options.setTargetClasses(List.of(original.packageName() + ".*"));
+        options.setTargetClasses(List.of("*"));
         options.setDetectInlinedCode(true);
         SettingsFactory settings =
                 new SettingsFactory(options, PluginServices.makeForLoader(PitMutants.class.getClassLoader()));

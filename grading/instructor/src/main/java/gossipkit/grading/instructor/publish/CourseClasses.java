@@ -29,6 +29,9 @@ record CourseClasses(KitFolder kit, Collection<Lab> labs) {
         modules.get("gossipkit-exercise").putAll(entries(ActiveCourse.vocabularies(), "exercise"));
         SortedMap<String, byte[]> checks = modules.get("gossipkit-tests");
         checks.putAll(entries(ActiveCourse.checks(), "tests"));
+        labs.stream()
+                .filter(Lab::isImported)
+                .forEach(lab -> checks.putAll(lab.project().entries()));
         checks.keySet().removeIf(path -> !withHidden && Contents.isHidden(path));
         if (ActiveCourse.settings().isPresent()) {
             checks.put(ActiveCourse.SETTINGS, CourseSettings.textFor(labs).getBytes(StandardCharsets.UTF_8));

@@ -54,7 +54,12 @@ public final class CourseReview {
         }
     }
 
-    private static Stream<Class<?>> hiddenClasses(Lab lab) {
+    private Stream<Class<?>> hiddenClasses(Lab lab) {
+        if (lab.isImported()) {
+            return lab.project().listed().classes(true).stream()
+                    .filter(type -> type.getEnclosingClass() == null
+                            && kit.sourceOf(type).startsWith(course.checks()));
+        }
         String hidden = "gossipkit.tests." + lab + ".hidden";
         return ReflectionSupport.findAllClassesInPackage(hidden, ActiveCourse::has, name -> true).stream()
                 .sorted(Comparator.comparing(Class::getName));

@@ -1,14 +1,14 @@
 package gossipkit.grading.instructor.importing;
 
 import gossipkit.grading.core.base.JavaRelease;
-import gossipkit.grading.core.course.CourseBuild;
+import gossipkit.grading.core.compat.OldImport;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.SuiteSettings;
-import gossipkit.grading.core.lab.CardNode;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.LabCard;
+import gossipkit.grading.core.project.ProjectBuild;
+import gossipkit.grading.core.project.ProjectSources;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.LinkedSubject;
 import gossipkit.grading.core.submission.LoadedSubject;
@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** An exercise of a few lines, and the lab that it becomes, graded in this JVM's own grader. */
@@ -67,23 +66,10 @@ final class SampleExercise {
     /** Compiles the imported lab. The loader is the caller's to close. */
     URLClassLoader load(List<String> shown, List<String> hidden) throws IOException {
         with("course/course.yaml", "");
-        Path jar = CourseBuild.jars(
-                        course(),
-                        new CourseBuild.Kit(JavaText.classPath(), List.of(), ""),
-                        folder.resolve("jars"),
-                        lab -> JavaRelease.DEFAULT)
-                .get(1);
-        URLClassLoader loader =
-                new URLClassLoader(new URL[] {jar.toUri().toURL()}, getClass().getClassLoader());
-        Function<String, Class<?>> find =
-                name -> Class.forName(loader.getUnnamedModule(), "gossipkit.tests.own." + name);
         Schemas.assertValid(course().card("own"));
-        Lab lab = LabCard.read(CardNode.read("lab.yaml", Files.readString(course().card("own"))), loader);
-        checks = new CheckCatalogue(
-                lab,
-                shown.stream().map(find).toList(),
-                hidden.stream().map(find).toList());
-        return loader;
+        checks = CheckCatalogue.of(ProjectBuild.lab(
+                (ProjectSources) OldImport.orCurrent(course(), "own").orElseThrow(), JavaRelease.DEFAULT));
+        return new URLClassLoader(new URL[0]);
     }
 
     Lab lab() {

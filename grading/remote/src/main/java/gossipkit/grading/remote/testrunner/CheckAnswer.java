@@ -10,8 +10,10 @@ import java.util.Optional;
  */
 public record CheckAnswer(Ending ending, Usage usage, byte[] printed, byte[] probes) {
 
-    /** How the message begins if the test cannot be linked with the submission. */
-    public static final String MISSING = "a declaration that the test needs is missing or different: ";
+    /** The answer for a check that has not run. */
+    public static CheckAnswer of(Kind kind, String message) {
+        return new CheckAnswer(Ending.of(kind, message, ""), new Usage(0, 0, 0, 0), new byte[0], new byte[0]);
+    }
 
     /** The ways in which a run can end. */
     public enum Kind {
@@ -19,6 +21,7 @@ public record CheckAnswer(Ending ending, Usage usage, byte[] printed, byte[] pro
         SKIPPED,
         FAILED,
         CRASHED,
+        NOT_COMPILED,
         ENDLESS,
         FORBIDDEN
     }

@@ -43,9 +43,9 @@ public final class CheckRunner {
     }
 
     /** Runs one test alone. */
-    public static CheckAnswer run(Map<String, byte[]> tests, LinkedClasses subject, CheckRequest request) {
+    public static CheckAnswer run(Map<String, byte[]> tests, LinkedClasses subject, CheckRequest request, ClassLoader libraries) {
         List<CheckAnswer> answers = new ArrayList<>();
-        run(tests, subject, List.of(request), progress -> progress.answer().ifPresent(answers::add));
+        run(tests, subject, List.of(request), libraries, progress -> progress.answer().ifPresent(answers::add));
         return answers.get(0);
     }
 
@@ -54,6 +54,7 @@ public final class CheckRunner {
             Map<String, byte[]> tests,
             LinkedClasses subject,
             List<CheckRequest> requests,
+            ClassLoader libraries,
             Consumer<CheckProgress> progress) {
         CheckRequest request = requests.get(0);
         TestLoader loader = new TestLoader(
@@ -61,7 +62,7 @@ public final class CheckRunner {
                 subject,
                 Optional.of(request.resources())
                         .filter(folder -> !folder.isEmpty())
-                        .map(Path::of));
+                        .map(Path::of), libraries);
         Runnable restore = saveJvmState();
         CheckRunner runner = new CheckRunner(loader, requests, progress);
         try {

@@ -45,6 +45,8 @@ record Endings(TestLoader loader) {
     private Ending describe(Throwable thrown, String testPlace) throws Throwable {
         if (thrown instanceof ForbiddenCall) {
             return Ending.of(Kind.FORBIDDEN, thrown.getMessage(), "");
+        } else if (thrown instanceof NotCompiled) {
+            return Ending.of(Kind.NOT_COMPILED, cut(String.valueOf(thrown.getMessage())), testPlace);
         } else if (thrown instanceof EndlessCall endless) {
             return Ending.of(Kind.ENDLESS, endless.of("a call").getMessage(), testPlace);
         } else if (thrown instanceof VirtualMachineError) {
@@ -70,16 +72,6 @@ record Endings(TestLoader loader) {
                         cut("" + own.get(0).getFileName()),
                         own.get(0).getLineNumber(),
                         Optional.empty());
-            } else if (cause instanceof LinkageError && !(cause instanceof ExceptionInInitializerError)) {
-                return Ending.of(
-                        Kind.CRASHED,
-                        CheckAnswer.MISSING
-                                + text(cause)
-                                        .lines()
-                                        .findFirst()
-                                        .orElseThrow()
-                                        .replaceFirst(" \\([^(]* unnamed module .*", ""),
-                        testPlace);
             }
         }
         boolean namesRule = thrown.getClass().getPackageName().equals("gossipkit.tests");

@@ -72,11 +72,13 @@ public final class TestHost {
 
     private void load(Decoder request) throws IOException {
         SeedHook.seed = request.i64();
+        classes.clear();
         classes.putAll(request.classes());
     }
 
     private void check(CheckRequest request) {
-        Codec.of(CheckAnswer.class).write(answer, CheckRunner.run(classes, subject, request));
+        Codec.of(CheckAnswer.class)
+                .write(answer, CheckRunner.run(classes, subject, request, TestHost.class.getClassLoader()));
     }
 
     private void find(String className) throws InterruptedException {

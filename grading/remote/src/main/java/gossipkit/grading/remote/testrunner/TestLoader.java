@@ -28,7 +28,11 @@ public final class TestLoader extends ClassLoader implements SubmissionScope {
 
     /** Makes a loader for those class files of tests, by binary name. Their resources are the files of a folder. */
     public TestLoader(Map<String, byte[]> tests, LinkedClasses subject, Optional<Path> resources) {
-        super(TestLoader.class.getClassLoader());
+        this(tests, subject, resources, TestLoader.class.getClassLoader());
+    }
+
+    TestLoader(Map<String, byte[]> tests, LinkedClasses subject, Optional<Path> resources, ClassLoader libraries) {
+        super(libraries);
         this.tests = tests;
         this.subject = subject;
         this.resources = resources;
@@ -56,7 +60,7 @@ public final class TestLoader extends ClassLoader implements SubmissionScope {
         return !TestThreads.others().isEmpty();
     }
 
-    /** All tests share one package here, so a resource beside a test is also found by its file name alone. */
+    /** The tests of a converted lab have left their packages, so a resource beside a test is also found by its file name alone. */
     @Override
     protected URL findResource(String name) {
         Optional<File> file = resources.stream()
@@ -81,7 +85,7 @@ public final class TestLoader extends ClassLoader implements SubmissionScope {
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         byte[] bytes = tests.getOrDefault(name, subject.classes().get(name));
         if (bytes == null && subject.required().contains(name)) {
-            CallMeter.stop(new NoClassDefFoundError(name));
+            CallMeter.stop(NotCompiled.reached("your code has no class " + name));
             throw new ClassNotFoundException(name);
         } else if (bytes == null) {
             return getParent().loadClass(name);

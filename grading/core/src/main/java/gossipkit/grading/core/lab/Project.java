@@ -1,0 +1,162 @@
+package gossipkit.grading.core.lab;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.TemporaryFolder;
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.lab.ProjectJar.Folder;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The teacher's project behind an imported lab, without the reference. Where a method takes {@code hidden}, true asks
+ * for what a hidden check sees: the private files together with the visible ones.
+ */
+public final class Project {
+
+    /** The file of the index that has the {@link ProjectOutline}. */
+    public static final String OUTLINE = "outline.json";
+
+    private final String lab;
+    private final ProjectJar jar;
+    private final Map<String, Path> unpacked = new HashMap<>();
+    private ProjectOutline outline;
+    private ClassLoader libraryLoader;
+    private ListedTests listed;
+
+    Project(String lab, ProjectJar jar) {
+        this.lab = lab;
+        this.jar = jar;
+    }
+
+    /** The types that a submission must fit. */
+    public synchronized ProjectOutline outline() {
+        if (outline == null) {
+            try {
+                outline = new ObjectMapper().readValue(read(Folder.INDEX, false).get(OUTLINE), ProjectOutline.class);
+            } catch (IOException e) {
+                throw new GraderFault("the outline of the lab " + lab + " cannot be read: " + e.getMessage(), e);
+            }
+        }
+        return outline;
+    }
+
+    /** Whether release 1.2.0 or 1.3.0 has imported the lab, so that its folder has four modules. */
+    public boolean isConverted() {
+        return outline().converted();
+    }
+
+    /** The lines of a list that the build has put into the index; empty until it has. */
+    public Optional<List<String>> index(String name, boolean hidden) {
+        return Optional.ofNullable(texts(Folder.INDEX, hidden).get(name))
+                .map(text -> text.lines().toList());
+    }
+
+    /** The sources that are compiled with each submission, by their paths in their packages. */
+    public SortedMap<String, String> given() {
+        return texts(Folder.GIVEN, false);
+    }
+
+    /** The sources of the tests, by their paths in their packages. */
+    public SortedMap<String, String> tests(boolean hidden) {
+        return texts(Folder.TESTS, hidden);
+    }
+
+    /** Whether any source of the tests is private, or has a private part. */
+    public boolean hasHiddenTests() {
+        return !jar.read(Folder.TESTS.path(true)).isEmpty();
+    }
+
+    /** The files on the class path. */
+    public SortedMap<String, byte[]> resources(boolean hidden) {
+        return read(Folder.RESOURCES, hidden);
+    }
+
+    /** The files in the working directory. */
+    public SortedMap<String, byte[]> dataFiles(boolean hidden) {
+        return read(Folder.DATA, hidden);
+    }
+
+    /** The class files, without code, of the types that learners write or get. */
+    public SortedMap<String, byte[]> declarations() {
+        return read(Folder.DECLARATIONS, false);
+    }
+
+    /** The jars that submissions may call. */
+    public List<Path> libraries() {
+        return jarsIn(Folder.LIBRARIES);
+    }
+
+    /** The jars that tests may call, apart from the kit's own libraries. */
+    public List<Path> allLibraries() {
+        return Stream.concat(libraries().stream(), jarsIn(Folder.TEST_LIBRARIES).stream())
+                .toList();
+    }
+
+    /** Loads the kit's classes, and those of {@link #allLibraries}. */
+    public synchronized ClassLoader libraryLoader() {
+        if (libraryLoader == null) {
+            libraryLoader = CodeSources.loader(allLibraries(), Project.class.getClassLoader());
+        }
+        return libraryLoader;
+    }
+
+    /** A folder with the resources, since tests turn their URLs into paths. It lasts as long as this process. */
+    public Path resourceFolder(boolean hidden) {
+        return unpack(Folder.RESOURCES, hidden);
+    }
+
+    /** The test classes, for reflection. */
+    public synchronized ListedTests listed() {
+        if (listed == null) {
+            listed = new ListedTests(lab, this);
+        }
+        return listed;
+    }
+
+    /** All its files with the card, by their paths on the class path. */
+    public SortedMap<String, byte[]> entries() {
+        SortedMap<String, byte[]> entries = new TreeMap<>();
+        jar.read("").forEach((path, content) -> entries.put(ProjectJar.rootOf(lab) + path, content));
+        return entries;
+    }
+
+    SortedMap<String, byte[]> read(Folder folder, boolean hidden) {
+        SortedMap<String, byte[]> files = jar.read(folder.path(false));
+        if (hidden) {
+            files.putAll(jar.read(folder.path(true)));
+        }
+        return files;
+    }
+
+    private SortedMap<String, String> texts(Folder folder, boolean hidden) {
+        SortedMap<String, String> texts = new TreeMap<>();
+        read(folder, hidden).forEach((path, content) -> texts.put(path, new String(content, StandardCharsets.UTF_8)));
+        return texts;
+    }
+
+    private List<Path> jarsIn(Folder folder) {
+        return CourseFolder.entries(unpack(folder, false));
+    }
+
+    private synchronized Path unpack(Folder folder, boolean hidden) {
+        return unpacked.computeIfAbsent(folder.path(hidden), first -> {
+            Path target = TemporaryFolder.untilExit("project");
+            try {
+                CodeSources.write(read(folder, hidden), target);
+            } catch (IOException e) {
+                throw new GraderFault("there is no room for temporary files: " + e.getMessage(), e);
+            }
+            return target;
+        });
+    }
+}

@@ -1,0 +1,36 @@
+package gossipkit.grading.core.lab;
+
+import gossipkit.grading.core.base.ClassFiles;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The types of an imported lab that a submission must fit. All names are full names of top-level types.
+ *
+ * @param mainClass the class by which a submission is found
+ * @param required the types that learners write, as far as tests or given files name them
+ * @param given the types that learners get
+ * @param otherPackages packages from which a submission is moved into those of the project
+ * @param converted whether release 1.2.0 or 1.3.0 has imported the lab
+ * @param assertions whether {@code assert} is on in submissions
+ * @param includeDisabled whether tests run although they are marked as disabled
+ */
+public record ProjectOutline(
+        String mainClass,
+        List<String> required,
+        List<String> given,
+        List<String> otherPackages,
+        boolean converted,
+        boolean assertions,
+        boolean includeDisabled) {
+
+    /** The package of the main class; empty if it is in none. */
+    public String mainPackage() {
+        return ClassFiles.packageName(mainClass);
+    }
+
+    /** The types that learners write or get. */
+    public List<String> types() {
+        return Stream.concat(required.stream(), given.stream()).toList();
+    }
+}

@@ -1,0 +1,94 @@
+package gossipkit.grading.core.submission;
+
+import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.base.JavaLexer;
+import gossipkit.grading.core.base.NearestNames;
+import gossipkit.grading.core.lab.Lab;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.lang.model.SourceVersion;
+import org.objectweb.asm.tree.ClassNode;
+
+/** Turns javac's error in a test into a sentence about the submission. */
+final class MissingCode {
+
+    private static final Pattern NO_SYMBOL = Pattern.compile(
+            "cannot find symbol\\s+symbol:\\s+(?<kind>\\w+) "
+                    + "(<.*>)?(?<name>[^\\s(]+)(?<parameters>\\(.*\\))?(\\s+location: (variable \\S+ of type|\\w+) (?<owner>[^\\s<]+))?");
+    private static final Pattern NOT_APPLICABLE = Pattern.compile(
+            "(?<kind>method|constructor) (?<name>\\S+) in \\w+ (?<owner>[^\\s<]+).* cannot be applied to given types;"
+                    + "\\s+required:\\s+(?<declared>.*)\\s+found:\\s+(?<passed>.*)");
+    private static final Pattern PACKAGE = Pattern.compile("\\b([a-z]\\w*\\.)+(?=[A-Z])");
+
+    private final Lab lab;
+    private final Map<String, ClassNode> classes = new TreeMap<>();
+
+    /** @param classFiles of the submission, in which near names are looked for */
+    MissingCode(Lab lab, Collection<byte[]> classFiles) {
+        this.lab = lab;
+        classFiles.stream()
+                .map(ClassFiles::parse)
+                .forEach(type -> classes.put(type.name.replaceFirst(".*[/$]", ""), type));
+    }
+
+    /** @param user what has the error, such as {@code the test} */
+    String explain(CompilerMessages.Located error, String user) {
+        String message = PACKAGE.matcher(error.message()).replaceAll("").replace("<nulltype>", "null");
+        Matcher call = NOT_APPLICABLE.matcher(message);
+        if (call.lookingAt() && classes.containsKey(call.group("owner"))) {
+            return "the %s %s takes (%s), but %s passes (%s)"
+                    .formatted(
+                            call.group("kind"), call.group("name"), call.group("declared"), user, call.group("passed"))
+                    .replace("(no arguments)", "no arguments");
+        }
+        Matcher symbol = NO_SYMBOL.matcher(message);
+        Optional<String> missing =
+                symbol.lookingAt() ? missingSymbol(symbol) : error.unknownName().flatMap(this::missingClass);
+        return missing.orElse(user + " does not compile with your code: "
+                + PACKAGE.matcher(error.text()).replaceAll(""));
+    }
+
+    private Optional<String> missingSymbol(Matcher symbol) {
+        String name = symbol.group("name");
+        String owner = ClassFiles.simpleName(Objects.toString(symbol.group("owner"), ""));
+        ClassNode type = classes.get(owner);
+        if (type == null) {
+            return missingClass(name);
+        }
+        if (symbol.group("parameters") != null) {
+            return Optional.of(owner + " has no method " + name + symbol.group("parameters")
+                    + nearName(name, type.methods.stream().map(method -> method.name)));
+        }
+        return Optional.of(owner + " does not declare " + name
+                + nearName(
+                        name, Stream.concat(type.fields.stream().map(field -> field.name), classes.keySet().stream())));
+    }
+
+    private Optional<String> missingClass(String name) {
+        return lab.project().outline().required().stream()
+                .filter(type -> ClassFiles.simpleName(type).equals(name) && !classes.containsKey(name))
+                .findFirst()
+                .map(type -> "your code has no class " + name + nearName(name, classes.keySet().stream()));
+    }
+
+    /** A name that the tests use as well is no misspelling. */
+    private String nearName(String wanted, Stream<String> declared) {
+        Set<String> used = new HashSet<>();
+        lab.project().tests(false).values().forEach(text -> used.addAll(JavaLexer.tokens(text)));
+        List<String> spare = declared.filter(
+                        name -> SourceVersion.isIdentifier(name) && !used.contains(name) && !name.equals(wanted))
+                .toList();
+        return NearestNames.typoOf(wanted, spare)
+                .map(near -> ". It has " + near + ": should that be " + wanted + "?")
+                .orElse("");
+    }
+}

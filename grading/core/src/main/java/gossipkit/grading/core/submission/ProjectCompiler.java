@@ -1,0 +1,110 @@
+package gossipkit.grading.core.submission;
+
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.remote.host.SubmissionLoader;
+import gossipkit.grading.remote.testrunner.NotCompiled;
+import gossipkit.net.Bytes;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Compiles a submission for an imported lab together with the given files. It sees no test and no test library. */
+final class ProjectCompiler {
+
+    /** Stands before the name of each given file. No package has a space in its name. */
+    static final String GIVEN = "given files/";
+
+    private final Javac javac;
+    private final SubjectSources sources;
+    private final Lab lab;
+    private final GivenCopies copies;
+
+    ProjectCompiler(Javac javac, SubjectSources sources) {
+        this.javac = javac;
+        this.sources = sources;
+        this.lab = sources.lab();
+        this.copies = new GivenCopies(lab);
+    }
+
+    /**
+     * The class files of both. Given code that needs what the submission lacks is cut, so that the rest can be graded.
+     *
+     * @param messages gets the errors of the first attempt, which has all files whole
+     */
+    SortedMap<String, byte[]> compile(CompilerMessages messages) throws Ungradable {
+        SortedMap<String, String> own = ownFiles();
+        MissingCode missing = new MissingCode(lab, List.of());
+        SourceCuts given = SourceCuts.ofChecks(givenFiles(), error -> missing.explain(error, "a given file"));
+        CompilerMessages latest = messages;
+        while (true) {
+            try {
+                return compile(own, given.files(), latest);
+            } catch (Ungradable why) {
+                boolean inOwn = latest.located().stream()
+                        .anyMatch(error -> own.containsKey(error.source().fileName()));
+                if (inOwn || !given.cut(latest.located())) {
+                    sources.files().values().stream()
+                            .flatMap(text -> copies.changedIn(text).stream())
+                            .forEach(
+                                    type -> messages.addCause(
+                                            "you have changed " + type
+                                                    + ", but the grader uses the given one: undo your changes to it, and compile again"));
+                    throw why;
+                }
+            }
+            latest = new CompilerMessages(SubjectCompiler.AVAILABLE, lab);
+        }
+    }
+
+    /** Compiles the reference or one of its mutants, which must fit all given files. */
+    SortedMap<String, byte[]> compileWhole(CompilerMessages messages) throws Ungradable {
+        return compile(ownFiles(), givenFiles(), messages);
+    }
+
+    private SortedMap<String, String> givenFiles() {
+        SortedMap<String, String> files = new TreeMap<>();
+        lab.project().given().forEach((name, text) -> files.put(GIVEN + name, text));
+        return files;
+    }
+
+    private SortedMap<String, String> ownFiles() throws Ungradable {
+        SortedMap<String, String> files = Relocation.intoLab(lab, sources.files());
+        files.replaceAll((name, text) -> copies.removeFrom(text));
+        String file = lab.exercise().file();
+        Outline main = Outline.of(files.getOrDefault(file, ""));
+        String expected = lab.project().outline().mainPackage();
+        if (!main.types().isEmpty() && !main.packageName().equals(expected)) {
+            String advice =
+                    expected.isEmpty() ? "but the tests are in none: delete the package line" : "not " + expected;
+            throw new Ungradable(
+                    Verdict.NOT_FOUND, sources.name(), file + " is in package " + main.packageName() + ", " + advice);
+        }
+        // The main class need not be the public class of its file.
+        if (main.types().contains(lab.exercise().className())) {
+            files.put(main.fileName(file), files.remove(file));
+        }
+        return files;
+    }
+
+    private SortedMap<String, byte[]> compile(
+            Map<String, String> own, Map<String, String> given, CompilerMessages messages) throws Ungradable {
+        SortedMap<String, String> files = new TreeMap<>(own);
+        files.putAll(given);
+        List<Path> classPath = new ArrayList<>(lab.project().libraries());
+        classPath.add(CodeSources.of(Bytes.class));
+        return javac.compile(
+                new SubjectSources(sources.name(), lab, files),
+                standard -> new MemoryFiles(
+                                standard,
+                                classPath,
+                                name -> !name.startsWith("gossipkit") || name.equals(SubmissionLoader.SHARED))
+                        .providing(NotCompiled.class),
+                units -> {},
+                messages);
+    }
+}
