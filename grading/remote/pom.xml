@@ -14,6 +14,12 @@
   <artifactId>gossipkit-remote</artifactId>
   <description>What runs in the sandbox, and the calls that reach it.</description>
 
+  <properties>
+    <!-- A submission is rewritten to call this module, for example to count its steps. Debuggers step over code
+         that has no line numbers. To debug the module itself, build it clean with -Dremote.debug=source,lines,vars. -->
+    <remote.debug>source</remote.debug>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>gossipkit</groupId>
@@ -49,4 +55,20 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <debuglevel>${remote.debug}</debuglevel>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  *
  * @param file has one line per grade, newest first
  */
-record LastGrades(Path file) {
+public record LastGrades(Path file) {
 
     private static final int GRADES_MAX = 30;
     private static final int FIELDS = 5;
@@ -38,7 +38,7 @@ record LastGrades(Path file) {
      * One grade.
      *
      * @param subject an argument that names the subject from any folder
-     * @param items the ids of the items that were graded
+     * @param items the ids of the items that were graded, or of the checks that failed as tests
      * @param mistakes the failing runs of written code, in the order of the report
      * @param unwritten the runs that stopped at a TODO
      */
@@ -55,7 +55,7 @@ record LastGrades(Path file) {
         }
     }
 
-    static LastGrades of(KitFolder kit) {
+    public static LastGrades of(KitFolder kit) {
         return new LastGrades(kit.cache().resolve("last-grades.tsv"));
     }
 
@@ -73,7 +73,9 @@ record LastGrades(Path file) {
     /** The run in which that check failed when its item was last graded. */
     Optional<Token> failure(Subject subject, String checkId) {
         return all().stream()
-                .filter(grade -> grade.isOf(subject) && grade.items().contains(LabChoice.itemOf(checkId)))
+                .filter(grade -> grade.isOf(subject))
+                .filter(grade -> grade.items().contains(LabChoice.itemOf(checkId))
+                        || grade.items().contains(checkId))
                 .findFirst()
                 .flatMap(grade -> grade.failure(checkId));
     }
@@ -90,6 +92,16 @@ record LastGrades(Path file) {
             return report;
         }
         return report.withEachCheck(check -> grade.failure(check.id()).isPresent() ? check.replayedByName() : check);
+    }
+
+    /** Stores the runs of checks that have failed as tests. What is stored of other checks stays. */
+    public void rememberTests(Subject subject, List<CheckReport> failed) {
+        store(new Grade(
+                argumentFor(subject),
+                subject.lab(),
+                failed.stream().map(CheckReport::id).toList(),
+                tokensOf(failed.stream().filter(check -> !check.isUnwritten())),
+                tokensOf(failed.stream().filter(CheckReport::isUnwritten))));
     }
 
     private boolean store(Grade grade) {

@@ -18,6 +18,7 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subject;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.debug.DebugSession;
+import gossipkit.grading.debug.DebuggedRun;
 import gossipkit.grading.report.html.ReplayPage;
 import gossipkit.grading.report.text.FailureText;
 import gossipkit.grading.report.text.Paint;
@@ -48,7 +49,7 @@ final class ReplayCommand extends Subcommand {
             index = "0",
             paramLabel = "RUN",
             description = {
-                "last: the failures of the last grade.",
+                "last: the failures of the last grade, or of the last red tests.",
                 "The name of a check: its failure in the last grade, or else a new run.",
                 "A token from a report: exactly that run."
             })
@@ -74,6 +75,12 @@ final class ReplayCommand extends Subcommand {
                     "Then wait for a debugger on 127.0.0.1:N, and stop it in the failing call. 0 picks a free port.")
     private Optional<Integer> debugPort = Optional.empty();
 
+    @Option(
+            names = "--call",
+            paramLabel = "N",
+            description = "With --debug-port: stop in the call with this number in the diagram.")
+    private Optional<Integer> call = Optional.empty();
+
     @Mixin
     private Options.AnySeed seed;
 
@@ -85,6 +92,9 @@ final class ReplayCommand extends Subcommand {
 
     @Override
     protected ExitStatus execute() throws Ungradable {
+        if (call.isPresent() && debugPort.isEmpty()) {
+            throw new UsageError("--call tells a debugger where to stop: add --debug-port 5005");
+        }
         Seed chosen = seed.seed();
         target = ReplayTarget.of(
                 new LabChoice(equipment, terminal.err()),
@@ -131,7 +141,11 @@ final class ReplayCommand extends Subcommand {
         Token token = result.token()
                 .orElseThrow(() -> new UsageError(
                         "nothing to debug: no run of " + result.check().id() + " fails"));
-        session.run(equipment.kit(), subject, token, terminal.out());
+        if (call.isPresent() && result.calls().stream().noneMatch(made -> made.number() == call.get())) {
+            throw new UsageError(
+                    "this run shows no call " + call.get() + ": choose a number from its diagram, or leave out --call");
+        }
+        session.run(equipment.kit(), subject, token, call.orElse(DebuggedRun.FAILING_CALL), terminal.out());
     }
 
     /** A check without arguments has one run. Of the others, it takes a grade to find one that fails. */

@@ -1,5 +1,6 @@
 package gossipkit.grading.debug;
 
+import gossipkit.grading.core.diagram.RecordedCall;
 import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.remote.host.CallName;
@@ -67,6 +68,14 @@ final class CallLog {
         return Optional.ofNullable(unfinished)
                 .or(() -> last(call -> !call.query() && member.equals(Optional.of(call.object()))))
                 .or(() -> last(call -> !call.query()));
+    }
+
+    /** The call that has that number in the diagram, which skips constructors and most queries. */
+    Optional<Call> inDiagram(List<RecordedCall> shown, int number) {
+        return shown.stream()
+                .filter(call -> call.number() == number)
+                .findFirst()
+                .map(call -> calls.get(call.ordinal() - 1));
     }
 
     private Optional<Call> last(Predicate<Call> test) {

@@ -50,11 +50,12 @@ public final class DebugSession {
     /**
      * Returns when the debugger has let the run finish.
      *
-     * @throws GraderFault if the JVM does not get as far as the failing call
+     * @param call its number in the diagram, or {@link DebuggedRun#FAILING_CALL}
+     * @throws GraderFault if the JVM does not get as far as that call
      */
-    public void run(KitFolder kit, Subject subject, Token token, PrintWriter out) {
+    public void run(KitFolder kit, Subject subject, Token token, int call, PrintWriter out) {
         try {
-            int status = new Program(command(kit, subject, token))
+            int status = new Program(command(kit, subject, token, call))
                     .mergingErrors()
                     .relay(StandardCharsets.UTF_8, line -> show(line, out));
             if (status != 0 && !listened) {
@@ -65,7 +66,7 @@ public final class DebugSession {
         }
     }
 
-    private List<String> command(KitFolder kit, Subject subject, Token token) {
+    private List<String> command(KitFolder kit, Subject subject, Token token, int call) {
         List<String> command = ThisJava.command();
         command.addAll(List.of(
                 agent(),
@@ -76,7 +77,8 @@ public final class DebugSession {
                 System.getProperty("java.class.path"),
                 DebuggedRun.class.getName(),
                 token.toString(),
-                subject.argument()));
+                subject.argument(),
+                Integer.toString(call)));
         return command;
     }
 

@@ -10,59 +10,71 @@ import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Origin;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.DebugStop;
 import gossipkit.grading.remote.testrunner.CallMeter;
 import java.util.Optional;
 
-/** The program that {@link DebugSession} starts. One run finds the failing call, and a second one stops there. */
+/** Stops in one call of a run. A first replay finds that call, and a second one stops there. */
 public final class DebuggedRun {
 
-    private final Subjects subjects;
-    private final Token token;
-    private final CompiledSubject compiled;
-    private final CheckCatalogue checks;
+    /** In place of a call's number, which starts at 1. */
+    public static final int FAILING_CALL = 0;
 
-    private DebuggedRun(Subjects subjects, Token token, String subject) throws Ungradable {
-        this.subjects = subjects;
-        this.token = token;
-        compiled = StopPoints.in(subjects.compile(subjects.find(subject)));
-        checks = CheckCatalogue.of(compiled.lab());
+    private final Origin.Loader loader;
+    private final CompiledSubject compiled;
+    private final Replay replay;
+
+    DebuggedRun(Origin.Loader loader, CompiledSubject plain) {
+        this.loader = loader;
+        compiled = StopPoints.in(plain);
+        replay = new Replay(CheckCatalogue.of(plain.lab()), new KillSwitch(KillSwitch.limit()));
     }
 
     /**
-     * It is a process of its own, so it finds the kit itself.
+     * The program that {@link DebugSession} starts. It is a process of its own, so it finds the kit itself.
      *
-     * @param arguments a token and a subject
+     * @param arguments a token, a subject, and the number of a call
      */
     public static void main(String[] arguments) throws Ungradable {
-        new DebuggedRun(new Subjects(KitFolder.find()), Token.parse(arguments[0]), arguments[1]).run();
+        Subjects subjects = new Subjects(KitFolder.find());
+        new DebuggedRun(subjects::load, subjects.compile(subjects.find(arguments[1])))
+                .stopIn(Token.parse(arguments[0]), Integer.parseInt(arguments[2]));
     }
 
-    private void run() throws Ungradable {
+    /** Returns the line at which a debugger has stopped, or would have. */
+    Optional<StackTraceElement> stopIn(Token token, int number) throws Ungradable {
         CallLog log = new CallLog(call -> {});
         CheckResult result;
         PrintedOutput discarded = new PrintedOutput();
-        try {
-            result = replay(log);
-        } finally {
-            discarded.close();
+        try (discarded) {
+            result = replay(token, log);
         }
         if (compiled.lab().isImported() && CallMeter.debugLastCall()) {
-            System.out.println("  The debugger will stop in the last call that the test makes. Ctrl-C cancels.");
-            replay(log);
-            return;
+            return stop(token, "the last call that the test makes", log);
         }
-        Optional<CallLog.Call> failing = log.failing(result.failure().flatMap(Failure::about));
-        if (failing.isEmpty()) {
+        Optional<CallLog.Call> chosen = number == FAILING_CALL
+                ? log.failing(result.failure().flatMap(Failure::about))
+                : log.inDiagram(result.calls(), number);
+        if (chosen.isEmpty()) {
             System.out.println("  Nothing to debug: this run does not call your class.");
-            return;
+            return Optional.empty();
         }
-        CallLog.Call stop = failing.get();
-        System.out.println("  The debugger will stop in the " + (result.passed() ? "last" : "failing") + " call: "
-                + stop.name() + " of " + stop.object() + ". Ctrl-C cancels.");
-        replay(new CallLog(call -> stopIf(call.number() == stop.number())));
+        CallLog.Call stop = chosen.get();
+        String last = result.passed() ? "the last call" : "the failing call";
+        String which = number == FAILING_CALL ? last : "call " + number;
+        return stop(
+                token,
+                which + ": " + stop.name() + " of " + stop.object(),
+                new CallLog(call -> stopIf(call.number() == stop.number())));
+    }
+
+    private Optional<StackTraceElement> stop(Token token, String call, CallLog log) throws Ungradable {
+        System.out.println("  The debugger will stop in " + call + ". Ctrl-C cancels.");
+        replay(token, log);
+        return DebugStop.takeLine();
     }
 
     private static void stopIf(boolean due) {
@@ -71,9 +83,9 @@ public final class DebuggedRun {
         }
     }
 
-    private CheckResult replay(CallLog log) throws Ungradable {
-        try (LoadedSubject loaded = subjects.load(compiled)) {
-            return new Replay(checks, new KillSwitch(KillSwitch.limit())).run(loaded.wrapped(log::observe), token);
+    private CheckResult replay(Token token, CallLog log) throws Ungradable {
+        try (LoadedSubject loaded = loader.load(compiled)) {
+            return replay.run(loaded.wrapped(log::observe), token);
         }
     }
 }

@@ -18,7 +18,7 @@ import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
 /**
- * Puts a {@link DebugStop} at the start of each public method and constructor. It is thrown there, and not in the
+ * Puts a {@link DebugStop} at the start of each method that a test can call. It is thrown there, and not in the
  * grader, so that the debugger opens the learner's source with the arguments in view.
  */
 final class StopPoints {
@@ -36,8 +36,8 @@ final class StopPoints {
     }
 
     private static boolean isEntry(MethodNode method) {
-        int kind = method.access & (Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC);
-        return kind == Opcodes.ACC_PUBLIC && method.instructions.size() > 0;
+        boolean callable = (method.access & (Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNTHETIC)) == 0;
+        return callable && !method.name.equals("<clinit>") && method.instructions.size() > 0;
     }
 
     /** Inserts {@code if (isDue()) try { throw new DebugStop(); } catch (DebugStop e) {}}. */

@@ -1,11 +1,13 @@
 package gossipkit.grading.junit;
 
+import gossipkit.grading.cli.LastGrades;
 import gossipkit.grading.cli.Starters;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -16,10 +18,17 @@ import gossipkit.grading.core.submission.Subject;
 import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.debug.FailureFrame;
 import gossipkit.grading.report.text.FailureText;
 import gossipkit.grading.report.text.NotGraded;
 import gossipkit.grading.report.text.Paint;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
@@ -41,16 +50,26 @@ public final class ItemTests {
     /** A run in which nothing is begun must not pass, but one failure is enough to say so. */
     private static final AtomicBoolean HAS_FAILED = new AtomicBoolean();
 
+    /** By lab. The test classes of one run share their red tests, so that the earliest task's is replayed first. */
+    private static final Map<String, ItemTests> OF_THIS_RUN = new ConcurrentHashMap<>();
+
     private final Lab lab;
     private final Subject starter;
     private final SubjectLoader loader;
     private final Grader grader;
+    private final LastGrades lastGrades;
+    private final SortedMap<CheckInfo, CheckReport> red;
 
-    ItemTests(Subject starter, SubjectLoader loader, CheckCatalogue checks) {
+    ItemTests(Subject starter, SubjectLoader loader, CheckCatalogue checks, LastGrades lastGrades) {
         this.lab = starter.lab();
         this.starter = starter;
         this.loader = loader;
         this.grader = new Grader(checks, SuiteSettings.explaining());
+        this.lastGrades = lastGrades;
+        List<CheckInfo> order = Stream.concat(lab.items().stream(), Stream.of(Item.GUARANTEES))
+                .flatMap(item -> checks.of(item).stream())
+                .toList();
+        this.red = new TreeMap<>(Comparator.comparing(order::indexOf));
     }
 
     /**
@@ -76,7 +95,12 @@ public final class ItemTests {
             boolean noneIsBegun = Labs.all().stream().noneMatch(starters::isBegun);
             return Stream.of(notBegun(lab, noneIsBegun && !HAS_FAILED.getAndSet(true)));
         }
-        return new ItemTests(subjects.starter(lab), subjects, CheckCatalogue.of(lab)).tests(item);
+        return OF_THIS_RUN
+                .computeIfAbsent(
+                        lab.id(),
+                        id -> new ItemTests(
+                                subjects.starter(lab), subjects, CheckCatalogue.of(lab), LastGrades.of(subjects.kit())))
+                .tests(item);
     }
 
     static DynamicTest notBegun(Lab lab, boolean fails) {
@@ -88,46 +112,55 @@ public final class ItemTests {
         });
     }
 
+    /** A check runs only when its test does: an editor may have selected just one. */
     Stream<DynamicTest> tests(Item item) {
-        GradeReport report = grade(item);
+        LoadedSubject subject = load(item);
+        grader.begin(subject);
+        return grader.catalogue().of(item).stream()
+                .filter(check -> lab.laterTask(check.id()).isEmpty())
+                .map(check -> DynamicTest.dynamicTest(check.id(), () -> run(subject, check)))
+                .onClose(subject::close);
+    }
+
+    private LoadedSubject load(Item item) {
+        try {
+            return loader.load(starter.sources());
+        } catch (Ungradable why) {
+            throw failure(NotGraded.text(grader.ungradable(why, Isolation.NONE, SEED, Optional.of(item))));
+        }
+    }
+
+    private void run(LoadedSubject subject, CheckInfo check) throws Ungradable {
+        GradeReport report = grader.gradeCheck(subject, SEED, check);
         if (report.verdict() != Verdict.GRADED) {
             throw failure(NotGraded.text(report));
         }
-        return Stream.concat(
-                        report.items().stream().flatMap(one -> one.checks().stream()),
-                        report.decidingGuarantees().stream())
-                .map(check -> DynamicTest.dynamicTest(check.id(), () -> require(check)));
-    }
-
-    private GradeReport grade(Item item) {
-        try (LoadedSubject subject = loader.load(starter.sources())) {
-            return grader.grade(subject, SEED, Optional.of(item));
-        } catch (Ungradable why) {
-            return grader.ungradable(why, Isolation.NONE, SEED, Optional.of(item));
+        CheckReport result = Stream.concat(
+                        report.items().stream().flatMap(item -> item.checks().stream()), report.guarantees().stream())
+                .filter(one -> one.id().equals(check.id()))
+                .findFirst()
+                .orElseThrow();
+        if (!result.passed()) {
+            red.put(check, result);
+            lastGrades.rememberTests(starter, List.copyOf(red.values()));
+            Optional<StackTraceElement> frame =
+                    FailureFrame.of(result, subject.origin().orElseThrow());
+            throw failure(text(result), frame.stream().toArray(StackTraceElement[]::new));
         }
     }
 
-    private void require(CheckReport check) {
-        if (!check.passed()) {
-            String text = new FailureText(Paint.onTerminal(false), starter.argument(), HINTS).full(check);
-            throw failure("\n" + text, place(check));
-        }
+    private String text(CheckReport check) {
+        Paint paint = Paint.onTerminal(false);
+        String text = "\n" + new FailureText(paint, starter.argument(), HINTS).full(check);
+        String command = check.replayedByName()
+                .replayCommand(paint.kit(), starter.argument())
+                .orElseGet(() -> paint.kit().line("grade", starter.argument(), "--all-failures"));
+        return check.hintSteps() > HINTS ? text + "  next hint: " + command + " --hint " + (HINTS + 1) + "\n" : text;
     }
 
     private static AssertionFailedError failure(String text, StackTraceElement... place) {
         AssertionFailedError failure = new AssertionFailedError(text);
         failure.setStackTrace(place);
         return failure;
-    }
-
-    /** The line of the learner's that threw, for editors to lead to; all others on the stack are the grader's. */
-    private StackTraceElement[] place(CheckReport check) {
-        return check.message().flatMap(message -> message.failure().place()).stream()
-                .map(place -> new StackTraceElement(
-                        "gossipkit.exercise." + lab + "." + place.file().replace(".java", ""),
-                        "here",
-                        place.file(),
-                        place.line()))
-                .toArray(StackTraceElement[]::new);
     }
 }

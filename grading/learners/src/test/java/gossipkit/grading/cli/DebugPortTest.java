@@ -10,6 +10,7 @@ import com.sun.jdi.VirtualMachine;
 import com.sun.jdi.connect.AttachingConnector;
 import com.sun.jdi.connect.Connector;
 import com.sun.jdi.event.LocatableEvent;
+import com.sun.jdi.request.StepRequest;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.InetAddress;
@@ -54,8 +55,7 @@ class DebugPortTest {
 
         VirtualMachine jvm = attach(port.get());
         try {
-            LocatableEvent stop =
-                    (LocatableEvent) jvm.eventQueue().remove().eventIterator().next();
+            LocatableEvent stop = nextStop(jvm);
             StackFrame top = stop.thread().frame(0);
 
             assertThat(top.location().method().name()).isEqualTo("publish");
@@ -67,6 +67,35 @@ class DebugPortTest {
             jvm.dispose();
         }
         assertThat(replay.get().ending(1)).contains("will stop in the failing call: publish(");
+    }
+
+    @Test
+    @Timeout(300)
+    void aStepFromAChosenCallStaysInTheLearnersCode() throws Exception {
+        folder.edit(RUMOUR, "publish\\(Rumour rumour\\) \\{", "$0\nfor (int i = 0; i < 9; i++) {\nrumour = null;\n}");
+        CompletableFuture<KitRun> replay =
+                CompletableFuture.supplyAsync(() -> folder.run(REPLAY + "--debug-port 0 --call 1", out));
+        replay.whenComplete((run, fault) -> port.completeExceptionally(new AssertionError("ended: " + run, fault)));
+
+        VirtualMachine jvm = attach(port.get());
+        try {
+            jvm.eventRequestManager()
+                    .createStepRequest(nextStop(jvm).thread(), StepRequest.STEP_LINE, StepRequest.STEP_INTO)
+                    .enable();
+            for (int step = 0; step < 6; step++) {
+                jvm.resume();
+                assertThat(nextStop(jvm).location().method().name()).isEqualTo("publish");
+            }
+        } finally {
+            jvm.dispose();
+        }
+        assertThat(replay.get().ending(1)).contains("will stop in call 1: publish(");
+    }
+
+    @Test
+    void aCallThatTheRunDoesNotHaveIsRefused() {
+        assertThat(folder.run(REPLAY + "--debug-port 0 --call 99").ending(2)).contains("shows no call 99");
+        assertThat(folder.run(REPLAY + "--call 1").ending(2)).contains("add --debug-port");
     }
 
     @Test
@@ -95,5 +124,9 @@ class DebugPortTest {
         arguments.get("hostname").setValue("127.0.0.1");
         arguments.get("port").setValue(port);
         return socket.attach(arguments);
+    }
+
+    private static LocatableEvent nextStop(VirtualMachine jvm) throws InterruptedException {
+        return (LocatableEvent) jvm.eventQueue().remove().eventIterator().next();
     }
 }

@@ -3,6 +3,7 @@ package gossipkit.grading.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gossipkit.grading.cli.LastGrades;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
@@ -12,10 +13,14 @@ import gossipkit.grading.core.submission.Sources;
 import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
 
@@ -25,6 +30,13 @@ class ItemTestsTest {
     private static final SubjectLoader BROKEN = subject -> {
         throw new Ungradable(Verdict.NOT_COMPILED, subject.name(), "GossipProtocol.java:3: ';' expected");
     };
+
+    @TempDir
+    private Path cache;
+
+    private LastGrades grades() {
+        return new LastGrades(cache.resolve("grades"));
+    }
 
     private static LoadedSubject known(String subject) throws Ungradable {
         return new Subjects().load(subject);
@@ -62,7 +74,7 @@ class ItemTestsTest {
                         private final Member self;""")
                 .replace("allMembers() {\n        return List.of();", "allMembers() {\n        return List.of(self);");
         Subjects subjects = new Subjects();
-        SubjectLoader loader = subject -> subjects.load(subjects.compile(Sources.subject(unfinished)));
+        SubjectLoader loader = subject -> subjects.load(Sources.subject(unfinished));
 
         assertThat(run(loader, Swim.item("ping_ack")).get("ping_ack.null-is-refused-and-changes-nothing"))
                 .contains("  NOT WRITTEN\n    found     not written yet: TODO 1 (GossipProtocol.java:")
@@ -70,19 +82,53 @@ class ItemTestsTest {
     }
 
     @Test
-    void aFailureHasNoStackOfTheGraders() {
-        new ItemTests(new Subjects().starter(Swim.LAB), FORGETFUL, CheckCatalogue.of(Swim.LAB))
-                .tests(Swim.item("indirect_probe"))
-                .forEach(test -> {
-                    Throwable thrown = Assertions.catchThrowable(test.getExecutable()::execute);
-                    assertThat(thrown == null ? new StackTraceElement[0] : thrown.getStackTrace())
-                            .isEmpty();
-                });
+    void aRedTestLeadsToTheFailingCallAndTheNextHint() {
+        Throwable thrown = runOnly(FORGETFUL, "indirect_probe.silence-asks-the-relays");
+
+        assertThat(thrown)
+                .hasMessageContaining("next hint: grading/kit replay indirect_probe.silence-asks-the-relays")
+                .hasMessageEndingWith(" --hint 2\n");
+        assertThat(thrown.getStackTrace())
+                .singleElement()
+                .asString()
+                .matches(".*GossipProtocol.handleTimer\\(GossipProtocol.java:\\d+\\)");
+    }
+
+    @Test
+    void aRedTestStaysTheLastFailureAfterAGreenOne() {
+        runOnly(FORGETFUL, "indirect_probe.silence-asks-the-relays");
+
+        assertThat(runOnly(FORGETFUL, "ping_ack.null-is-refused-and-changes-nothing"))
+                .isNull();
+        assertThat(grades().file()).content().hasLineCount(1).contains("\tindirect_probe.silence-asks-the-relays~1~");
+    }
+
+    @Test
+    void oneTestRunsOnlyItsCheck() {
+        AtomicInteger members = new AtomicInteger();
+        SubjectLoader counting = subject -> known("solution").wrapped((instances, part) -> arguments -> {
+            members.incrementAndGet();
+            return instances.make(arguments);
+        });
+
+        assertThat(runOnly(counting, "ping_ack.null-is-refused-and-changes-nothing"))
+                .isNull();
+        assertThat(members).hasValue(1);
+    }
+
+    private Throwable runOnly(SubjectLoader loader, String check) {
+        DynamicTest chosen = new ItemTests(
+                        new Subjects().starter(Swim.LAB), loader, CheckCatalogue.of(Swim.LAB), grades())
+                .tests(CheckCatalogue.of(Swim.LAB).check(check).orElseThrow().item())
+                .filter(test -> test.getDisplayName().equals(check))
+                .findFirst()
+                .orElseThrow();
+        return Assertions.catchThrowable(chosen.getExecutable()::execute);
     }
 
     @Test
     void whatCannotBeGradedFailsWithItsVerdict() {
-        ItemTests tests = new ItemTests(new Subjects().starter(Swim.LAB), BROKEN, Swim.checks());
+        ItemTests tests = new ItemTests(new Subjects().starter(Swim.LAB), BROKEN, Swim.checks(), grades());
 
         assertThatThrownBy(() -> tests.tests(Swim.item("leave")))
                 .isInstanceOf(AssertionFailedError.class)
@@ -100,9 +146,9 @@ class ItemTestsTest {
     }
 
     /** What each test fails with; nothing if it passes. */
-    private static Map<String, String> run(SubjectLoader subjects, Item item) {
+    private Map<String, String> run(SubjectLoader subjects, Item item) {
         Map<String, String> failures = new TreeMap<>();
-        new ItemTests(new Subjects().starter(Swim.LAB), subjects, CheckCatalogue.of(Swim.LAB))
+        new ItemTests(new Subjects().starter(Swim.LAB), subjects, CheckCatalogue.of(Swim.LAB), grades())
                 .tests(item)
                 .forEach(test -> {
                     Throwable thrown = Assertions.catchThrowable(test.getExecutable()::execute);

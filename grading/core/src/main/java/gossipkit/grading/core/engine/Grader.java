@@ -153,6 +153,21 @@ public final class Grader {
         return Optional.of(report).filter(whole -> !stopped.getAsBoolean());
     }
 
+    /**
+     * Grades one more check of the subject, and looks for no suspicious lines. The check of determinism repeats the calls
+     * of other checks, so its whole task runs with it.
+     */
+    public GradeReport gradeCheck(LoadedSubject subject, long seed, CheckInfo check) {
+        List<CheckInfo> checks =
+                OtherOrderRun.isNamed(check, lab().exercise()) ? catalogue.of(check.item()) : List.of(check);
+        return grade(
+                subject.withoutOrigin(),
+                seed,
+                Optional.of(check.item()),
+                Progress.NONE,
+                () -> suite.runMore(subject, seed, checks, Progress.NONE));
+    }
+
     private SuiteResult withEarlierRuns(SuiteResult step) {
         passedInSteps.putAll(step.passed().stream()
                 .collect(Collectors.groupingBy(sample -> sample.check().id())));

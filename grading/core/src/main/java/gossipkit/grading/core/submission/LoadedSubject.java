@@ -51,6 +51,11 @@ public record LoadedSubject(
                 Optional.of(origin));
     }
 
+    /** This subject, of which no changed copy can be loaded. */
+    public LoadedSubject withoutOrigin() {
+        return new LoadedSubject(name, lab, isolation, instances, bonus, budget);
+    }
+
     /** What makes the objects of that part. Ask for the bonus only if the subject has a usable one. */
     public Instances instancesOf(Part part) {
         return part == lab.exercise() ? instances : bonus.usable().orElseThrow();

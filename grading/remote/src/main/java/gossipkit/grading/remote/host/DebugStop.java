@@ -1,7 +1,9 @@
 package gossipkit.grading.remote.host;
 
+import java.util.Optional;
+
 /**
- * Stops a debugger in the failing call. For {@code replay --debug-port}, each method of the subject starts with code
+ * Stops a debugger in one call. For {@code replay --debug-port}, each method of the subject starts with code
  * that throws and catches this exception when {@link #isDue()}. The JVM's debug agent waits for it.
  */
 public final class DebugStop extends RuntimeException {
@@ -9,10 +11,19 @@ public final class DebugStop extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private static volatile boolean due;
+    private static volatile StackTraceElement line;
 
     /** Debuggers show the message. */
     public DebugStop() {
-        super("no error: the failing call starts here", null, false, false);
+        super("no error: the call to debug starts here");
+        line = getStackTrace()[0];
+    }
+
+    /** The line that has thrown this exception since the last time of asking. */
+    public static Optional<StackTraceElement> takeLine() {
+        Optional<StackTraceElement> taken = Optional.ofNullable(line);
+        line = null;
+        return taken;
     }
 
     /** Makes the next method of the subject stop. */
