@@ -10,7 +10,7 @@ permissions:
 
 jobs:
   report:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v5
@@ -20,7 +20,7 @@ jobs:
           java-version: 17
           cache: maven
       # The last report, to compare with, and the results of labs that have not changed.
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: |
             target/mutation-report
@@ -36,7 +36,7 @@ jobs:
       # A second opinion on the references, from PIT's own runner.
       - run: mvn -B -ntp -Pmutation verify
         if: ${{ !cancelled() }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         if: ${{ !cancelled() }}
         with:
           name: mutation-report

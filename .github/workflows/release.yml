@@ -9,7 +9,7 @@ permissions:
 
 jobs:
   release:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v5
@@ -27,6 +27,7 @@ jobs:
             echo "The tag is $GITHUB_REF_NAME, but pom.xml has the version $version." >&2
             exit 1
           fi
+      - run: sudo .ci/prepare-runner
       - run: mvn -B -ntp verify -Pfull
       - name: Attach the zip and its checksum
         working-directory: grading/target

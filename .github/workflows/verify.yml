@@ -11,7 +11,7 @@ permissions:
 
 jobs:
   verify:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 180
     strategy:
       fail-fast: false
@@ -24,10 +24,11 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
-      - run: sudo .ci/install-agents
+      - run: sudo .ci/prepare-runner
       - run: .ci/run
         env:
           GOSSIPKIT_AGENTS: required
+          GOSSIPKIT_BROWSER: required
       - run: mvn -B -ntp verify -Pexhaustive -Dgroups=weekly
         if: github.event_name == 'schedule'
 
@@ -38,7 +39,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [windows-latest, macos-latest]
+        os: [windows-2025, macos-26]
         java: [17, 25]
     steps:
       - uses: actions/checkout@v5

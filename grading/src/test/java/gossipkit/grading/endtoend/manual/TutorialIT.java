@@ -44,6 +44,7 @@ class TutorialIT {
     @EnabledOnOs(OS.LINUX)
     void itsCommandsLeadToTheGradebookThatItShows() throws Exception {
         Stream.of("unzip", "git").forEach(Programs::require);
+        Programs.requireSandbox();
         Files.copy(ZIP, folder.resolve(ZIP.getFileName()));
         List<FencedCodeBlock> blocks =
                 Markdown.read(Checkout.path("grading/docs/TUTORIAL.md")).all(FencedCodeBlock.class);

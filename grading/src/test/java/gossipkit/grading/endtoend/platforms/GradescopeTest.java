@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.base.TemporaryFolder;
+import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.publish.Platform;
@@ -40,6 +41,7 @@ class GradescopeTest {
 
     @BeforeAll
     static void upload() throws IOException {
+        Programs.requireSandbox();
         Path source = Files.createDirectory(autograder.resolve("source"));
         UnpackedKit.of(Platform.GRADESCOPE, source, Optional.of(SECRET));
         Files.copy(
