@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.cli.KitRun;
+import gossipkit.grading.cli.Starters;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Fingerprint;
@@ -114,13 +115,15 @@ class HandoutUpdateTest {
 
     @Test
     @Tag("exhaustive")
-    void aRunConfigurationThatWasHandedOutStaysAsItIs() throws Exception {
+    void aRunConfigurationAndTheChecksumOfAStarterStayAsHandedOut() throws Exception {
+        OutputFolder.writeFile(course.resolve(Starters.FILE), "swim=0abc\n");
         OutputFolder.writeFile(course.resolve(".vscode/launch.json"), "as handed out");
-        git(course, "add", "--force", ".vscode");
+        git(course, "add", "--force", ".vscode", Starters.FILE);
         git(course, "commit", "--amend", "--no-edit");
 
         assertThat(update().kept()).contains(".vscode/launch.json");
         assertThat(course.resolve(".vscode/launch.json")).hasContent("as handed out");
+        assertThat(course.resolve(Starters.FILE)).content().contains("swim=0abc\n");
     }
 
     @Test

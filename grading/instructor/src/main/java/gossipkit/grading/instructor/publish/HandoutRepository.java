@@ -1,13 +1,16 @@
 package gossipkit.grading.instructor.publish;
 
+import gossipkit.grading.cli.Starters;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.process.Program;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -15,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -108,6 +112,7 @@ public final class HandoutRepository {
 
     /** Returns the learners' files that were left as they are, although the kit has another version. */
     private List<String> replaceKitFiles(Path tree, SortedMap<String, byte[]> files) throws IOException {
+        keepStarterChecksums(tree.resolve(Starters.FILE), files);
         for (String path : baseFiles) {
             if (!isLearners(path) && REMOVABLE.matcher(path).matches()) {
                 Files.delete(tree.resolve(path));
@@ -124,6 +129,15 @@ public final class HandoutRepository {
             }
         }
         return List.copyOf(differing.keySet());
+    }
+
+    /** Starters stay as they were handed out. With this kit's checksums, their labs could look begun. */
+    private static void keepStarterChecksums(Path earlier, SortedMap<String, byte[]> files) throws IOException {
+        Properties kept = Resource.properties(Files.exists(earlier) ? Files.readString(earlier) : "");
+        String text = Pattern.compile("(?m)^([a-z]+)=(.*)")
+                .matcher(new String(files.get(Starters.FILE), StandardCharsets.UTF_8))
+                .replaceAll(line -> "$1=" + kept.getProperty(line.group(1), line.group(2)));
+        files.put(Starters.FILE, text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Not even a new file goes beside a starter: a learner may have a helper class of that name. */
