@@ -22,6 +22,26 @@
       <outputDirectory>grading</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
+    <file>
+      <source>src/container/Dockerfile</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>src/container/container-entry</source>
+      <outputDirectory>grading</outputDirectory>
+      <fileMode>0755</fileMode>
+    </file>
+    <!-- The README links to these two. -->
+    <file>
+      <source>../solution/pom.xml</source>
+      <outputDirectory>solution</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>src/test/java/gossipkit/grading/endtoend/architecture/ModuleRulesTest.java</source>
+      <outputDirectory>grading/src/test/java/gossipkit/grading/endtoend/architecture</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
   </files>
 
   <fileSets>

@@ -7,6 +7,7 @@ import gossipkit.grading.core.base.SearchPath;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.sandbox.Box;
+import gossipkit.grading.core.sandbox.Container;
 import gossipkit.grading.core.submission.KitFolder;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ final class Checkup {
         row("sandbox", box.hidesFiles(), !kit.isLearners(), describe(box));
         checkProgram("mvn", "maven", checkout, checkout ? "builds the kit" : "runs the tasks of a handout as tests");
         checkProgram("git", "git", false, kit.isLearners() ? "fetches updates" : "commits and updates handouts");
-        if (LINUX) {
+        if (LINUX && !Container.isInside()) {
             checkProgram("bwrap", "bubblewrap", false, "makes the strongest sandbox");
             checkProgram("prlimit", "util-linux", false, "sets the limits in the sandbox");
             checkProgram("taskset", "util-linux", false, "speeds up grading in the sandbox");
@@ -53,6 +54,9 @@ final class Checkup {
         }
         if (missingPackages.stream().noneMatch(SANDBOX_PACKAGES::contains)) {
             box.stronger().ifPresent(how -> advice.add("For a stronger sandbox: " + how));
+        }
+        if (!box.hidesFiles()) {
+            advice.addAll(Container.instructions(kit));
         }
     }
 

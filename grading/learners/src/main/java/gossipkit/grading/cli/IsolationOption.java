@@ -3,7 +3,9 @@ package gossipkit.grading.cli;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.sandbox.Box;
+import gossipkit.grading.core.sandbox.Container;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
+import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.Subject;
 import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.core.submission.Ungradable;
@@ -106,8 +108,9 @@ public final class IsolationOption {
          */
         public void check(Box box, boolean foreign) {
             if (foreign && !box.hidesFiles() && !given) {
-                throw new UsageError("no sandbox works here, so a submission could read the kit and other submissions: "
-                        + box.stronger().orElseThrow() + ", or add " + NAME + " to run it anyway");
+                String refusal = "no sandbox works here, so a submission could read the kit and other submissions: "
+                        + box.stronger().orElseThrow() + ", or add " + NAME + " to run it anyway";
+                throw new UsageError(refusal + "\n" + String.join("\n", Container.instructions(KitFolder.find())));
             }
             if (box.stronger().isPresent()) {
                 String notice = "submissions run in a separate process " + box.text();

@@ -40,7 +40,7 @@ class CheckupTest {
         assertThat(checkup.isReady()).isFalse();
         assertThat(checkup.lines())
                 .anyMatch(line -> line.matches(" +mvn +MISSING .*"))
-                .endsWith("To install what is missing, as root: dnf install bubblewrap maven util-linux");
+                .contains("To install what is missing, as root: dnf install bubblewrap maven util-linux");
     }
 
     @Test
@@ -48,7 +48,16 @@ class CheckupTest {
         Checkup checkup = new Checkup(Checkout.KIT, programs("mvn git bwrap prlimit taskset"), NONE);
 
         assertThat(checkup.isReady()).isFalse();
-        assertThat(checkup.lines()).endsWith("For a stronger sandbox: allow user namespaces");
+        assertThat(checkup.lines()).contains("For a stronger sandbox: allow user namespaces");
+    }
+
+    @Test
+    void withoutASandboxItGivesTheCommandsOfTheManualForDocker() throws IOException {
+        List<String> lines = new Checkup(Checkout.KIT, programs("mvn"), NONE).lines();
+
+        assertThat(lines.stream().map(String::strip).filter(line -> line.startsWith("docker ")))
+                .hasSize(2)
+                .isSubsetOf(Files.readAllLines(Checkout.path("grading/docs/PLATFORMS.md")));
     }
 
     @Test

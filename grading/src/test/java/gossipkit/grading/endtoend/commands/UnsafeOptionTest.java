@@ -49,12 +49,14 @@ class UnsafeOptionTest {
     }
 
     @Test
-    void aSubmissionIsRefusedInOneLineThatSaysWhatToDo() throws Exception {
+    void aSubmissionIsRefusedWithWhatToDo() throws Exception {
         Said said = kit("grade", submission.toString(), "--item", "bootstrap");
 
         assertThat(said.status()).isEqualTo(ExitStatus.USAGE.code());
         assertThat(said.errors().lines())
-                .singleElement()
+                .hasSize(4)
+                .anyMatch(line -> line.startsWith("  docker run "))
+                .first()
                 .asString()
                 .startsWith("kit: no sandbox works here, so a submission could read the kit")
                 .contains(": apt-get install bubblewrap, or add --unsafe");

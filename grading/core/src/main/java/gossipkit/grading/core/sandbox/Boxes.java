@@ -135,11 +135,15 @@ final class Boxes {
     }
 
     private static Box setpriv(List<String> locked) {
+        List<String> command = Stream.concat(LIMITS.stream(), locked.stream()).toList();
+        if (Container.isOffline()) {
+            return new Box("setpriv", "files, other processes or other machines", Optional.empty(), command);
+        }
         return new Box(
                 "setpriv",
                 "files or other processes, but with access to the network",
-                Optional.of(Bubblewrap.howToGet()),
-                Stream.concat(LIMITS.stream(), locked.stream()).toList());
+                Optional.of(Container.isInside() ? "add --network none to docker run" : Bubblewrap.howToGet()),
+                command);
     }
 
     static Box plain() {

@@ -18,7 +18,7 @@ final class Bubblewrap {
     /** What to do on a machine where it does not work: a command, if there is one. */
     static String howToGet() {
         if (!OperatingSystem.LINUX.isCurrent()) {
-            return "run the kit on Linux, which may be in Docker or WSL";
+            return "run the kit on Linux or in WSL";
         }
         SearchPath path = SearchPath.ofThisProcess();
         if (!path.has("bwrap")) {
