@@ -1,9 +1,11 @@
 package gossipkit.grading.cli;
 
+import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
@@ -18,12 +20,16 @@ import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.AsItIs;
+import gossipkit.grading.report.platform.Annotations;
+import gossipkit.grading.report.platform.MarkCoverage;
 import gossipkit.grading.report.platform.ReportFiles;
 import gossipkit.grading.report.text.JsonReport;
 import gossipkit.grading.report.text.NotGraded;
 import gossipkit.grading.report.text.Paint;
 import gossipkit.grading.report.text.TextReport;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -92,7 +98,7 @@ final class GradeCommand extends Subcommand {
     private Options.ShowHidden hidden;
 
     @Override
-    protected ExitStatus execute() throws Ungradable {
+    protected ExitStatus execute() throws Ungradable, IOException {
         LabChoice labs = new LabChoice(equipment, terminal.err());
         Subject subject = argument.map(equipment.subjects()::parse)
                 .orElseGet(() -> itemId == null ? labs.usual() : labs.forItem(itemId));
@@ -113,8 +119,9 @@ final class GradeCommand extends Subcommand {
                 ? LastGrades.of(equipment.kit()).remember(subject, report)
                 : report;
         // Files keep their tokens: they are read later and elsewhere, where this grade is not stored.
-        folder.ifPresent(
-                files -> ReportFiles.of(report, subject.atHome(), hintSteps).forEach(files::write));
+        if (folder.isPresent()) {
+            write(folder.get(), report, subject, hintSteps);
+        }
         show(json ? report : local, subject, hintSteps);
         if (subject instanceof Subject.Starter && !json) {
             terminal.print(new Starters(equipment.kit()).pointer(report));
@@ -125,6 +132,17 @@ final class GradeCommand extends Subcommand {
             terminal.print(labs.begunInstead(lab));
         }
         return ExitStatus.of(report);
+    }
+
+    private void write(OutputFolder folder, GradeReport report, Subject subject, int hintSteps) throws IOException {
+        List<String> omissions = new MarkCoverage(report.lab().terms(), false, false).omissions();
+        ReportFiles.of(report, subject.atHome(), hintSteps, omissions).forEach(folder::write);
+        if (subject instanceof Subject.Starter own && equipment.kit().isLearners()) {
+            List<String> sources = CodeSources.filesIn(own.folder()).values().stream()
+                    .map(file -> PathOrder.nameIn(equipment.kit().root(), file))
+                    .toList();
+            folder.write("annotations.txt", new Annotations(report, sources).text());
+        }
     }
 
     private static Item item(Lab lab, String id) {

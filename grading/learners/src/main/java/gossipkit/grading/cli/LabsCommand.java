@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code kit labs}. */
 @Command(
@@ -16,8 +17,15 @@ import picocli.CommandLine.Command;
         exitCodeList = {"0:done", "2:wrong usage", "4:the grader itself failed"})
 final class LabsCommand extends Subcommand {
 
+    @Option(names = "--begun", description = "Print only the names of the labs that you have begun, for a script.")
+    private boolean begun;
+
     @Override
     protected ExitStatus execute() {
+        if (begun) {
+            Labs.all().stream().filter(new Starters(equipment.kit())::isBegun).forEach(terminal::println);
+            return ExitStatus.OK;
+        }
         Labs.flagship().terms().course().ifPresent(name -> terminal.println(name + "\n"));
         List<List<String>> rows = new ArrayList<>(List.of(List.of("lab", "hours", "last score", "about", "")));
         for (Lab lab : Labs.all()) {

@@ -10,7 +10,7 @@ public interface MoreCommands {
     List<Subcommand> commands(Equipment equipment);
 
     /** Refuses a course that has a mistake, before that command line runs. Learners never have a course folder. */
-    void checkCourse(Equipment equipment, List<String> arguments);
+    default void checkCourse(Equipment equipment, List<String> arguments) {}
 
     /** Asks all that there are in this kit. */
     static void checkCourses(Equipment equipment, List<String> arguments) {

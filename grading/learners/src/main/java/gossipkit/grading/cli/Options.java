@@ -87,6 +87,10 @@ public final class Options {
             return lab != null;
         }
 
+        public Optional<String> name() {
+            return Optional.ofNullable(lab);
+        }
+
         /** The one that is named, or else the flagship. */
         public Lab one() {
             return lab == null ? Labs.flagship() : Labs.of(lab);

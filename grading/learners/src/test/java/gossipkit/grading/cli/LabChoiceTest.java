@@ -78,6 +78,18 @@ class LabChoiceTest {
     }
 
     @Test
+    void aWorkflowGetsTheBegunLabsAndAnnotationsAtTheLearnersLines(@TempDir Path out) throws IOException {
+        assertThat(folder.run("labs --begun").ending(0)).isEmpty();
+        folder.edit(RUMOUR, "// TODO 1: deliver", "mine(); // TODO 1: deliver");
+
+        assertThat(folder.run("labs --begun").ending(0)).isEqualTo("rumour\n");
+        folder.run("grade rumour --out " + out).ending(3);
+        assertThat(out.resolve("annotations.txt"))
+                .content()
+                .startsWith("::error file=exercise/src/main/java/gossipkit/exercise/rumour/RumourProtocol.java,line=");
+    }
+
+    @Test
     void otherLineEndsDoNotBeginALab() throws IOException {
         folder.edit(RUMOUR, "\n", "\r\n");
 

@@ -2,45 +2,93 @@ package gossipkit.grading.endtoend.platforms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import gossipkit.grading.cli.KitRun;
+import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.fixtures.Checkout;
-import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.instructor.publish.Platform;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** What runs in learners' own repositories. */
+/** What runs in learners' own repositories. A shell script stands in for their kit. */
 class PipelineTest {
+
+    private static final String WORKFLOW = ".github/workflows/grade.yml";
+    private static final String PIPELINE = ".gitlab-ci.yml";
 
     @TempDir
     private Path repository;
 
-    @Test
-    void githubReadsItsWorkflowWhereItLies() throws IOException {
-        assertThat(Platform.GITHUB.write(Checkout.KIT, repository, Swim.LAB, Optional.empty()))
-                .containsExactly(".github/workflows/grade.yml");
-
-        assertThat(Files.readString(repository.resolve(".github/workflows/grade.yml")))
-                .contains("grading/kit grade exercise --isolation process", "GITHUB_STEP_SUMMARY");
+    @BeforeEach
+    void handOutTwoLabsInJava21() {
+        Stream.of("grading/jars/kit.jar", "exercise/sets/README.md", "exercise/tides/README.md")
+                .forEach(file -> OutputFolder.writeFile(repository.resolve(file), ""));
+        OutputFolder.writeFile(repository.resolve("pom.xml"), "<maven.compiler.release>21</maven.compiler.release>");
     }
 
     @Test
-    void gitlabReadsItsPipelineWhereItLies() throws IOException {
-        assertThat(Platform.GITLAB.write(Checkout.KIT, repository, Swim.LAB, Optional.empty()))
-                .containsExactly(".gitlab-ci.yml");
+    void aWorkflowTakesTheJavaReleaseOfItsHandoutWithoutTheCourse() {
+        KitRun.of("package", "github", "--lab=tides", "--out", repository).ending(0);
+        KitRun.of("package", "gitlab", "--out", repository).ending(0);
 
-        assertThat(Files.readString(repository.resolve(".gitlab-ci.yml")))
-                .contains("grading/kit grade exercise --isolation process", "junit.xml");
+        assertThat(repository.resolve(WORKFLOW)).content().contains("java-version: 21");
+        assertThat(repository.resolve(PIPELINE)).content().contains("eclipse-temurin:21");
     }
 
     @Test
-    void aWorkflowGradesTheLabThatItWasWrittenFor() {
-        Platform.GITHUB.write(Checkout.KIT, repository, Labs.of("rumour"), Optional.empty());
+    void aLabThatTheHandoutLacksIsRefused() {
+        assertThat(KitRun.of("package", "github", "--lab=seal", "--out", repository)
+                        .ending(2))
+                .contains("it has sets, tides");
+    }
 
-        assertThat(repository.resolve(".github/workflows/grade.yml")).content().contains("grading/kit grade rumour ");
+    @ParameterizedTest
+    @CsvSource({"true, '', 0", "echo tides, tides, 0", "echo sets tides, sets tides, 1", "exit 2, sets tides, 1"})
+    @EnabledOnOs(OS.LINUX)
+    void eachBegunLabIsGradedAndOnlyTheseCanFailTheJob(String begun, String graded, int status) throws Exception {
+        Path kit = Files.writeString(repository.resolve("grading/kit"), """
+                #!/bin/sh
+                if [ "$1" = labs ]; then %s; else echo "graded $2"; [ "$2" = tides ]; fi
+                """.formatted(begun));
+        assertThat(kit.toFile().setExecutable(true)).isTrue();
+
+        for (Platform platform : List.of(Platform.GITHUB, Platform.GITLAB)) {
+            Script job = run(platform.write(Checkout.KIT, repository, Labs.flagship(), Optional.empty())
+                    .get(0));
+
+            assertThat(job.status()).as(job.toString()).isEqualTo(status);
+            assertThat(job.lines().stream()
+                            .filter(line -> line.startsWith("graded "))
+                            .map(line -> line.split(" ")[1])
+                            .collect(Collectors.joining(" ")))
+                    .isEqualTo(graded);
+        }
+    }
+
+    private Script run(String file) throws Exception {
+        Object yaml =
+                new Load(LoadSettings.builder().build()).loadFromString(Files.readString(repository.resolve(file)));
+        JsonNode tree = new ObjectMapper().valueToTree(yaml);
+        JsonNode script = file.equals(WORKFLOW) ? tree.findValue("run") : tree.at("/grade/script/0");
+        return Script.run(
+                repository,
+                List.of("bash", "-ec", script.asText()),
+                Map.of("RUNNER_TEMP", "temp", "GITHUB_STEP_SUMMARY", "summary.md"));
     }
 }

@@ -50,6 +50,15 @@ class PlatformScoreTest {
     }
 
     @Test
+    void bothPlatformsGetTheMarkAndNotTheScoreOfTheCode() throws Exception {
+        String grader = grader("GRADED", "90.0", 0).replace("echo 90.0", "echo 54.0");
+
+        assertThat(evaluate(grader).lines()).endsWith("Grade :=>> 54.0");
+        assertThat(autograde(grader).status()).isZero();
+        assertThat(work.resolve("result.json")).content().contains("\"score\": 540,");
+    }
+
+    @Test
     void vplGetsNoGradeForAnActivityWithoutARange() throws Exception {
         Files.writeString(work.resolve("vpl_environment.sh"), "export VPL_GRADEMAX=0.00000\n");
 
@@ -107,6 +116,7 @@ class PlatformScoreTest {
         return """
                 #!/bin/sh
                 mkdir -p "$2"
+                echo %2$s >"$2/mark.txt"
                 (cd "$1" && find . -type f | LC_ALL=C sort) | tee "$2/report.txt" >"$2/report.md"
                 cat >"$2/report.json" <<END
                 {

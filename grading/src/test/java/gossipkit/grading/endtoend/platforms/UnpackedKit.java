@@ -22,6 +22,10 @@ final class UnpackedKit {
         Path packages = folder.resolve("package");
         List<String> files = platform.write(Checkout.KIT, packages, Swim.LAB, hiddenSeed);
         Path zip = Files.move(packages.resolve(files.get(files.size() - 1)), folder.resolve("kit.zip"));
+        unpack(zip, folder);
+    }
+
+    static void unpack(Path zip, Path folder) throws IOException {
         try (FileSystem packed = FileSystems.newFileSystem(zip, Map.of("enablePosixFileAttributes", "true"));
                 Stream<Path> found = Files.walk(packed.getPath("/"))) {
             for (Path each : found.skip(1).toList()) {

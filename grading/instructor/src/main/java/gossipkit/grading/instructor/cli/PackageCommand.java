@@ -5,8 +5,13 @@ import gossipkit.grading.cli.HiddenSeedOption;
 import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.instructor.publish.GradedLabs;
 import gossipkit.grading.instructor.publish.Platform;
+import gossipkit.grading.report.platform.MarkCoverage;
 import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,11 +46,47 @@ final class PackageCommand extends Subcommand {
             throw new UsageError("learners could read a hidden seed on " + platform + ": grade with kit"
                     + " batch --hidden-seed instead");
         }
-        chosen.write(equipment.kit(), out, lab.one(), hiddenSeed.secret())
+        Optional<GradedLabs> handout = GradedLabs.ofHandout(out).filter(any -> chosen.isWorkflow());
+        handout.ifPresent(this::requireNamedLab);
+        // A handout may have labs of a course that this command has not loaded.
+        Lab graded = handout.isPresent() ? Labs.flagship() : lab.one();
+        chosen.write(equipment.kit(), out, graded, hiddenSeed.secret())
                 .forEach(file -> terminal.println(out.resolve(file)));
-        if (chosen == Platform.GITHUB || chosen == Platform.GITLAB) {
+        if (chosen.isWorkflow()) {
+            int java = handout.map(GradedLabs::java).orElse(graded.java().number());
+            terminal.notice("it grades the code of each lab that a learner has begun, with Java " + java
+                    + ". Other parts of a mark and late days count only in kit batch");
             terminal.notice("next, commit this file in your handout, and push it");
+        } else {
+            chosen.coverage(graded).omissions().forEach(terminal::notice);
+        }
+        if (chosen == Platform.GRADESCOPE) {
+            explainGradescope(chosen.coverage(graded));
         }
         return ExitStatus.OK;
+    }
+
+    private void requireNamedLab(GradedLabs handout) {
+        lab.name().filter(name -> !handout.names().contains(name)).ifPresent(name -> {
+            throw new UsageError("the handout " + out + " has no lab \"" + name + "\": it has "
+                    + String.join(", ", handout.names()));
+        });
+    }
+
+    private void explainGradescope(MarkCoverage coverage) {
+        terminal.notice(
+                "the mark is scaled to the assignment's total points, so list any manual questions under parts in course.yaml");
+        coverage.terms()
+                .late()
+                .ifPresent(policy ->
+                        terminal.notice("late days count, with Gradescope's times and extensions: " + policy));
+        if (!coverage.missingParts().isEmpty()) {
+            terminal.notice(
+                    "late days do not lower the parts that you grade by hand, and maxIfNotPassed does not apply");
+        }
+        if (coverage.tests()) {
+            terminal.notice(
+                    "the part tests counts, so this zip contains the reference and the mutants: keep it private");
+        }
     }
 }

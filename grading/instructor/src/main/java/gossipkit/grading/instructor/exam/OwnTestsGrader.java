@@ -98,6 +98,11 @@ public final class OwnTestsGrader {
         }
     }
 
+    /** The mutants that earn points. */
+    public List<KnownMutant> mutants() {
+        return known;
+    }
+
     /** Changes whenever something does that tests run on. */
     String hash() {
         if (hash == null) {

@@ -107,7 +107,7 @@ public final class OwnTestsText {
     }
 
     /** The score, or why there is none, in one short line. */
-    static String result(OwnTestsReport report) {
+    public static String result(OwnTestsReport report) {
         String text = report.verdict() == Verdict.GRADED ? summary(report) : notGraded(report);
         return Harmless.line(text.replaceAll("\\s+", " "), RESULT_CHARS_MAX);
     }

@@ -37,7 +37,7 @@ public final class TestsWorker {
     }
 
     /** Reports tell this seed, and tests can print what it gives them: it must not lead back to a hidden one. */
-    static long seedOfTests(Seed seed) {
+    public static long seedOfTests(Seed seed) {
         return seed.told()
                 .orElseGet(() -> new Sha256().add(seed.value() + " own tests").number());
     }

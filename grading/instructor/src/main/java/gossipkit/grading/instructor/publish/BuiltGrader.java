@@ -72,12 +72,15 @@ final class BuiltGrader {
     enum Use {
         HANDOUT,
         PUBLIC_PACKAGE,
-        PRIVATE_PACKAGE
+        PRIVATE_PACKAGE,
+        /** A private package that also grades learners' tests. */
+        PACKAGE_FOR_TESTS
     }
 
     /** @param labs the only ones that it knows, so that the class of another earns nothing */
     BuiltGrader(KitFolder kit, Collection<Lab> labs, Use use) throws IOException {
-        boolean withHiddenChecks = use == Use.PRIVATE_PACKAGE;
+        boolean withHiddenChecks = use == Use.PRIVATE_PACKAGE || use == Use.PACKAGE_FOR_TESTS;
+        boolean runsOwnTests = use == Use.HANDOUT || use == Use.PACKAGE_FOR_TESTS;
         Predicate<String> belongs = path ->
                 isOfGrader(path) && !isCardOfAnother(path, labs) && (withHiddenChecks || !Contents.isHidden(path));
         for (Map.Entry<String, Class<?>> module : MODULES.entrySet()) {
@@ -89,7 +92,7 @@ final class BuiltGrader {
                         Fingerprint.RESOURCE,
                         Fingerprint.resourceFor(labs, withHiddenChecks).getBytes(StandardCharsets.UTF_8));
         libraries = CodeSources.contents(kit.learnersLibraries(), path -> path.endsWith(".jar"));
-        if (use == Use.HANDOUT || labs.stream().anyMatch(lab -> needsTestLibraries(lab, withHiddenChecks))) {
+        if (runsOwnTests || labs.stream().anyMatch(lab -> needsTestLibraries(lab, withHiddenChecks))) {
             testLibraries.putAll(CodeSources.contents(kit.learnersTestLibraries(), path -> path.endsWith(".jar")));
         }
         for (Lab lab : labs) {
@@ -99,7 +102,7 @@ final class BuiltGrader {
         }
         boolean usesAssertj = labs.stream()
                 .anyMatch(lab -> !lab.isImported() || TestLibrary.of(lab).contains(TestLibrary.ASSERTJ));
-        if (use != Use.HANDOUT && !usesAssertj) {
+        if (!runsOwnTests && !usesAssertj) {
             testLibraries.keySet().removeIf(path -> path.matches("(org/assertj|net/bytebuddy)/.*"));
         }
         // Maven keeps what it has once fetched: other classes need another version.

@@ -9,7 +9,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import org.tukaani.xz.LZMA2Options;
 import org.tukaani.xz.XZOutputStream;
@@ -35,10 +34,10 @@ record Classroom50Bundle(RuntimeZip zip, int bytesMax) {
      * @throws UsageError if it is too large either way
      */
     void write(Path file, SortedMap<String, byte[]> jars, Lab lab) throws IOException {
-        zip.write(file, jars, lab, Optional.empty());
+        zip.write(file, jars, lab, Map.of());
         if (Files.size(file) + OTHER_BYTES > bytesMax) {
             Files.delete(file);
-            zip.write(file, Map.of("jars.zip.xz", xz(JarBytes.of(jars))), lab, Optional.empty());
+            zip.write(file, Map.of("jars.zip.xz", xz(JarBytes.of(jars))), lab, Map.of());
         }
         long bytes = Files.size(file) + OTHER_BYTES;
         if (bytes > bytesMax) {

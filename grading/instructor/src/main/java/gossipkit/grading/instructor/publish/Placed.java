@@ -1,8 +1,12 @@
 package gossipkit.grading.instructor.publish;
 
 import gossipkit.grading.core.base.Resource;
+import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.Subject;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /**
  * A file of a course kit.
@@ -15,18 +19,38 @@ record Placed(String resource, String path) {
     /** Where the scripts for VPL put what is handed in into a folder of its own. */
     private static final String SUBMISSION = "@submission@\n";
 
+    /** The Java release and the labs in a written file. */
+    private static final Pattern FILLED_IN = Pattern.compile(
+            "(?<=java-version: |temurin:|\"java\": \")\\d+|(?<=kit grade |gossipkit/exercise/)[a-z]+|(?<=labs=\")[a-z ]+");
+
     /**
      * What is in it, for that lab.
      *
      * @throws gossipkit.grading.core.base.GraderFault if it cannot be read
      */
     String text(Lab lab) {
+        return text(lab, GradedLabs.of(lab));
+    }
+
+    String text(Lab lab, GradedLabs all) {
         return Resource.text(Placed.class, resource)
                 .replace(SUBMISSION, Resource.text(Placed.class, "vpl/submission.sh"))
-                .replace("@java@", Integer.toString(lab.java().number()))
+                .replace("@labs@", String.join(" ", all.names()))
+                .replace("@java@", Integer.toString(all.java()))
                 .replace("@javaAtLeast21@", Integer.toString(Math.max(lab.java().number(), 21)))
                 .replace("@lab@", lab.id())
                 .replace("@subject@", Subject.Starter.argumentFor(lab));
+    }
+
+    /** Whether a release of the kit wrote that file, for any lab, and nobody has edited it. */
+    static boolean recognises(Path file) {
+        return Resource.text(Placed.class, "checksums.txt").contains(checksum(TextFile.read(file)));
+    }
+
+    static String checksum(String text) {
+        return new Sha256()
+                .add(FILLED_IN.matcher(text.replace("\r", "")).replaceAll(""))
+                .hex();
     }
 
     /** Whether a text is a program to be started. */

@@ -4,12 +4,18 @@ import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.report.platform.MarkCoverage;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Where a course can let the kit grade. */
@@ -73,15 +79,33 @@ public enum Platform {
         return this == GRADESCOPE || this == SHELL;
     }
 
+    /** Whether it runs the grader of the learner's own repository. */
+    public boolean isWorkflow() {
+        return zip.isEmpty();
+    }
+
+    /** Whether the platform keeps a score for each learner. */
+    private boolean computesMark() {
+        return !isWorkflow() && this != SHELL;
+    }
+
+    /** How much of that lab's final mark it computes. */
+    public MarkCoverage coverage(Lab lab) {
+        boolean trusted = this == GRADESCOPE;
+        return new MarkCoverage(lab.terms(), trusted && lab.terms().parts().containsKey("tests"), trusted);
+    }
+
     /**
      * Writes what it needs into a folder.
      *
      * @param lab what is graded there
      * @param hiddenSeed the secret to grade with, for a platform that keeps secrets
      * @return the files, as paths from there
-     * @throws UsageError if that folder cannot be written to, or the files are too large
+     * @throws UsageError if that folder cannot be written to, has somebody else's file in the way, or the files are too large
      */
     public List<String> write(KitFolder kit, Path out, Lab lab, Optional<String> hiddenSeed) {
+        files.forEach(placed -> requireReplaceable(out.resolve(placed.path()), Placed::recognises));
+        zip.ifPresent(one -> requireReplaceable(out.resolve(one.name()), one::recognises));
         // The zip comes first: if it is refused, nothing is written.
         zip.ifPresent(one -> new OutputFolder(out).write(one.name(), file -> writeZip(file, kit, lab, hiddenSeed)));
         writeFiles(out, lab);
@@ -89,11 +113,21 @@ public enum Platform {
                 .toList();
     }
 
+    private static void requireReplaceable(Path file, Predicate<Path> isOurs) {
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !(Files.isRegularFile(file) && isOurs.test(file))) {
+            throw new UsageError("nothing written: " + file
+                    + " is not from the kit, or was edited. Rename it, run this command again, and"
+                    + " then copy what you need into the new file");
+        }
+    }
+
     /** Writes all but the zip. */
     public void writeFiles(Path out, Lab lab) {
+        GradedLabs target =
+                GradedLabs.ofHandout(out).filter(any -> isWorkflow()).orElse(GradedLabs.of(lab));
         for (Placed placed : files) {
             Path file = out.resolve(placed.path());
-            String text = placed.text(lab);
+            String text = placed.text(lab, target);
             OutputFolder.writeFile(file, text);
             if (Placed.isScript(text)) {
                 file.toFile().setExecutable(true, false);
@@ -103,11 +137,19 @@ public enum Platform {
 
     private void writeZip(Path file, KitFolder kit, Lab lab, Optional<String> hiddenSeed) throws IOException {
         BuiltGrader.Use use = this == CLASSROOM50 ? BuiltGrader.Use.PUBLIC_PACKAGE : BuiltGrader.Use.PRIVATE_PACKAGE;
-        SortedMap<String, byte[]> jars = new BuiltGrader(kit, List.of(lab), use).uncompressedJars();
+        boolean withTests = coverage(lab).tests();
+        SortedMap<String, byte[]> jars = new BuiltGrader(
+                        kit, List.of(lab), withTests ? BuiltGrader.Use.PACKAGE_FOR_TESTS : use)
+                .uncompressedJars();
+        if (computesMark()) {
+            jars.put("marking.jar", MarkingFiles.commandJar(withTests));
+        }
+        SortedMap<String, byte[]> secrets = withTests ? new MarkingFiles(kit, lab).secretsForTests() : new TreeMap<>();
+        hiddenSeed.ifPresent(seed -> secrets.put("hidden-seed", seed.getBytes(StandardCharsets.UTF_8)));
         if (this == CLASSROOM50) {
             new Classroom50Bundle(zip.orElseThrow(), Classroom50Bundle.BYTES_MAX).write(file, jars, lab);
         } else {
-            zip.orElseThrow().write(file, jars, lab, hiddenSeed);
+            zip.orElseThrow().write(file, jars, lab, secrets);
         }
     }
 }

@@ -15,8 +15,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 
 /**
  * A zip with a kit that grades, and nothing that it does not need for that.
@@ -37,10 +37,10 @@ record RuntimeZip(String name, String folder, List<Placed> files) {
      *
      * @param file to be made
      * @param jars the files of the grader, by their paths in {@code grading/lib}
-     * @param hiddenSeed the secret to grade with, in a file of its own
+     * @param secrets files that learners must not see, by their paths in the kit
      * @throws GraderFault if the kit cannot be read, or the file not written
      */
-    void write(Path file, Map<String, byte[]> jars, Lab lab, Optional<String> hiddenSeed) {
+    void write(Path file, Map<String, byte[]> jars, Lab lab, Map<String, byte[]> secrets) {
         Map<String, String> posix = Map.of("create", "true", "enablePosixFileAttributes", "true");
         try (FileSystem zip = FileSystems.newFileSystem(URI.create("jar:" + file.toUri()), posix)) {
             Path kit = zip.getPath("/", folder);
@@ -52,17 +52,26 @@ record RuntimeZip(String name, String folder, List<Placed> files) {
             Path lib = Files.createDirectories(kit.resolve("grading/lib"));
             add(kit.resolve(SCRIPT.path()), SCRIPT.text(lab));
             CodeSources.write(jars, lib);
-            if (hiddenSeed.isPresent()) {
-                Path secret = Files.writeString(kit.resolve("hidden-seed"), hiddenSeed.get());
-                Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
+            CodeSources.write(secrets, kit);
+            for (String secret : secrets.keySet()) {
+                Files.setPosixFilePermissions(kit.resolve(secret), PosixFilePermissions.fromString("rw-------"));
             }
             settle(zip.getPath("/"));
         } catch (IOException e) {
             throw new GraderFault("cannot write " + file + ": " + e.getMessage(), e);
         }
-        if (hiddenSeed.isPresent()) {
+        if (!secrets.isEmpty()) {
             file.toFile().setReadable(false, false);
             file.toFile().setReadable(true, true);
+        }
+    }
+
+    /** Whether that file is such a zip, of any release. */
+    boolean recognises(Path file) {
+        try (ZipFile zip = new ZipFile(file.toFile())) {
+            return zip.getEntry(folder + "/" + SCRIPT.path()) != null;
+        } catch (IOException noZip) {
+            return false;
         }
     }
 

@@ -8,8 +8,11 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
+import gossipkit.grading.core.submission.Subject;
 import gossipkit.grading.report.text.NotGraded;
 import gossipkit.grading.report.text.TextReport;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * {@code gradescope.json}, to be copied to {@code /autograder/results/results.json}: a box for each item, with all its
@@ -17,7 +20,7 @@ import gossipkit.grading.report.text.TextReport;
  * the total. A subject without a grade has one box, which says why. There is no {@code execution_time}: a report says
  * nothing that differs from run to run.
  */
-final class GradescopeReport {
+public final class GradescopeReport {
 
     /** What one box shows of its failures, in bytes. */
     static final int BOX_BYTES_MAX = 60_000;
@@ -33,6 +36,25 @@ final class GradescopeReport {
     private GradescopeReport() {}
 
     static String of(GradeReport report, String subject, int hintSteps) {
+        return JsonText.of(tree(report, subject, hintSteps));
+    }
+
+    /**
+     * The report with a mark in place of the code's score. Gradescope then ignores the sum of the boxes.
+     *
+     * @param account how the mark was computed, a line each
+     * @param onTests the report on the learner's own tests
+     */
+    public static String marked(
+            GradeReport report, int hintSteps, double mark, List<String> account, Optional<String> onTests) {
+        ObjectNode root = tree(report, Subject.Starter.argumentFor(report.lab()), hintSteps);
+        String output = (account.isEmpty() ? "" : String.join("\n", account) + "\n\n")
+                + root.get("output").asText()
+                + onTests.map(text -> "\nYour tests\n\n" + text).orElse("");
+        return JsonText.of(root.put(SCORE, mark).put("output", output));
+    }
+
+    private static ObjectNode tree(GradeReport report, String subject, int hintSteps) {
         ObjectNode root = withScore(JsonNodeFactory.instance.objectNode(), report);
         root.put("output", summary(report, subject, hintSteps));
         root.put("output_format", FORMAT);
@@ -46,7 +68,7 @@ final class GradescopeReport {
         } else {
             addBoxOfReason(tests, report);
         }
-        return JsonText.of(root);
+        return root;
     }
 
     private static void addBox(ArrayNode tests, ItemReport report, String failures) {

@@ -47,7 +47,7 @@ def grade(scratch):
     reports = scratch / "reports"
     # GitHub's runners allow no sandbox, and there is nothing secret in this kit.
     command = ["bash", scratch / "gossip-kit/grade.sh", SOURCES if SOURCES.is_dir() else ".", reports, "--unsafe"]
-    status = subprocess.call(command)
+    status = subprocess.call(command, env={**os.environ, "GOSSIPKIT_MARK": "yes"})
     if status not in STATUSES_WITH_REPORT:
         raise RuntimeError(f"grade.sh ended with exit code {status}")
     return reports
@@ -58,13 +58,13 @@ def row(name, passed, points, points_max):
     return {"test-name": name, "passed": passed, "score": round(10 * points), "max-score": 10 * points_max}
 
 
-def result(report):
+def result(report, mark):
     rows = [
         row(item["id"], item["points"] == item["maxPoints"], item["points"], item["maxPoints"])
         for item in report["items"]
     ]
     rows.append(row("lab passed: enough points, all guarantees, no classic mistake", report["passed"], 0, 0))
-    return result_file(round(10 * report["score"]), 10 * report["maxScore"], rows)
+    return result_file(round(10 * mark), 10 * report["maxScore"], rows)
 
 
 def result_file(score, score_max, rows):
@@ -118,12 +118,14 @@ def main():
         reports = grade(Path(scratch))
         report = json.loads((reports / "report.json").read_text("utf-8"))
         markdown = shortened((reports / "report.md").read_text("utf-8"))
-    if report["verdict"] not in VERDICTS_WITH_SCORE:
-        return end_without_score("no score: the summary of this run says why", markdown, NOT_GRADABLE)
+        if report["verdict"] not in VERDICTS_WITH_SCORE:
+            return end_without_score("no score: the summary of this run says why", markdown, NOT_GRADABLE)
+        mark = float((reports / "mark.txt").read_text("utf-8"))
     RELEASE_BODY.write_text(markdown, "utf-8")
-    RESULT.write_text(result(report), "utf-8")
+    RESULT.write_text(result(report, mark), "utf-8")
     status, words = ("success", "passed") if report["passed"] else ("failure", "not passed")
-    set_commit_status(status, f"{words}: {report['score']:.1f} of {report['maxScore']}")
+    share = "" if mark == report["score"] else f" for the code, which earns {mark:.1f} points of the mark"
+    set_commit_status(status, f"{words}: {report['score']:.1f} of {report['maxScore']}{share}")
     return 0
 
 

@@ -1,4 +1,4 @@
-# GitHub Actions: grades each push, and shows the report as the summary of the job. The job passes if the code passes.
+# GitHub Actions: grades each lab that the learner has begun, at each push. The job passes if all of these pass.
 name: grade
 
 on:
@@ -10,8 +10,8 @@ permissions:
 
 jobs:
   grade:
-    runs-on: ubuntu-latest
-    timeout-minutes: 15
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
@@ -21,7 +21,33 @@ jobs:
       # Here learners' own code runs in their own repository. So it needs no sandbox: a separate process limits its time
       # and memory, and there are no secrets to read.
       - name: Grade
-        run: grading/kit grade @subject@ --isolation process --out "$RUNNER_TEMP/grade"
-      - name: Show the report
+        run: |
+          # These matchers of setup-java would turn printed text into annotations.
+          for owner in java javac maven-javac; do echo "::remove-matcher owner=$owner::"; done
+          # A handout of Gossip Kit 1.3 or older cannot tell which labs are begun.
+          labs=$(grading/kit labs --begun) || labs="@labs@"
+          [ -n "$labs" ] || echo "Nothing to grade: no lab is begun." | tee -a "$GITHUB_STEP_SUMMARY"
+          status=0
+          for lab in $labs; do
+            out="$RUNNER_TEMP/grade/$lab"
+            grading/kit grade "$lab" --isolation process --out "$out" || status=$?
+            [ ! -f "$out/annotations.txt" ] || cat "$out/annotations.txt"
+            printf '\n# Lab %s\n\n' "$lab" >> "$GITHUB_STEP_SUMMARY"
+            # GitHub drops a summary of more than 1 MiB.
+            if [ -f "$out/report.md" ] && [ "$(cat "$GITHUB_STEP_SUMMARY" "$out/report.md" | wc -c)" -lt 1000000 ]; then
+              cat "$out/report.md"
+            else
+              echo "See the log of this job."
+            fi >> "$GITHUB_STEP_SUMMARY"
+          done
+          exit "$status"
+      - name: Keep the reports
         if: ${{ !cancelled() }}
-        run: cat "$RUNNER_TEMP/grade/report.md" >> "$GITHUB_STEP_SUMMARY"
+        # A full storage quota must not fail a lab that has passed.
+        continue-on-error: true
+        uses: actions/upload-artifact@v6
+        with:
+          name: reports
+          path: ${{ runner.temp }}/grade/*/report.html
+          if-no-files-found: ignore
+          retention-days: 14

@@ -1,13 +1,21 @@
-# GitLab: grades each push. The job passes at the pass mark; merge requests show each check, and the reports are kept.
+# GitLab: grades each lab that the learner has begun, at each push. The job passes if all of these pass.
 # Learners run their own code in their own repository, so there are no secrets to protect.
 grade:
   image: eclipse-temurin:@java@
-  timeout: 15 minutes
+  timeout: 30 minutes
   script:
-    - grading/kit grade @subject@ --isolation process --out grade
+    - |
+      # A handout of Gossip Kit 1.3 or older cannot tell which labs are begun.
+      labs=$(grading/kit labs --begun) || labs="@labs@"
+      [ -n "$labs" ] || echo "Nothing to grade: no lab is begun."
+      status=0
+      for lab in $labs; do
+        grading/kit grade "$lab" --isolation process --out "grade/$lab" || status=$?
+      done
+      exit "$status"
   artifacts:
     when: always
     paths:
       - grade/
     reports:
-      junit: grade/junit.xml
+      junit: grade/*/junit.xml

@@ -49,11 +49,15 @@ if [[ "${TMPDIR:-}" == /* && "$TMPDIR" != *:* && -d "$TMPDIR" && -w "$TMPDIR" ]]
   flags+=("-Djava.io.tmpdir=$TMPDIR")
 fi
 
+# The scripts for platforms ask for the course's mark beside the code's score.
+command=grade
+[ -z "${GOSSIPKIT_MARK:-}" ] || command=mark
+
 # A JVM that cannot start, or that dies, ends with status 1 too. So the kit adds 100 to its own statuses but 0.
 java "${flags[@]}" -Dgossipkit.statusOffset=100 \
   -Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8 \
   "-Dgossipkit.home=$here" -cp "$here/grading/lib/*" gossipkit.grading.cli.Kit \
-  grade "$submission" --isolation process --out "$out" "$@"
+  "$command" "$submission" --isolation process --out "$out" "$@"
 status=$?
 case "$status" in
   0 | 129 | 130 | 143) exit "$status" ;;

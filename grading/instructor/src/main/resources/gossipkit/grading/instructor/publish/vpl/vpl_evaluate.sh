@@ -25,8 +25,13 @@ field() {
   sed -n "s/^  \"$1\" *: *\"\{0,1\}\([A-Z_0-9.]*\).*/\1/p" "$out/grade/report.json"
 }
 
+# The jail server may still have the kit of a release that writes no mark.
+mark() {
+  cat "$out/grade/mark.txt" 2>/dev/null || field score
+}
+
 scaled() {
-  LC_ALL=C awk -v score="$(field score)" -v full="$(field maxScore)" -v low="${lowest//,/}" -v high="${highest//,/}" '
+  LC_ALL=C awk -v score="$(mark)" -v full="$(field maxScore)" -v low="${lowest//,/}" -v high="${highest//,/}" '
     BEGIN {
       if (high == "") high = full
       if (score == "" || full + 0 <= 0 || high + 0 <= low + 0) exit 1
@@ -37,7 +42,7 @@ scaled() {
     }'
 }
 
-"$kit/grade.sh" "$out/submission" "$out/grade" --unsafe >"$out/log" 2>&1
+GOSSIPKIT_MARK=yes "$kit/grade.sh" "$out/submission" "$out/grade" --unsafe >"$out/log" 2>&1
 case $? in
   0 | 1 | 3) [ -f "$out/grade/report.json" ] || fail ;;
   *) fail ;;

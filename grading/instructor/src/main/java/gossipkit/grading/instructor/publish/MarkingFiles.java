@@ -1,0 +1,63 @@
+package gossipkit.grading.instructor.publish;
+
+import gossipkit.grading.cli.MoreCommands;
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.JarBytes;
+import gossipkit.grading.core.base.PathOrder;
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.instructor.autograder.MarkCommand;
+import gossipkit.grading.instructor.exam.OwnTestsGrader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** What a package needs beside the learners' grader to compute a mark. */
+record MarkingFiles(KitFolder kit, Lab lab) {
+
+    /** The jar with {@link MarkCommand}. Platforms limit a package's size, so only tests bring the whole module. */
+    static byte[] commandJar(boolean withTests) throws IOException {
+        Pattern wanted = Pattern.compile(
+                withTests ? "gossipkit/.*\\.class" : ".*/(autograder/.*|classroom/.*|OwnTestsReport)\\.class");
+        SortedMap<String, byte[]> entries =
+                CodeSources.contents(CodeSources.of(MarkCommand.class), wanted.asMatchPredicate());
+        entries.put(
+                "META-INF/services/" + MoreCommands.class.getName(),
+                MarkCommand.class.getName().getBytes(StandardCharsets.UTF_8));
+        return JarBytes.of(entries);
+    }
+
+    /**
+     * The reference, the variants and the mutants of the lab, by path from the root of the package's kit.
+     *
+     * @throws UsageError if the lab has no mutants
+     */
+    SortedMap<String, byte[]> secretsForTests() throws IOException {
+        SortedMap<String, byte[]> files = new TreeMap<>(Map.of("grading/lib/mutants.jar", mutantsJar()));
+        files.put(PathOrder.nameIn(kit.root(), kit.kills()), PortableFiles.read(kit.kills()));
+        for (Path folder : List.of(kit.solution(lab), kit.variants(lab))) {
+            for (Path file : CourseFolder.files(folder)) {
+                files.put(PathOrder.nameIn(kit.rootOf(lab), file), PortableFiles.read(file));
+            }
+        }
+        return files;
+    }
+
+    private byte[] mutantsJar() throws IOException {
+        KnownMutants catalogue = new KnownMutants(kit);
+        SortedMap<String, byte[]> entries = CodeSources.contents(
+                CodeSources.of(catalogue.module().getClass()), path -> path.matches(".*\\.class|META-INF/services/.*"));
+        for (KnownMutant mutant : new OwnTestsGrader(kit, lab).mutants()) {
+            entries.put("gossipkit/mutants/" + lab + "/" + mutant.id() + ".diff", PortableFiles.read(kit.diff(mutant)));
+        }
+        return JarBytes.of(entries);
+    }
+}

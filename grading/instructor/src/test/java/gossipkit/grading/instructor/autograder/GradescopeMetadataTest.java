@@ -1,0 +1,78 @@
+package gossipkit.grading.instructor.autograder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.lab.CourseTerms;
+import gossipkit.grading.core.lab.LatePolicy;
+import gossipkit.grading.core.result.Points;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class GradescopeMetadataTest {
+
+    private static final String BERLIN = "2027-03-01 23:59 Europe/Berlin";
+
+    private final ObjectNode json = new ObjectMapper().createObjectNode();
+    private final GradescopeMetadata metadata = new GradescopeMetadata(json);
+
+    @ParameterizedTest
+    @CsvSource({
+        "2027-03-01T14:59:59.999999-08:00, 0",
+        "2027-03-01T15:00:00.000000-08:00, 1",
+        "2027-03-02T22:59:30Z, 1",
+        "2027-03-02T23:00:00Z, 2"
+    })
+    void theLastMinuteIsOnTimeInEachZone(String handedIn, long days) {
+        json.put("created_at", handedIn).putObject("assignment").put("due_date", "2027-03-01T14:59:00.000000-08:00");
+
+        assertThat(lateDays(BERLIN)).isEqualTo(days);
+        assertThat(lateDays("2027-03-01 23:59")).isEqualTo(days);
+    }
+
+    @Test
+    void theLatestDueDateOfTheCourseAndOfAnyAuthorCounts() {
+        json.put("created_at", "2027-03-04T12:00:00Z").putObject("assignment").put("due_date", "2027-02-01T00:00:00Z");
+        ArrayNode users = json.putArray("users");
+        users.addObject().putNull("assignment");
+        assertThat(lateDays(BERLIN)).isEqualTo(3);
+
+        users.addObject().putObject("assignment").put("due_date", "2027-03-04T11:00:00Z");
+        assertThat(lateDays(BERLIN)).isEqualTo(1);
+    }
+
+    @Test
+    void onlyALatePolicyNeedsTheTime() {
+        assertThat(metadata.lateDays(CourseTerms.NONE)).isZero();
+        assertThatThrownBy(() -> lateDays(BERLIN))
+                .isInstanceOf(GraderFault.class)
+                .hasMessageContaining("created_at");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20.0, 16.66", "100.0, 83.3", "0.0, 0", ", 83.3"})
+    void theMarkIsScaledToTheAssignment(String total, double score) {
+        json.putObject("assignment").put("total_points", total);
+
+        assertThat(metadata.scale(new Points(833))).isEqualTo(score);
+    }
+
+    private long lateDays(String deadline) {
+        return metadata.lateDays(new CourseTerms(
+                Optional.empty(),
+                Optional.of(deadline),
+                Optional.empty(),
+                new TreeSet<>(),
+                Optional.of(LatePolicy.DEFAULT),
+                Map.of(),
+                Optional.empty()));
+    }
+}

@@ -1,0 +1,70 @@
+package gossipkit.grading.instructor.publish;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.fixtures.Checkout;
+import gossipkit.grading.core.lab.Labs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class PlatformTest {
+
+    @TempDir
+    private Path out;
+
+    @ParameterizedTest
+    @CsvSource({
+        "GITLAB, .gitlab-ci.yml",
+        "GITHUB, .github/workflows/grade.yml",
+        "CLASSROOM50, autograder.py",
+        "VPL, vpl_evaluate.sh",
+        "GRADESCOPE, autograder.zip"
+    })
+    void anInstructorsFileStaysAndNothingIsWritten(Platform platform, String file) throws IOException {
+        OutputFolder.writeFile(out.resolve(file), "mine");
+
+        assertThatThrownBy(() -> write(platform)).isInstanceOf(UsageError.class).hasMessageContaining("Rename it");
+        assertThat(out.resolve(file)).hasContent("mine");
+        assertThat(CodeSources.filesIn(out)).containsOnlyKeys(file);
+    }
+
+    @Test
+    void theKitsOwnFileIsReplacedUntilItIsEdited() throws IOException {
+        Path file = out.resolve(".gitlab-ci.yml");
+        Platform.GITLAB.writeFiles(out, Labs.of("sets"));
+        Files.writeString(file, Files.readString(file).replace("\n", "\r\n"));
+
+        write(Platform.GITLAB);
+        assertThat(file).content().doesNotContain("sets");
+
+        Files.writeString(file, Files.readString(file) + "  tags: [campus]\n");
+        assertThatThrownBy(() -> write(Platform.GITLAB)).isInstanceOf(UsageError.class);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Platform.class)
+    void eachTemplateHasItsChecksum(Platform platform) throws IOException {
+        platform.writeFiles(out, Labs.of("seal"));
+
+        for (Path file : CodeSources.filesIn(out).values()) {
+            assertThat(Placed.recognises(file))
+                    .as("add to checksums.txt: %s for %s", Placed.checksum(Files.readString(file)), file.getFileName())
+                    .isTrue();
+        }
+    }
+
+    private void write(Platform platform) {
+        platform.write(Checkout.KIT, out, Labs.flagship(), Optional.empty());
+    }
+}

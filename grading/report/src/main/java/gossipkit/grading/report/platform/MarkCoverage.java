@@ -1,0 +1,40 @@
+package gossipkit.grading.report.platform;
+
+import gossipkit.grading.core.lab.CourseTerms;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * How much of a course's final mark a platform can compute. It always grades the code.
+ *
+ * @param tests whether it can grade learners' tests, which takes the reference and the mutants
+ * @param lateness whether it has a hand-in time that learners cannot forge
+ */
+public record MarkCoverage(CourseTerms terms, boolean tests, boolean lateness) {
+
+    /** The parts of the mark that get no points there. */
+    public List<String> missingParts() {
+        return terms.parts().keySet().stream().filter(part -> !grades(part)).toList();
+    }
+
+    private boolean grades(String part) {
+        return part.equals("code") || tests && part.equals("tests");
+    }
+
+    /** What the result leaves out, a line each; empty if it is the final mark. */
+    public List<String> omissions() {
+        List<String> lines = new ArrayList<>();
+        if (!missingParts().isEmpty()) {
+            List<String> graded =
+                    terms.parts().keySet().stream().filter(this::grades).toList();
+            int points = graded.stream().mapToInt(terms.parts()::get).sum();
+            lines.add((graded.isEmpty() ? "feedback" : String.join(" and ", graded)) + " only: " + points
+                    + " of the 100 points of the final mark; parts graded separately: "
+                    + String.join(", ", missingParts()));
+        }
+        if (terms.late().isPresent() && !lateness) {
+            lines.add("late days are not counted here, but count in the final mark");
+        }
+        return lines;
+    }
+}
