@@ -31,8 +31,8 @@ class DocumentedOutputTest {
 
     @Test
     void theReadmeShowsOneRealFailureInAFewLines() throws IOException {
-        String report = kit("grade", "mutant:relay-keeps-the-ack", "--hint", "2");
-        String failure = Stream.of("not passed: .*?\n", "  BROKEN.*?(?=    hint)", "  \\S+  FAILED\n.*?(?=    replay)")
+        String report = kit("grade", "mutant:no-indirect-probe");
+        String failure = Stream.of("not passed: .*?\n", "  \\S+  FAILED.*?(?=    replay)", "  BROKEN.*?(?=    replay)")
                 .map(part -> Pattern.compile(part, Pattern.DOTALL)
                         .matcher(report)
                         .results()
