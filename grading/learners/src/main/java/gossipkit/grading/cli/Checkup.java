@@ -40,13 +40,9 @@ final class Checkup {
         checkJava();
         // Learners grade only their own code.
         row("sandbox", box.hidesFiles(), !kit.isLearners(), describe(box));
-        checkProgram("mvn", "maven", checkout, checkout ? "builds the kit" : "runs the tasks of a handout as tests");
-        checkProgram("git", "git", false, kit.isLearners() ? "fetches updates" : "commits and updates handouts");
-        if (LINUX && !Container.isInside()) {
-            checkProgram("bwrap", "bubblewrap", false, "makes the strongest sandbox");
-            checkProgram("prlimit", "util-linux", false, "sets the limits in the sandbox");
-            checkProgram("taskset", "util-linux", false, "speeds up grading in the sandbox");
-        }
+        if (!Container.isInside()) {
+ checkPrograms(kit, checkout);
+}
         boolean writable = kit.canWriteCache();
         row("cache", writable, false, kit.cache() + (writable ? "" : " cannot be written"));
         if (!writable && kit.isInstalled()) {
@@ -76,6 +72,16 @@ final class Checkup {
         }
         lines.addAll(advice);
         return lines;
+    }
+
+    private void checkPrograms(KitFolder kit, boolean checkout) {
+        checkProgram("mvn", "maven", checkout, checkout ? "builds the kit" : "runs the tasks of a handout as tests");
+        checkProgram("git", "git", false, kit.isLearners() ? "fetches updates" : "commits and updates handouts");
+        if (LINUX) {
+            checkProgram("bwrap", "bubblewrap", false, "makes the strongest sandbox");
+            checkProgram("prlimit", "util-linux", false, "sets the limits in the sandbox");
+            checkProgram("taskset", "util-linux", false, "speeds up grading in the sandbox");
+        }
     }
 
     private void checkJava() {

@@ -43,12 +43,16 @@ record MarkingFiles(KitFolder kit, Lab lab) {
     SortedMap<String, byte[]> secretsForTests() throws IOException {
         SortedMap<String, byte[]> files = new TreeMap<>(Map.of("grading/lib/mutants.jar", mutantsJar()));
         files.put(PathOrder.nameIn(kit.root(), kit.kills()), PortableFiles.read(kit.kills()));
-        for (Path folder : List.of(kit.solution(lab), kit.variants(lab))) {
-            for (Path file : CourseFolder.files(folder)) {
-                files.put(PathOrder.nameIn(kit.rootOf(lab), file), PortableFiles.read(file));
-            }
-        }
+        addAll(kit.solution(lab), "solution/src/main/java/gossipkit/solution/", files);
+        addAll(kit.variants(lab), "mutants/variants/", files);
         return files;
+    }
+
+    /** A package has no course folder, so each lab lies where built-in ones do. */
+    private void addAll(Path folder, String parent, Map<String, byte[]> files) throws IOException {
+        for (Path file : CourseFolder.files(folder)) {
+            files.put(parent + lab + "/" + PathOrder.nameIn(folder, file), PortableFiles.read(file));
+        }
     }
 
     private byte[] mutantsJar() throws IOException {

@@ -28,18 +28,20 @@ jobs:
           labs=$(grading/kit labs --begun) || labs="@labs@"
           [ -n "$labs" ] || echo "Nothing to grade: no lab is begun." | tee -a "$GITHUB_STEP_SUMMARY"
           status=0
+          failed=
           for lab in $labs; do
             out="$RUNNER_TEMP/grade/$lab"
-            grading/kit grade "$lab" --isolation process --out "$out" || status=$?
+            grading/kit grade "$lab" --isolation process --out "$out" || { status=$?; failed="$failed $lab"; }
             [ ! -f "$out/annotations.txt" ] || cat "$out/annotations.txt"
             printf '\n# Lab %s\n\n' "$lab" >> "$GITHUB_STEP_SUMMARY"
             # GitHub drops a summary of more than 1 MiB.
             if [ -f "$out/report.md" ] && [ "$(cat "$GITHUB_STEP_SUMMARY" "$out/report.md" | wc -c)" -lt 1000000 ]; then
-              cat "$out/report.md"
+              cat "$out/report.md" >> "$GITHUB_STEP_SUMMARY"
             else
-              echo "See the log of this job."
-            fi >> "$GITHUB_STEP_SUMMARY"
+              echo "See the log of this job." >> "$GITHUB_STEP_SUMMARY"
+            fi
           done
+          [ -z "$failed" ] || echo "Labs without a pass:$failed"
           exit "$status"
       - name: Keep the reports
         if: ${{ !cancelled() }}

@@ -9,9 +9,11 @@ grade:
       labs=$(grading/kit labs --begun) || labs="@labs@"
       [ -n "$labs" ] || echo "Nothing to grade: no lab is begun."
       status=0
+      failed=
       for lab in $labs; do
-        grading/kit grade "$lab" --isolation process --out "grade/$lab" || status=$?
+        grading/kit grade "$lab" --isolation process --out "grade/$lab" || { status=$?; failed="$failed $lab"; }
       done
+      [ -z "$failed" ] || echo "Labs without a pass:$failed"
       exit "$status"
   artifacts:
     when: always
