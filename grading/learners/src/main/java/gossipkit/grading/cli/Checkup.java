@@ -41,8 +41,8 @@ final class Checkup {
         // Learners grade only their own code.
         row("sandbox", box.hidesFiles(), !kit.isLearners(), describe(box));
         if (!Container.isInside()) {
- checkPrograms(kit, checkout);
-}
+            checkPrograms(kit, checkout);
+        }
         boolean writable = kit.canWriteCache();
         row("cache", writable, false, kit.cache() + (writable ? "" : " cannot be written"));
         if (!writable && kit.isInstalled()) {

@@ -14,7 +14,6 @@ import gossipkit.grading.instructor.exam.OwnTestsGrader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
