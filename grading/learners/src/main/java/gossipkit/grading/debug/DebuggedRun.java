@@ -1,5 +1,6 @@
 package gossipkit.grading.debug;
 
+import gossipkit.grading.core.engine.ImportedRun;
 import gossipkit.grading.core.engine.KillSwitch;
 import gossipkit.grading.core.engine.PrintedOutput;
 import gossipkit.grading.core.engine.Replay;
@@ -14,7 +15,6 @@ import gossipkit.grading.core.submission.Origin;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.DebugStop;
-import gossipkit.grading.remote.testrunner.CallMeter;
 import java.util.Optional;
 
 /** Stops in one call of a run. A first replay finds that call, and a second one stops there. */
@@ -52,7 +52,7 @@ public final class DebuggedRun {
         try (discarded) {
             result = replay(token, log);
         }
-        if (compiled.lab().isImported() && CallMeter.debugLastCall()) {
+        if (compiled.lab().isImported() && ImportedRun.debugLastCall(result.check())) {
             return stop(token, "the last call that the test makes", log);
         }
         Optional<CallLog.Call> chosen = number == FAILING_CALL

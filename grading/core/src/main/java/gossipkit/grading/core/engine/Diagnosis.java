@@ -130,6 +130,10 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
         return of(Outcome.TIMED_OUT, Failure.of(why.getMessage()), LOST);
     }
 
+    Diagnosis withNote(String note) {
+        return new Diagnosis(outcome, failure.withNote(note), kind, fault);
+    }
+
     /** The same, found after so many calls. */
     Diagnosis after(int calls) {
         return new Diagnosis(outcome, failure.after(calls), kind, fault);

@@ -6,7 +6,7 @@ import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Todo;
-import gossipkit.grading.core.sandbox.CheckSandbox;
+import gossipkit.grading.core.sandbox.ClassRun;
 import gossipkit.grading.core.sandbox.HostGone;
 import gossipkit.grading.core.submission.LinkedSubject;
 import gossipkit.grading.core.submission.LoadedSubject;
@@ -18,43 +18,36 @@ import gossipkit.grading.remote.testrunner.CallLimits;
 import gossipkit.grading.remote.testrunner.CheckAnswer;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
-import gossipkit.grading.remote.testrunner.CheckRequest;
 import gossipkit.grading.remote.testrunner.CheckRunner;
 import gossipkit.tests.RuleBroken;
-import gossipkit.tests.Subject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.BitSet;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 
 /** Runs the checks of an imported lab, in the subject's sandbox or else in this process. */
 public final class ImportedRun {
-    /** The kill switches for labs with a higher limit. Each has a thread, so they are kept. */
-    private static final Map<Duration, KillSwitch> SLOWER = new HashMap<>();
+    private static final String PASSES_ALONE =
+            "This test passes when it runs alone. Probably an earlier test of its class"
+                    + " leaves something behind: does your code keep it in a static field?";
 
     private ImportedRun() {}
 
     /** Runs one check, and returns why it did not pass. */
     static Optional<Diagnosis> run(
-            CheckInfo check, LoadedSubject loaded, long seed, int shrinkTries, KillSwitch killSwitch) throws TimedOut {
+            CheckInfo check, LoadedSubject loaded, long seed, int shrinkTries, KillSwitch killSwitch) {
         LinkedSubject subject = (LinkedSubject) loaded.instances();
-        Optional<CheckAnswer> notCompiled = subject.notCompiled(check);
-        if (notCompiled.isPresent()) {
-            return diagnosis(notCompiled.get().ending());
-        }
         int factor = subject.classes().limitFactor();
-        CheckRequest request = request(check, subject, seed, shrinkTries, CallLimits.times(factor));
+        LinkedSubject.Sandbox place = subject.sandbox().orElse(new LocalChecks(check.lab(), killSwitch));
+        ClassRun run = new ClassRun(check, subject, place, seed, CallLimits.times(factor));
         CheckAnswer answer;
         try {
             subject.observations().requireAllowed();
-            loaded.budget().require();
-            answer = subject.sandbox().isPresent()
-                    ? subject.sandbox().get().run(subject.tests(check.hidden()), subject.classes(), request)
-                    : runHere(check, subject, request, killSwitch);
+            if (run.cached().isEmpty()) {
+                loaded.budget().require();
+            }
+            answer = run.answer(shrinkTries);
         } catch (HostGone | EndlessCall | ForbiddenCall stopped) {
             return Optional.of(Diagnosis.of(stopped));
         }
@@ -69,30 +62,25 @@ public final class ImportedRun {
         if (answer.ending().kind() == Kind.FORBIDDEN) {
             subject.reachedForbidden(answer.ending().message());
         }
-        return diagnosis(answer.ending());
+        boolean explains = shrinkTries > 0 && ClassRun.isShared(check);
+        return diagnosis(answer.ending())
+                .map(found -> explains && passesAlone(run, answer, found) ? found.withNote(PASSES_ALONE) : found);
     }
 
-    private static CheckAnswer runHere(CheckInfo check, LinkedSubject subject, CheckRequest request, KillSwitch usual)
-            throws TimedOut {
-        Duration limit = CheckSandbox.timeLimit(check.lab());
-        KillSwitch killSwitch =
-                limit.compareTo(KillSwitch.limit()) > 0 ? SLOWER.computeIfAbsent(limit, KillSwitch::new) : usual;
-        return killSwitch.call(() -> CheckRunner.run(
-                subject.tests(check.hidden()),
-                subject.classes(),
-                request,
-                check.lab().project().libraryLoader()));
+    private static boolean passesAlone(ClassRun run, CheckAnswer together, Diagnosis found) {
+        try {
+            return List.of(Kind.FAILED, Kind.CRASHED).contains(together.ending().kind())
+                    && found.failure().todo().isEmpty()
+                    && run.alone(0).ending().kind() == Kind.PASSED;
+        } catch (HostGone givenUp) {
+            return false;
+        }
     }
 
-    /** The request for one check. It holds a hash of the grade's seed, from which no other check's seed follows. */
-    public static CheckRequest request(
-            CheckInfo check, LinkedSubject subject, long seed, int shrinkTries, CallLimits limits) {
-        Path resources = subject.sandbox()
-                .map(sandbox -> sandbox.resources(check.hidden()))
-                .orElseGet(() -> check.lab().project().resourceFolder(check.hidden()));
-        Subject.bind(null, seed);
-        return new CheckRequest(
-                check.testName(), Subject.seedFor(check.id()), shrinkTries, limits, resources.toString());
+    /** Makes a debugger stop in the last call when the only run of this process is repeated. Returns whether that made a call. */
+    public static boolean debugLastCall(CheckInfo check) {
+        CheckRunner.debug(check.testName(), GuardedObject.calls() - 1);
+        return GuardedObject.calls() > 0;
     }
 
     /** What an ending means for its check; empty if it has passed. */
@@ -104,6 +92,8 @@ public final class ImportedRun {
             case SKIPPED -> Optional.of(TestFailure.SKIPPED);
             case FORBIDDEN -> Optional.of(Diagnosis.of(new ForbiddenCall(text)));
             case ENDLESS -> Optional.of(Diagnosis.of(new EndlessCall(text)));
+            case HUNG -> Optional.of(Diagnosis.of(new HostGone(HostGone.Reason.TIMED_OUT, text)));
+            case DIED -> Optional.of(Diagnosis.of(new HostGone(HostGone.Reason.CRASHED, text)));
             case FAILED ->
                 Optional.of(
                         ending.copy().map(ImportedRun::ofRule).orElseGet(() -> failed(Outcome.FAILED, text, ending)));

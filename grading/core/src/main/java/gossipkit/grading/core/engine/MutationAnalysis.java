@@ -5,6 +5,7 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.sandbox.ClassRun;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.remote.host.Coverage;
 import java.util.ArrayList;
@@ -75,6 +76,7 @@ public final class MutationAnalysis {
         try (dropped) {
             addRuns(new SamplePlayer(probed, seed, killSwitch), result.passed());
         }
+        runs.replaceAll(this::withItsClass);
         runs.sort(Comparator.comparingLong(run -> run.sample().calls()));
     }
 
@@ -89,6 +91,16 @@ public final class MutationAnalysis {
             }
             runs.add(run);
         }
+    }
+
+    /** A test may notice a mutation that only another test of its class has reached, as in a static initialiser. */
+    private CoveredRun withItsClass(CoveredRun run) {
+        CheckInfo check = run.sample().check();
+        return ClassRun.isShared(check)
+                ? runs.stream()
+                        .filter(other -> other.sample().check().type() == check.type())
+                        .reduce(run, CoveredRun::and)
+                : run;
     }
 
     private CoveredRun covered(SamplePlayer probed, Sample sample) {

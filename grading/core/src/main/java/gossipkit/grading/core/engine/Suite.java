@@ -11,6 +11,7 @@ import gossipkit.grading.core.result.SampleJson;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.submission.LoadedSubject;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,7 +94,12 @@ public final class Suite {
         Map<CheckInfo, CheckResult> results = new HashMap<>();
         List<Sample> passed = new ArrayList<>();
         try (PrintedOutput printed = new PrintedOutput()) {
-            for (CheckInfo check : checks.stream().filter(CheckInfo::isPlain).toList()) {
+            // Hidden checks come last, so that nothing that they leave behind can show in a visible one.
+            List<CheckInfo> plain = checks.stream()
+                    .filter(CheckInfo::isPlain)
+                    .sorted(Comparator.comparing(CheckInfo::hidden))
+                    .toList();
+            for (CheckInfo check : plain) {
                 long calls = GuardedObject.calls();
                 results.put(check, runPlain(subject, seed, check));
                 if (settings.explain() && results.get(check).passed()) {

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.lab;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.remote.testrunner.TestName;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import java.lang.reflect.Method;
@@ -97,6 +98,15 @@ public final class CheckCatalogue {
             }
         }
         return catalogue;
+    }
+
+    /** The checks that one engine finds in the class of that check, which is among them. */
+    public static List<CheckInfo> classOf(CheckInfo check) {
+        CheckCatalogue all = new CheckCatalogue(check.lab(), shownClasses(check.lab()), hiddenClasses(check.lab()));
+        TestName name = check.testName();
+        return all.of(check.item()).stream()
+                .filter(other -> other.testName().isBeside(name))
+                .toList();
     }
 
     /** The classes of that lab's checks that learners see. */

@@ -80,6 +80,9 @@ public record CheckInfo(
         return Stream.of(method.getAnnotations())
                         .anyMatch(one -> one.annotationType().getName().matches("org\\.junit\\.(Test|.*\\.Theory)"))
                 || method.getName().startsWith("test")
+                        && Modifier.isPublic(method.getModifiers())
+                        && method.getParameterCount() == 0
+                        && method.getReturnType() == void.class
                         && Stream.<Class<?>>iterate(method.getDeclaringClass(), Objects::nonNull, Class::getSuperclass)
                                 .anyMatch(type -> type.getName().equals("junit.framework.TestCase"));
     }

@@ -24,7 +24,7 @@ public final class HostGone extends Error {
      * @param reason why
      * @param message which call of which member did what: to be shown as it is
      */
-    HostGone(Reason reason, String message) {
+    public HostGone(Reason reason, String message) {
         super(message, null, false, false);
         this.reason = reason;
     }

@@ -11,7 +11,7 @@ import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.Lists;
 import gossipkit.grading.remote.host.Protocol;
 import gossipkit.grading.remote.host.StandIns;
-import gossipkit.grading.remote.testrunner.CheckAnswer;
+import gossipkit.grading.remote.testrunner.CheckProgress;
 import gossipkit.grading.remote.testrunner.CheckRequest;
 import gossipkit.grading.remote.testrunner.LinkedClasses;
 import gossipkit.grading.remote.testrunner.TestMethod;
@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * A warm process with tests in it. In an imported lab it has the implementation too. In any other, the grader answers
@@ -187,11 +188,22 @@ public final class TestProcess implements AutoCloseable {
         }
     }
 
-    CheckAnswer check(CheckRequest check) {
+    /** Each turn of a check gets the whole limit of time. */
+    void check(List<CheckRequest> checks, Consumer<CheckProgress> listener) {
         prepare(TestProtocol.CHECK);
-        Codec.of(CheckRequest.class).write(request, check);
+        Lists.write(request, checks, Codec.of(CheckRequest.class)::write);
         try {
-            return (CheckAnswer) Codec.of(CheckAnswer.class).read(child.exchange(request));
+            Decoder answer = child.exchange(request);
+            request.clear();
+            while (answer.hasMore()) {
+                CheckProgress progress =
+                        (CheckProgress) Codec.of(CheckProgress.class).read(answer);
+                if (progress.index() < 0 || progress.index() >= checks.size()) {
+                    throw new IOException("no such check");
+                }
+                listener.accept(progress);
+                answer = child.exchange(request);
+            }
         } catch (IOException gone) {
             String stopped = child.wasIdle()
                     ? "waits for ever"

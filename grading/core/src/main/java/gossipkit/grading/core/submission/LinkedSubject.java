@@ -5,18 +5,24 @@ import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.linking.Linker;
 import gossipkit.grading.remote.host.Observations;
 import gossipkit.grading.remote.testrunner.CheckAnswer;
+import gossipkit.grading.remote.testrunner.CheckProgress;
 import gossipkit.grading.remote.testrunner.CheckRequest;
 import gossipkit.grading.remote.testrunner.LinkedClasses;
 import java.lang.reflect.InvocationHandler;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The classes of a submission for an imported lab. Its tests make the objects themselves. */
 public final class LinkedSubject implements Instances {
     private final LinkedClasses classes;
     private final CompiledChecks checks;
     private final Optional<Sandbox> sandbox;
+    private final Map<CheckRequest, CheckAnswer> answers = new HashMap<>();
+    private long seedOfAnswers;
     private Observations observations = Observations.NONE;
 
     /** A process that runs the checks of one imported lab. */
@@ -24,8 +30,8 @@ public final class LinkedSubject implements Instances {
         /** The folder with the tests' resources, as the process sees it. */
         Path resources(boolean hidden);
 
-        /** Runs one check. */
-        CheckAnswer run(Map<String, byte[]> tests, LinkedClasses subject, CheckRequest request);
+        /** Runs checks of one class in one JUnit execution, with the hidden or the visible tests. */
+        void run(LinkedSubject subject, boolean hidden, List<CheckRequest> requests, Consumer<CheckProgress> listener);
 
         @Override
         void close();
@@ -51,6 +57,15 @@ public final class LinkedSubject implements Instances {
     /** The answer of a check whose method was cut because it does not compile; empty if it can run. */
     public Optional<CheckAnswer> notCompiled(CheckInfo check) {
         return checks.whyMissing(check).map(reason -> CheckAnswer.of(CheckAnswer.Kind.NOT_COMPILED, reason));
+    }
+
+    /** The cache for the answers of checks that have run together. It holds those of one seed. */
+    public Map<CheckRequest, CheckAnswer> answers(long seed) {
+        if (seed != seedOfAnswers) {
+            answers.clear();
+            seedOfAnswers = seed;
+        }
+        return answers;
     }
 
     /** Empty if it runs in this process. */

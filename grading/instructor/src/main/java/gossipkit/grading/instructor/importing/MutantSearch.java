@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
 /** Finds the mutations of a reference that its tests kill, and writes each as a diff. */
@@ -103,10 +104,8 @@ public final class MutantSearch {
                 .thenComparing(check -> -kills.getOrDefault(check, 0))
                 .thenComparing(check -> Long.highestOneBit(checks.get(check).steps()));
         for (CheckInfo check : checks.keySet().stream().sorted(order).toList()) {
-            Usage used = checks.get(check);
-            CallLimits limits = new CallLimits(
-                    used.stepsOfCallMax() * TrialBench.HEADROOM + SPARE,
-                    used.callsOfCaseMax() * TrialBench.HEADROOM + SPARE);
+            CallLimits limits =
+                    new CallLimits(limit(check, Usage::stepsOfCallMax), limit(check, Usage::callsOfCaseMax));
             Optional<Kind> noKill = IntStream.rangeClosed(1, seeds)
                     .mapToObj(seed ->
                             bench.run(mutant, check, seed, limits).ending().kind())
@@ -121,6 +120,17 @@ public final class MutantSearch {
         }
         survived++;
         return Optional.empty();
+    }
+
+    /** The tests of a class run together, so the most demanding one sets their limit. */
+    private long limit(CheckInfo check, ToLongFunction<Usage> used) {
+        long most = checks.keySet().stream()
+                .filter(other -> other.type() == check.type())
+                .map(checks::get)
+                .mapToLong(used)
+                .max()
+                .orElseThrow();
+        return most * TrialBench.HEADROOM + SPARE;
     }
 
     private void keep(Mutation mutation, CheckInfo killer, SortedMap<String, String> files) {

@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.importing;
 
-import gossipkit.grading.core.engine.ImportedRun;
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.sandbox.ClassRun;
 import gossipkit.grading.core.sandbox.HostGone;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.LinkedSubject;
@@ -23,11 +23,10 @@ record TrialBench(Subjects subjects, LinkedSubject.Sandbox sandbox) {
     /** A run that loses its process counts as endless. */
     CheckAnswer run(LinkedSubject subject, CheckInfo check, long seed, CallLimits limits) {
         try {
-            return subject.notCompiled(check)
-                    .orElseGet(() -> sandbox.run(
-                            subject.tests(check.hidden()),
-                            subject.classes(),
-                            ImportedRun.request(check, subject, seed, 0, limits)));
+            CheckAnswer answer = new ClassRun(check, subject, sandbox, seed, limits).answer(0);
+            boolean lost =
+                    answer.ending().kind() == Kind.HUNG || answer.ending().kind() == Kind.DIED;
+            return lost ? CheckAnswer.of(Kind.ENDLESS, answer.ending().message()) : answer;
         } catch (HostGone gone) {
             return CheckAnswer.of(Kind.ENDLESS, gone.getMessage());
         }

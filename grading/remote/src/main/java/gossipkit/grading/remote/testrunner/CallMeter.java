@@ -21,10 +21,10 @@ public final class CallMeter {
     private static final Pattern TODO = Pattern.compile("TODO B?\\d");
 
     private static volatile CallMeter current = new CallMeter(new CallLimits(Long.MAX_VALUE, Long.MAX_VALUE));
-    private static long debuggedCall = -1;
 
     private final CallLimits limits;
     private final EndlessCall over = new EndlessCall("the test is over");
+    private long debuggedCall = -1;
     private long steps;
     private long stepsOfCallMax;
     private long calls;
@@ -60,7 +60,7 @@ public final class CallMeter {
             throw AsItIs.thrown(meter.stop);
         }
         meter.testLine = line;
-        if (meter.calls == debuggedCall) {
+        if (meter.calls == meter.debuggedCall) {
             DebugStop.inNextMethod();
         }
     }
@@ -74,10 +74,9 @@ public final class CallMeter {
         }
     }
 
-    /** Makes a debugger stop in the last call when the last run is repeated. Returns whether that run made a call. */
-    public static boolean debugLastCall() {
-        debuggedCall = current.calls - 1;
-        return debuggedCall >= 0;
+    /** Makes a debugger stop in the call with that number, counted from 0. */
+    void debug(long call) {
+        debuggedCall = call;
     }
 
     static void stop(Throwable reason) {

@@ -23,7 +23,16 @@ public record CheckAnswer(Ending ending, Usage usage, byte[] printed, byte[] pro
         CRASHED,
         NOT_COMPILED,
         ENDLESS,
-        FORBIDDEN
+        FORBIDDEN,
+        /** The grader has stopped its process, or abandoned its thread. */
+        HUNG,
+        /** Its process has ended. */
+        DIED;
+
+        /** Whether the test was cut off, and so has not cleaned up for the next one. */
+        public boolean isCutOff() {
+            return this == ENDLESS || this == HUNG || this == DIED;
+        }
     }
 
     /**

@@ -7,12 +7,12 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.lang.reflect.AnnotatedElement;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.lifecycle.AroundPropertyHook;
@@ -28,6 +28,7 @@ import net.jqwik.api.lifecycle.TryLifecycleContext;
 /** Runs tests of one class of an imported lab on a submission, with new classes for both. It does the same in every process. */
 public final class CheckRunner {
 
+    private static final Map<TestName, Long> DEBUGGED = new ConcurrentHashMap<>();
     private static volatile CheckRunner current;
 
     private final TestLoader loader;
@@ -39,14 +40,9 @@ public final class CheckRunner {
         List<RunningCheck> checks = requests.stream()
                 .map(request -> new RunningCheck(request, new Endings(loader)))
                 .toList();
+        checks.forEach(check ->
+                Optional.ofNullable(DEBUGGED.remove(check.request().test())).ifPresent(check.meter()::debug));
         this.turns = new CheckTurns(checks, Printed.install(), progress);
-    }
-
-    /** Runs one test alone. */
-    public static CheckAnswer run(Map<String, byte[]> tests, LinkedClasses subject, CheckRequest request, ClassLoader libraries) {
-        List<CheckAnswer> answers = new ArrayList<>();
-        run(tests, subject, List.of(request), libraries, progress -> progress.answer().ifPresent(answers::add));
-        return answers.get(0);
     }
 
     /** Runs the tests in JUnit's order on this thread, and then restores the standard streams and the locale. */
@@ -62,7 +58,8 @@ public final class CheckRunner {
                 subject,
                 Optional.of(request.resources())
                         .filter(folder -> !folder.isEmpty())
-                        .map(Path::of), libraries);
+                        .map(Path::of),
+                libraries);
         Runnable restore = saveJvmState();
         CheckRunner runner = new CheckRunner(loader, requests, progress);
         try {
@@ -73,6 +70,11 @@ public final class CheckRunner {
                 current = null;
             }
         }
+    }
+
+    /** Makes a debugger stop in the next run of that test, in the call with that number, counted from 0. */
+    public static void debug(TestName test, long call) {
+        DEBUGGED.put(test, call);
     }
 
     private static Runnable saveJvmState() {

@@ -30,6 +30,7 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
     /** The test methods that have not finished, in JUnit's order. Empty if a check runs alone. */
     private final Map<UniqueId, RunningCheck> pending = new LinkedHashMap<>();
 
+    private final Set<RunningCheck> found = new HashSet<>();
     private final Set<UniqueId> unfinished = new HashSet<>();
     private volatile RunningCheck current;
 
@@ -43,12 +44,13 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
         return current;
     }
 
-    /** Runs the checks. One that JUnit does not reach as a part of its class is skipped, or gets no answer. */
+    /** Runs the checks. One that JUnit does not reach as a part of its class gets no answer. */
     void run() {
         begin(checks.get(0));
         TestName first = current.request().test();
         try {
             if (checks.size() == 1) {
+                found.add(current);
                 first.execute(this);
             } else {
                 first.executeClass(this, this);
@@ -68,6 +70,7 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
         Optional<RunningCheck> check =
                 checks.stream().filter(one -> one.request().test().names(test)).findFirst();
         check.ifPresent(one -> pending.put(test.getUniqueId(), one));
+        check.ifPresent(found::add);
         return FilterResult.includedIf(check.isPresent());
     }
 
@@ -145,6 +148,8 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
     }
 
     private void answer() {
-        progress.accept(new CheckProgress(checks.indexOf(current), Optional.of(current.answer())));
+        if (found.contains(current)) {
+            progress.accept(new CheckProgress(checks.indexOf(current), Optional.of(current.answer())));
+        }
     }
 }

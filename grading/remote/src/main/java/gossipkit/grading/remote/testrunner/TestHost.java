@@ -63,8 +63,7 @@ public final class TestHost {
             case TestProtocol.FIND -> find(request.text());
             case TestProtocol.SUBJECT ->
                 subject = (LinkedClasses) Codec.of(LinkedClasses.class).read(request);
-            case TestProtocol.CHECK ->
-                check((CheckRequest) Codec.of(CheckRequest.class).read(request));
+            case TestProtocol.CHECK -> check(Lists.readAll(request, CheckRequest.class));
             default -> run(request.bool(), request.i32(), request.text(), Lists.read(request, Decoder::text));
         }
         frames.send(answer);
@@ -76,9 +75,18 @@ public final class TestHost {
         classes.putAll(request.classes());
     }
 
-    private void check(CheckRequest request) {
-        Codec.of(CheckAnswer.class)
-                .write(answer, CheckRunner.run(classes, subject, request, TestHost.class.getClassLoader()));
+    private void check(List<CheckRequest> requests) {
+        CheckRunner.run(classes, subject, requests, TestHost.class.getClassLoader(), progress -> {
+            try {
+                Codec.of(CheckProgress.class).write(answer, progress);
+                frames.send(answer);
+                frames.receive();
+            } catch (IOException graderGone) {
+                Runtime.getRuntime().halt(0);
+            } finally {
+                answer.clear();
+            }
+        });
     }
 
     private void find(String className) throws InterruptedException {

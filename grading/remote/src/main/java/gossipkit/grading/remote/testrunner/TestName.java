@@ -33,6 +33,11 @@ public record TestName(String engine, List<String> classes, String method, Strin
         Engines.SHARED.execute(engine, List.of(DiscoverySelectors.selectClass(classes.get(0))), listener, wanted);
     }
 
+    /** Whether one engine finds both tests in one class. */
+    public boolean isBeside(TestName other) {
+        return engine.equals(other.engine) && classes.get(0).equals(other.classes.get(0));
+    }
+
     /** Whether JUnit has found this method there. */
     boolean names(TestDescriptor test) {
         return test.getSource().orElse(null) instanceof MethodSource source

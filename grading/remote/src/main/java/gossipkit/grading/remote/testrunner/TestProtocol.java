@@ -19,7 +19,7 @@ public final class TestProtocol {
     /** The {@link LinkedClasses} that the tests of an imported lab run on from now on. The answer is empty. */
     public static final int SUBJECT = 3;
 
-    /** A {@link CheckRequest} follows. The answer is a {@link CheckAnswer}. */
+    /** A list of {@link CheckRequest} follows. The grader acknowledges each {@link CheckProgress}, until an empty frame comes. */
     public static final int CHECK = 4;
 
     /**
