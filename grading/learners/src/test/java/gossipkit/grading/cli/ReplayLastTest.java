@@ -73,4 +73,13 @@ class ReplayLastTest {
 
         assertThat(folder.run("grade --item hear").ending(1)).contains("grading/kit replay " + CHECK + "~1~");
     }
+
+    @Test
+    void aCommonExceptionGetsItsOwnHint() throws IOException {
+        folder.answerNothing();
+        folder.edit(LearnersFolder.RUMOUR, "publish\\(Rumour rumour\\) \\{", "$0 publish(rumour);");
+
+        assertThat(folder.run("replay hear.own-news-is-delivered-too").ending(1))
+                .contains("StackOverflowError", "calls itself");
+    }
 }

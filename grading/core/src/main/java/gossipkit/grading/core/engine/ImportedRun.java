@@ -108,7 +108,9 @@ public final class ImportedRun {
                 .filter(known -> known.line() > 0);
         Optional<Todo> todo =
                 Todo.in(ending.message()).filter(any -> text.contains(" threw UnsupportedOperationException"));
-        return new Diagnosis(outcome, Failure.thrown(text, todo, place), outcome.name(), Optional.empty());
+        Failure failure = Failure.thrown(text, todo, place);
+        return new Diagnosis(
+                outcome, ending.exception().map(failure::causedBy).orElse(failure), outcome.name(), Optional.empty());
     }
 
     private static Diagnosis ofRule(byte[] copy) {

@@ -105,6 +105,7 @@ record Thrown(String type, Optional<String> message, Optional<Place> place) {
     /** As the failure of a check. */
     Failure failure(String call) {
         boolean open = type.equals(UnsupportedOperationException.class.getSimpleName());
-        return Failure.thrown(call + " threw " + text(), open ? Todo.in(text()) : Optional.empty(), place);
+        return Failure.thrown(call + " threw " + text(), open ? Todo.in(text()) : Optional.empty(), place)
+                .causedBy(type);
     }
 }

@@ -22,6 +22,7 @@ import java.util.function.UnaryOperator;
  * @param symptom whether the check has marked it as the symptom of a classic mistake
  * @param clause the id of the clause that is broken, or of its rule if it has no clauses
  * @param awkward the unusual values of the run without which it does not fail in this way
+ * @param exception the simple name of the exception that the submission threw, if it did
  */
 public record Failure(
         Optional<String> rule,
@@ -34,7 +35,8 @@ public record Failure(
         Optional<StateTable> state,
         boolean symptom,
         Optional<String> clause,
-        List<String> awkward) {
+        List<String> awkward,
+        Optional<String> exception) {
 
     /** A line of the subject. */
     public record Place(String file, int line) {
@@ -58,6 +60,7 @@ public record Failure(
         expected = expected.map(shortened).map(Legible::durations).map(Harmless::block);
         found = Harmless.block(Legible.durations(shortened.apply(found)));
         // Grades that earlier releases kept have no such part.
+        exception = exception == null ? Optional.empty() : exception.map(Harmless::block);
         awkward = awkward == null
                 ? List.of()
                 : awkward.stream().map(Legible::line).map(Harmless::block).toList();
@@ -81,7 +84,19 @@ public record Failure(
             Optional<Todo> todo,
             Optional<Place> place) {
         Optional<String> rule = clause.map(RuleBroken::ruleOf);
-        return new Failure(rule, expected, found, about, todo, place, 0, Optional.empty(), false, clause, List.of());
+        return new Failure(
+                rule,
+                expected,
+                found,
+                about,
+                todo,
+                place,
+                0,
+                Optional.empty(),
+                false,
+                clause,
+                List.of(),
+                Optional.empty());
     }
 
     /** That clause is broken, or that rule. */
@@ -96,27 +111,46 @@ public record Failure(
 
     /** This, as the symptom of a classic mistake. */
     public Failure asSymptom() {
-        return new Failure(rule, expected, found, about, todo, place, calls, state, true, clause, awkward);
+        return new Failure(rule, expected, found, about, todo, place, calls, state, true, clause, awkward, exception);
     }
 
     /** This, with a sentence added to what was found. */
     public Failure withNote(String note) {
         return new Failure(
-                rule, expected, found + "\n" + note, about, todo, place, calls, state, symptom, clause, awkward);
+                rule,
+                expected,
+                found + "\n" + note,
+                about,
+                todo,
+                place,
+                calls,
+                state,
+                symptom,
+                clause,
+                awkward,
+                exception);
+    }
+
+    /** This, caused by an exception with that simple name. */
+    public Failure causedBy(String type) {
+        return new Failure(
+                rule, expected, found, about, todo, place, calls, state, symptom, clause, awkward, Optional.of(type));
     }
 
     /** This, found after so many calls. */
     public Failure after(int count) {
-        return new Failure(rule, expected, found, about, todo, place, count, state, symptom, clause, awkward);
+        return new Failure(
+                rule, expected, found, about, todo, place, count, state, symptom, clause, awkward, exception);
     }
 
     /** This, in a run that needs those unusual values. */
     public Failure needing(List<String> values) {
-        return new Failure(rule, expected, found, about, todo, place, calls, state, symptom, clause, values);
+        return new Failure(rule, expected, found, about, todo, place, calls, state, symptom, clause, values, exception);
     }
 
     /** This, with what the member held. */
     public Failure withState(Optional<StateTable> table) {
-        return new Failure(rule, expected, found, about, todo, place, calls, table, symptom, clause, awkward);
+        return new Failure(
+                rule, expected, found, about, todo, place, calls, table, symptom, clause, awkward, exception);
     }
 }

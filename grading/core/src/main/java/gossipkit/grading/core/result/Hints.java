@@ -28,9 +28,16 @@ final class Hints {
                 || failure.flatMap(Failure::todo).isPresent()) {
             return List.of();
         }
+        List<String> ofException = failure.filter(any -> outcome == Outcome.CRASHED)
+                .flatMap(Failure::exception)
+                .map(ExceptionHints::of)
+                .orElse(List.of());
         // Several hints by check take the place of clauses, and are meant for every failure of the check.
         if (check.hints().size() > 1 && !check.isGuarantee() && outcome != Outcome.TIMED_OUT) {
-            return check.hints();
+            return ofException.isEmpty() ? check.hints() : withAddition(check.hints(), ofException.get(0));
+        }
+        if (!ofException.isEmpty()) {
+            return ofException;
         }
         return switch (outcome) {
             case CRASHED -> failure.flatMap(Failure::place).isPresent() ? EXCEPTION : List.of();
@@ -45,9 +52,15 @@ final class Hints {
 
     /** A scene's one hint says what is special in it. */
     private static List<String> withHintOfScene(Clause clause, CheckInfo check) {
-        List<String> hints = new ArrayList<>(clause.hints());
-        if (check.hints().size() == 1 && !hints.isEmpty()) {
-            hints.set(0, hints.get(0) + " " + check.hints().get(0));
+        return check.hints().size() == 1
+                ? withAddition(clause.hints(), check.hints().get(0))
+                : clause.hints();
+    }
+
+    private static List<String> withAddition(List<String> plain, String toFirst) {
+        List<String> hints = new ArrayList<>(plain);
+        if (!hints.isEmpty()) {
+            hints.set(0, hints.get(0) + " " + toFirst);
         }
         return List.copyOf(hints);
     }

@@ -10,6 +10,8 @@ import gossipkit.grading.core.lab.Labs;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HintsTest {
 
@@ -50,5 +52,26 @@ class HintsTest {
                 .first()
                 .asString()
                 .startsWith("Which loop");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ConcurrentModificationException, while a loop",
+        "StringIndexOutOfBoundsException, Which index",
+        "IllegalStateException, Your code threw an exception"
+    })
+    void theTypeOfAnExceptionChoosesItsHints(String type, String hint) {
+        Failure thrown = Failure.thrown(
+                        "a message that quotes NullPointerException",
+                        Optional.empty(),
+                        Optional.of(new Failure.Place("A.java", 3)))
+                .causedBy(type);
+
+        assertThat(report("overwrite.many-turns-leave-one-value", Outcome.CRASHED, thrown)
+                        .hints())
+                .hasSize(3)
+                .first()
+                .asString()
+                .contains(hint);
     }
 }

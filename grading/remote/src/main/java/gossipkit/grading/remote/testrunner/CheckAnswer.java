@@ -40,12 +40,20 @@ public record CheckAnswer(Ending ending, Usage usage, byte[] printed, byte[] pro
      *
      * @param testPlace the line of the test, and the case if it has several; or empty
      * @param file the file of the submission that threw, or empty
+     * @param exception the simple name of what the submission threw
      * @param copy the failure as {@code ThrownCopy} writes it, if it names a rule or a guarantee
      */
-    public record Ending(Kind kind, String message, String testPlace, String file, int line, Optional<byte[]> copy) {
+    public record Ending(
+            Kind kind,
+            String message,
+            String testPlace,
+            String file,
+            int line,
+            Optional<String> exception,
+            Optional<byte[]> copy) {
         /** An ending without a line of the submission. */
         public static Ending of(Kind kind, String message, String testPlace) {
-            return new Ending(kind, message, testPlace, "", 0, Optional.empty());
+            return new Ending(kind, message, testPlace, "", 0, Optional.empty(), Optional.empty());
         }
     }
 

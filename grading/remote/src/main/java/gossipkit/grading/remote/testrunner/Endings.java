@@ -51,7 +51,9 @@ record Endings(TestLoader loader) {
             return Ending.of(Kind.ENDLESS, endless.of("a call").getMessage(), testPlace);
         } else if (thrown instanceof VirtualMachineError) {
             // Where the stack or the heap ends is chance, so no line of the submission is named.
-            return Ending.of(Kind.CRASHED, "a call threw " + thrown.getClass().getSimpleName(), testPlace);
+            String type = thrown.getClass().getSimpleName();
+            return new Ending(
+                    Kind.CRASHED, "a call threw " + type, testPlace, "", 0, Optional.of(type), Optional.empty());
         }
         List<Throwable> causes = Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
                 .limit(CAUSES_MAX)
@@ -71,6 +73,7 @@ record Endings(TestLoader loader) {
                         testPlace,
                         cut("" + own.get(0).getFileName()),
                         own.get(0).getLineNumber(),
+                        Optional.of(cause.getClass().getSimpleName()),
                         Optional.empty());
             }
         }
@@ -81,6 +84,7 @@ record Endings(TestLoader loader) {
                 testPlace,
                 "",
                 0,
+                Optional.empty(),
                 namesRule ? Optional.of(ThrownCopy.write(thrown, thrown.getClass())) : Optional.empty());
     }
 
