@@ -7,7 +7,7 @@
 @if(page.report().shared().isEmpty())
 <p class="soft">None.</p>
 @else
-<p class="soft">Each group breaks the same clause of a rule, makes the same classic mistake, or fails the same check. Write one comment for a group, and all of them find it in their reports.</p>
+<p class="soft">Each group breaks the same clause of a rule, makes the same classic mistake, or has the same wrong result in a check: the same answer, or the same type of exception. Time-outs and broken guarantees are grouped only by their check. Write one comment for a group, and all of them find it in their reports.</p>
 <ol class="shared">
 @for(var one : page.report().shared())
 <li>@template.piece.fold(id = "shared-" + one.id().replace(' ', '-'), open = one == page.report().shared().get(0) || !one.comment().isEmpty(), summary = @`<span><strong>${one.title()}</strong> <span class="mono soft">${one.id()}</span></span>`, content = @`

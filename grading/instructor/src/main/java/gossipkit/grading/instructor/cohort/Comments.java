@@ -36,15 +36,17 @@ public record Comments(SortedMap<String, String> byMistake) {
         int check = table.indexOf(CHECK);
         int comment = table.indexOf(COMMENT);
         SortedMap<String, String> comments = new TreeMap<>();
-        for (Row row : table.rows(above -> keys.contains(above.cell(check)))) {
+        for (Row row : table.rows(above -> keys.contains(SharedMistake.withoutAnswer(above.cell(check))))) {
+            String typed = SharedMistake.withoutAnswer(row.cell(check));
+            String answer = row.cell(check).substring(typed.length());
             String id = keys.stream()
-                    .filter(row.cell(check)::equalsIgnoreCase)
+                    .filter(typed::equalsIgnoreCase)
                     .findFirst()
                     .orElseThrow(() -> row.wrong(
                             check,
                             "is no check or clause of this lab: copy the name of a shared mistake from class.html"));
             if (!row.cell(comment).isEmpty()) {
-                comments.merge(id, Harmless.block(row.cell(comment)), (one, more) -> one + "\n" + more);
+                comments.merge(id + answer, Harmless.block(row.cell(comment)), (one, more) -> one + "\n" + more);
             }
         }
         return new Comments(comments);
@@ -54,7 +56,7 @@ public record Comments(SortedMap<String, String> byMistake) {
     public List<String> on(GradeReport report) {
         return SharedMistake.keysOf(report).stream()
                 .filter(byMistake::containsKey)
-                .map(key -> "on " + key + ": " + byMistake.get(key))
+                .map(key -> "on " + SharedMistake.withoutAnswer(key) + ": " + byMistake.get(key))
                 .toList();
     }
 }

@@ -1,8 +1,11 @@
 package gossipkit.grading.instructor.cohort;
 
+import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.Message;
 import gossipkit.grading.core.result.Outcome;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,11 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Submissions that make the same classic mistake, or break the same clause. One bug can break several clauses, so only
- * a clause that some report shows first makes a group. {@code class.json} has the components as they are.
+ * Submissions that make the same classic mistake, break the same clause, or give the same wrong answer. One bug can
+ * cause several failures, so only one that some report shows first makes a group.
+ * {@code class.json} has the components as they are.
  *
  * @param id the {@linkplain #keysOf key} that the submissions share
  * @param check the id of the check with the smallest of these failures
@@ -26,6 +31,9 @@ import java.util.stream.Stream;
  */
 public record SharedMistake(String id, String check, String message, List<String> submissions, String comment) {
 
+    /** Follows the id of a check, with a hash of the answer. */
+    private static final Pattern ANSWER = Pattern.compile(" answer [0-9a-f]{8}$");
+
     /** What a submission may share with others, starting with the best description of its first failure. */
     static List<String> keysOf(GradeReport report) {
         return report.diagnosis().mistakes().stream()
@@ -34,14 +42,32 @@ public record SharedMistake(String id, String check, String message, List<String
                 .toList();
     }
 
-    /** The clause, or else how the check ended; then the check, since a comment may be for all who fail it. */
+    /** The clause, or else the wrong answer and how the check ended; then the check, since a comment may be for all who fail it. */
     static Stream<String> keysOf(CheckReport failure) {
         Optional<String> clause =
                 failure.message().flatMap(message -> message.failure().clause());
-        return Stream.of(clause.orElse(key(failure.id(), failure.outcome())), failure.id());
+        Optional<String> answer =
+                answerOf(failure).filter(any -> clause.isEmpty()).map(failure.id()::concat);
+        return Stream.concat(
+                answer.stream(), Stream.of(clause.orElse(key(failure.id(), failure.outcome())), failure.id()));
     }
 
-    /** Every key that a submission of that lab can have. */
+    /** A guarantee has no answer, only figures, which differ even for the same bug. */
+    private static Optional<String> answerOf(CheckReport check) {
+        Optional<Failure> failure = check.message().map(Message::failure).filter(any -> !check.isGuarantee());
+        // An exception counts by its type: its text and its line differ between authors.
+        Optional<String> answer = failure.flatMap(Failure::exception)
+                .or(() ->
+                        failure.filter(any -> check.outcome() == Outcome.FAILED).map(Failure::found));
+        return answer.map(text -> " answer " + new Sha256().add(text).hex().substring(0, 8));
+    }
+
+    /** The check of a key that names a wrong answer. Any other key stays as it is. */
+    static String withoutAnswer(String key) {
+        return ANSWER.matcher(key).replaceFirst("");
+    }
+
+    /** Every key that a submission of that lab can have, {@linkplain #withoutAnswer without answers}. */
     public static List<String> possibleKeys(Lab lab, Collection<String> checks) {
         List<String> keys = new ArrayList<>(lab.clauses().keySet());
         lab.rules().forEach(rule -> keys.add(rule.id()));
@@ -88,8 +114,15 @@ public record SharedMistake(String id, String check, String message, List<String
         return shared;
     }
 
-    /** {@code 11 share this mistake}. */
+    /** {@code 11 share this mistake}, or less if they have less in common. */
     public String title() {
-        return submissions.size() + (submissions.size() == 1 ? " makes this mistake" : " share this mistake");
+        boolean one = submissions.size() == 1;
+        if (ANSWER.matcher(id).find()) {
+            return submissions.size() + (one ? " has" : " have") + " this wrong result";
+        }
+        if (!submissions.isEmpty() && id.startsWith(check)) {
+            return submissions.size() + (one ? " fails" : " fail") + " this check";
+        }
+        return submissions.size() + (one ? " makes this mistake" : " share this mistake");
     }
 }

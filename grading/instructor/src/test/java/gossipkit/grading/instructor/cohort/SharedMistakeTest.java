@@ -53,6 +53,26 @@ class SharedMistakeTest {
         assertThat(comments.on(breaking(TOO_MANY, "leave"))).containsExactly("on leave.check: Read G3");
     }
 
+    @Test
+    void onlyTheSameWrongAnswerMakesAGroupAndGetsItsComment() {
+        GradeReport four = report(Outcome.FAILED, Failure.of("expected 6 but was 4"), "leave");
+        GradeReport nine = report(Outcome.FAILED, Failure.of("expected 6 but was 9"), "leave");
+
+        List<SharedMistake> shared = new Classes()
+                .with("ada", four, "")
+                .with("bob", nine, "")
+                .with("eve", four, "")
+                .report()
+                .shared();
+        Comments comments = new Comments(new TreeMap<>(Map.of(shared.get(0).id(), "Count again")));
+
+        assertThat(shared)
+                .extracting(SharedMistake::title, SharedMistake::submissions)
+                .containsExactly(tuple("2 have this wrong result", List.of("ada", "eve")));
+        assertThat(comments.on(four)).containsExactly("on leave.check: Count again");
+        assertThat(comments.on(nine)).isEmpty();
+    }
+
     private static GradeReport breaking(String clause, String task) {
         return report(Outcome.FAILED, Failure.ofRule(clause, "3", "another number", Optional.empty()), task);
     }
