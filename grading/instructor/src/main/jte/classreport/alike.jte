@@ -6,7 +6,8 @@
 
 <section class="card stack" aria-labelledby="alike">
 <h2 id="alike">Similar sources</h2>
-<p class="soft">Similar code is no proof of copying: honest solutions of the same task are similar too. Names, comments and the starter's code are ignored. Each in a group is at least ${AlikeSources.PERCENT_MIN} % the same as another one in it, or as the reference, a variant or an earlier submission.</p>
+<p class="soft">Similar code is no proof of copying: honest solutions of the same task are similar too. Each in a group is at least ${AlikeSources.PERCENT_MIN} % the same as another one in it, or as the reference, a variant or an earlier submission.</p>
+<p class="soft">${page.report().similarity().scope()}</p>
 @if(alike.isEmpty())
 <p>None.</p>
 @else

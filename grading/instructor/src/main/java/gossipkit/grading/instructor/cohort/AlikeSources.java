@@ -22,9 +22,6 @@ public record AlikeSources(List<String> submissions, List<String> known, boolean
     /** What the own code of two sources must have in common to be named, in percent. */
     public static final int PERCENT_MIN = 80;
 
-    /** Fewer prints come from some hundred tokens of one's own, which may be alike by chance. */
-    private static final int PRINTS_MIN = 20;
-
     /**
      * Sources that were there before the class.
      *
@@ -32,10 +29,9 @@ public record AlikeSources(List<String> submissions, List<String> known, boolean
      */
     record Known(String name, Prints prints) {}
 
-    /** All groups, the largest first. Whoever wrote next to nothing is not compared. */
+    /** All groups, the largest first. Each entry must have sources. */
     static List<AlikeSources> of(List<Entry> entries, List<Known> known) {
         List<Entry> left = new ArrayList<>(entries);
-        left.removeIf(entry -> entry.sources().isEmpty() || prints(entry).count() < PRINTS_MIN);
         List<AlikeSources> groups = new ArrayList<>();
         while (!left.isEmpty()) {
             groups.add(takeGroup(left, known));

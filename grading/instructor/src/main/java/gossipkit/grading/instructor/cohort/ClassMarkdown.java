@@ -118,8 +118,8 @@ final class ClassMarkdown {
 
     private void writeAlike() {
         section("Similar sources");
-        line("Similar code is no proof of copying: honest solutions of the same task are similar too."
-                + " Names, comments and the starter's code are ignored.");
+        line("Similar code is no proof of copying: honest solutions of the same task are similar too. "
+                + report.similarity().scope());
         table("submissions", "also like", "alike");
         report.alike().forEach(group -> row(code(group.submissions()), code(group.known()), group.degree()));
     }

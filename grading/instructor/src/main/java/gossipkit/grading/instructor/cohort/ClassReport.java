@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param rules what they fail at, the commonest first
  * @param mutants the mutants that fail the same checks, the commonest first
  * @param withoutMutants why they were compared with none, if so
- * @param alike the sources that are alike
+ * @param similarity the sources that are alike
  * @param rows all submissions, sorted by name
  */
 public record ClassReport(
@@ -47,7 +47,7 @@ public record ClassReport(
         List<RuleStanding> rules,
         List<MutantStanding> mutants,
         Optional<String> withoutMutants,
-        List<AlikeSources> alike,
+        Similarity similarity,
         List<Row> rows) {
 
     /** By what nobody knows of others: an order by name would tell whoever has the list of names. */
@@ -79,6 +79,11 @@ public record ClassReport(
      * @param likeness the mutants that fail the same checks
      */
     public record Row(Entry entry, Likeness likeness) {}
+
+    /** The groups of similar sources, the largest first. */
+    public List<AlikeSources> alike() {
+        return similarity.groups();
+    }
 
     /** How many tried the bonus. */
     public int bonusTried() {
@@ -114,7 +119,7 @@ public record ClassReport(
                 RuleStanding.of(graded, gathering.examples()),
                 MutantStanding.of(rows, mistakes),
                 mistakes.absence(),
-                AlikeSources.of(entries, gathering.known()),
+                Similarity.of(entries, gathering.known()),
                 rows);
     }
 

@@ -138,4 +138,11 @@ public record Entry(
                 sources,
                 millis);
     }
+
+    /** This submission without those prints in its sources. */
+    Entry without(Set<Long> prints) {
+        Optional<Sources> rest =
+                sources.map(all -> new Sources(all.hash(), all.prints().without(prints)));
+        return new Entry(name, folder, verdict, reason, passed, score, items, failed, mistakes, rules, rest, millis);
+    }
 }

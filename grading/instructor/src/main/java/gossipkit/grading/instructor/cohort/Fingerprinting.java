@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.cohort;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
 
@@ -32,8 +33,11 @@ public final class Fingerprinting {
 
     /** The prints of a submission with files of those texts. */
     public Prints of(Collection<String> texts) {
-        LongStream all = texts.stream().flatMapToLong(text -> chosen(runs(JavaTokens.of(text))));
-        return new Prints(all.filter(print -> !given.contains(print)));
+        List<int[]> files = texts.stream().map(JavaTokens::of).toList();
+        LongStream all = files.stream().flatMapToLong(tokens -> chosen(runs(tokens)));
+        return new Prints(
+                all.filter(print -> !given.contains(print)),
+                files.stream().mapToLong(Arrays::hashCode).sum());
     }
 
     /** A hash for each run of {@link #RUN} tokens, in their order. */

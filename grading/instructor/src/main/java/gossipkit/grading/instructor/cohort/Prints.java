@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.cohort;
 
+import java.util.Set;
 import java.util.stream.LongStream;
 
 /** The fingerprints of one submission's own code. */
@@ -10,9 +11,14 @@ public final class Prints {
     /** So many are not found in other code by chance: some hundred lines. */
     private static final int LONG_MIN = 150;
 
-    private final long[] sorted;
+    private static final int COPY_PERCENT_MIN = 90;
 
-    Prints(LongStream hashes) {
+    private final long[] sorted;
+    private final long tokens;
+
+    /** @param tokens a hash of all tokens, which is the same for a copy with other names */
+    Prints(LongStream hashes, long tokens) {
+        this.tokens = tokens;
         sorted = hashes.sorted().distinct().toArray();
     }
 
@@ -34,6 +40,19 @@ public final class Prints {
     public int percentOfBoth(Prints other) {
         int all = sorted.length + other.sorted.length;
         return all == 0 ? 0 : 2 * shared(other) * PERCENT / all;
+    }
+
+    LongStream stream() {
+        return LongStream.of(sorted);
+    }
+
+    Prints without(Set<Long> ignored) {
+        return new Prints(stream().filter(print -> !ignored.contains(print)), tokens);
+    }
+
+    /** Whether both have the same tokens, or are long and hardly differ. */
+    boolean isCopyOf(Prints other) {
+        return tokens == other.tokens || count() >= LONG_MIN && percentOfBoth(other) >= COPY_PERCENT_MIN;
     }
 
     private int shared(Prints other) {

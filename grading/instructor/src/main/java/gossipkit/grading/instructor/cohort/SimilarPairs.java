@@ -25,9 +25,8 @@ record SimilarPairs(List<List<String>> identical, List<Pair> pairs, int pairsLef
         Set<String> alike = report.alike().stream()
                 .flatMap(group -> group.submissions().stream())
                 .collect(Collectors.toSet());
-        Map<String, List<Entry>> byText = report.rows().stream()
-                .map(ClassReport.Row::entry)
-                .filter(entry -> alike.contains(entry.name()) && entry.sources().isPresent())
+        Map<String, List<Entry>> byText = report.similarity().compared().stream()
+                .filter(entry -> alike.contains(entry.name()))
                 .collect(Collectors.groupingBy(
                         entry -> entry.sources().orElseThrow().hash(), LinkedHashMap::new, Collectors.toList()));
         List<List<String>> identical = byText.values().stream()

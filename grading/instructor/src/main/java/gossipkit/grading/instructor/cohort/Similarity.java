@@ -1,0 +1,67 @@
+package gossipkit.grading.instructor.cohort;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The comparison of a cohort's sources. It ignores code that much of the cohort has, such as a helper from a lecture.
+ *
+ * @param compared the submissions with enough code of their own, each with the prints of only that code
+ * @param tooShort how many others have sources
+ */
+public record Similarity(List<AlikeSources> groups, List<Entry> compared, int tooShort) {
+
+    /** Fewer prints come from some hundred tokens of one's own, which may be alike by chance. */
+    private static final int PRINTS_MIN = 20;
+
+    /** In a small cohort, a third may be a few friends who share their code. */
+    private static final int COMMON_HOLDERS_MIN = 5;
+
+    static Similarity of(List<Entry> entries, List<AlikeSources.Known> known) {
+        List<Entry> readable =
+                entries.stream().filter(entry -> entry.sources().isPresent()).toList();
+        Set<Long> common = common(readable.stream().map(AlikeSources::prints).toList());
+        List<Entry> compared = readable.stream()
+                .filter(entry -> AlikeSources.prints(entry).count() >= PRINTS_MIN)
+                .map(entry -> entry.without(common))
+                .filter(entry -> hasEnoughLeft(entry, readable))
+                .toList();
+        List<AlikeSources.Known> origins = known.stream()
+                .map(origin ->
+                        new AlikeSources.Known(origin.name(), origin.prints().without(common)))
+                .toList();
+        return new Similarity(AlikeSources.of(compared, origins), compared, readable.size() - compared.size());
+    }
+
+    /** Little code is enough if another submission has the very same text, with its names and comments. */
+    private static boolean hasEnoughLeft(Entry entry, List<Entry> cohort) {
+        Entry.Sources own = entry.sources().orElseThrow();
+        long sameText = cohort.stream()
+                .filter(other -> other.sources().orElseThrow().hash().equals(own.hash()))
+                .count();
+        return own.prints().count() >= (sameText > 1 ? 1 : PRINTS_MIN);
+    }
+
+    /** The prints that over a third have. Copies count once, or a solution that many have copied would be ignored. */
+    private static Set<Long> common(List<Prints> cohort) {
+        List<Prints> distinct = new ArrayList<>();
+        Map<Long, Integer> holders = new HashMap<>();
+        for (Prints own : cohort) {
+            if (distinct.stream().noneMatch(own::isCopyOf)) {
+                distinct.add(own);
+                own.stream().forEach(print -> holders.merge(print, 1, Integer::sum));
+            }
+        }
+        holders.values().removeIf(count -> count < COMMON_HOLDERS_MIN || count * 3 <= distinct.size());
+        return holders.keySet();
+    }
+
+    /** What was left out of the comparison, in words. */
+    public String scope() {
+        return "Names, comments, the starter's code and code that much of the cohort has are ignored. Too short to compare without these: "
+                + tooShort + " of " + (tooShort + compared.size()) + ".";
+    }
+}
