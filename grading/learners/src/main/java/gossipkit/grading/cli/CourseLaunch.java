@@ -17,6 +17,7 @@ import gossipkit.grading.core.submission.KitFolder;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -99,15 +100,24 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
         List<Path> classPath = new ArrayList<>(kitAlone());
         CourseFolder course = new CourseFolder(Path.of(folder).toAbsolutePath().normalize());
         CourseBuild.Kit kit = new CourseBuild.Kit(List.copyOf(classPath), Labs.namesOfKit(), Fingerprint.ofKit());
-        classPath.addAll(CourseBuild.jars(
-                course,
-                kit,
-                UserCache.folder().resolve("courses"),
-                lab -> javaOf(course).of(lab),
-                lab -> OldImport.orCurrent(course, lab)));
+        Path cache = UserCache.folder().resolve("courses");
+        // An import adds the lab that the course already names, or repairs one.
+        boolean imports =
+                command().equals("lab") && Collections.indexOfSubList(arguments, List.of("lab", "import")) >= 0;
+        classPath.addAll(
+                imports
+                        ? CourseBuild.settingsOnly(course, cache)
+                        : CourseBuild.jars(
+                                course,
+                                kit,
+                                cache,
+                                lab -> javaOf(course).of(lab),
+                                lab -> OldImport.orCurrent(course, lab)));
         System.setProperty(
                 CLASS_PATH, classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
-        System.setProperty(UNCHECKED, "true");
+        if (!imports) {
+            System.setProperty(UNCHECKED, "true");
+        }
         System.setProperty(
                 Labs.WHOLE, Boolean.toString(Boolean.getBoolean(Labs.WHOLE) || ABOUT_WHOLE_LABS.contains(command())));
         if (byOption) {

@@ -77,6 +77,17 @@ public final class CourseBuild {
         }
     }
 
+    /** A jar with the place and the settings of a course, for a command that must run although its labs do not build. */
+    public static List<Path> settingsOnly(CourseFolder course, Path cache) {
+        new CourseLayout(course, List.of()).requireCourse();
+        try {
+            CourseBuild build = new CourseBuild(course, writable(cache));
+            return List.of(build.settings(build.indexText()));
+        } catch (IOException e) {
+            throw new GraderFault("the course cannot be copied into " + cache + ": " + FileErrors.reason(e), e);
+        }
+    }
+
     /** Whether an entry of a class path is a jar that was built from a course. */
     public static boolean isJarOfACourse(Path entry) {
         return String.valueOf(entry.getFileName())
@@ -164,7 +175,6 @@ public final class CourseBuild {
     }
 
     private String index(CourseSources sources, Path vocabularies, Path checks) throws IOException {
-        index.setProperty(ActiveCourse.FOLDER, course.root().toString());
         index.setProperty(ActiveCourse.VOCABULARIES, vocabularies.toString());
         index.setProperty(ActiveCourse.CHECKS, checks.toString());
         for (Source source : sources.all()) {
@@ -173,6 +183,11 @@ public final class CourseBuild {
                 index.computeIfAbsent(ActiveCourse.hashKey(lab, hidden), key -> sources.hash(lab, hidden));
             }
         }
+        return indexText();
+    }
+
+    private String indexText() throws IOException {
+        index.setProperty(ActiveCourse.FOLDER, course.root().toString());
         StringWriter text = new StringWriter();
         index.store(text, null);
         // Without the comment, which is the time.

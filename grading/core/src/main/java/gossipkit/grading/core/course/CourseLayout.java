@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import javax.lang.model.SourceVersion;
 
 /** Refuses each file of a course that the kit would not use: a hidden check in the wrong place must not go unnoticed. */
-final class CourseLayout {
+public final class CourseLayout {
 
     private static final List<String> TOP = List.of(CourseFolder.SETTINGS, "checks", "mutants", "labs");
     private static final List<String> MODULES = List.of("exercise", "tests", "solution", "mutants");
@@ -19,7 +19,7 @@ final class CourseLayout {
     private static final Pattern LAB_NAME = Pattern.compile("[a-z]+");
 
     /** The folders and packages beside those of labs. */
-    private static final List<String> SHARED = List.of(
+    public static final List<String> SHARED = List.of(
             "drafts exercise grading mutants net protocol purity sim simulation solution story tests viva".split(" "));
 
     private final CourseFolder course;
@@ -39,7 +39,7 @@ final class CourseLayout {
         checkByLab(course.mutants(), ".diff", "a mutant");
     }
 
-    private void requireCourse() {
+    void requireCourse() {
         Path root = course.root();
         if (!Files.isDirectory(root)) {
             throw new UsageError(

@@ -32,7 +32,7 @@ public final class Relocation {
     /** The full name of each type that has a fixed place, by its simple name. */
     private final SortedMap<String, String> names = new TreeMap<>();
 
-    public Relocation(ProjectOutline project, Collection<String> from) {
+    private Relocation(ProjectOutline project, Collection<String> from) {
         this.project = project;
         this.from = new TreeSet<>(from);
         project.types().forEach(type -> names.putIfAbsent(ClassFiles.simpleName(type), type));

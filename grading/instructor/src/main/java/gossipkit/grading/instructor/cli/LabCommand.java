@@ -8,7 +8,6 @@ import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseFolder;
-import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
@@ -48,8 +47,17 @@ final class LabCommand extends Subcommand {
     int importFrom(
             @Parameters(index = "0", paramLabel = "NAME", description = "Name of the lab: 2 to 16 lower-case letters.")
                     String name,
-            @Parameters(index = "1", paramLabel = "DIR", description = "The folder with the Java files, in any layout.")
-                    Path folder,
+            @Parameters(
+                            index = "1",
+                            arity = "0..1",
+                            paramLabel = "DIR",
+                            description = "The folder with the Java files, in any layout.")
+                    Optional<Path> folder,
+            @Option(
+                            names = "--update",
+                            description =
+                                    "Import a new version, and keep points, hints, roles and your mutants. Without DIR, read the lab's own copy.")
+                    boolean update,
             @Option(
                             names = "--class",
                             paramLabel = "CLASS",
@@ -60,8 +68,35 @@ final class LabCommand extends Subcommand {
             @Option(
                             names = "--given",
                             paramLabel = "CLASS",
-                            description = "A class that learners get; may be repeated.")
+                            description = "A class, file or folder that learners get; may be repeated.")
                     List<String> given,
+            @Option(
+                            names = "--hidden",
+                            paramLabel = "NAME",
+                            description =
+                                    "A class, Class#method, file or folder that learners must not get; may be repeated.")
+                    List<String> hidden,
+            @Option(
+                            names = "--visible",
+                            paramLabel = "NAME",
+                            description = "A test that learners get although it looks hidden; may be repeated.")
+                    List<String> visible,
+            @Option(
+                            names = "--exclude",
+                            paramLabel = "NAME",
+                            description = "A class, file, folder or check to leave out; may be repeated.")
+                    List<String> excluded,
+            @Option(
+                            names = "--library",
+                            paramLabel = "JAR",
+                            description =
+                                    "A jar that the exercise needs, or a folder to take such jars from; may be repeated.")
+                    List<Path> libraries,
+            @Option(
+                            names = "--solution",
+                            paramLabel = "DIR",
+                            description = "The folder with the reference, if the exercise holds your starter.")
+                    Optional<Path> solution,
             @Option(
                             names = "--starter",
                             paramLabel = "DIR",
@@ -79,11 +114,22 @@ final class LabCommand extends Subcommand {
         ImportOptions options = new ImportOptions(
                 Objects.requireNonNullElse(classes, List.of()),
                 Objects.requireNonNullElse(given, List.of()),
+                Objects.requireNonNullElse(hidden, List.of()),
+                Objects.requireNonNullElse(visible, List.of()),
+                Objects.requireNonNullElse(excluded, List.of()),
                 starter,
+                solution,
+                Objects.requireNonNullElse(libraries, List.of()),
                 includeDisabled);
         String summary;
         try (ProgressLine progress = terminal.progress(name)) {
-            summary = new LabImport(course, name, progress::show).from(folder, options);
+            LabImport lab = new LabImport(course, name, progress::show);
+            summary = update
+                    ? lab.update(folder, options)
+                    : lab.from(
+                            folder.orElseThrow(() -> new UsageError(
+                                    "name the folder of the exercise: " + KitCommand.of("lab", "import", name, "DIR"))),
+                            options);
         }
         terminal.println(summary + "\nNext: " + KitCommand.of("verify", "--lab", name));
         return ExitStatus.OK.code();
@@ -98,10 +144,7 @@ final class LabCommand extends Subcommand {
         if (!lab.isImported()) {
             throw new UsageError(name + " is not an imported lab");
         }
-        new ObjectMapper()
-                .writeValue(
-                        result.toFile(),
-                        LabTrial.run(CheckCatalogue.of(lab), equipment.kit().rootOf(lab), what -> {}));
+        new ObjectMapper().writeValue(result.toFile(), LabTrial.repeat(lab, equipment.kit()));
         return ExitStatus.OK.code();
     }
 

@@ -1,177 +1,219 @@
 package gossipkit.grading.instructor.importing;
 
 import gossipkit.grading.core.base.CodeSources;
-import gossipkit.grading.core.base.PathOrder;
-import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.CourseFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
-/** The files of an exercise or of its starter, as their author wrote them. */
+/** The files of an exercise as their author wrote them. It tells the starter from the reference where both lie side by side. */
 final class ExerciseFolder {
-    /** Where an exercise of Exercism has its reference. Its {@code src/main} holds the starter. */
+    /** Where an exercise of Exercism has its reference. */
     private static final String EXERCISM = ".meta/src/reference/";
 
-    private static final Pattern IGNORED =
-            Pattern.compile("(target|build|out|bin)/.*|(.*/)?(\\..*|(module|package)-info\\.java|.*\\.class)");
-    private static final Pattern RESOURCE_ROOT = Pattern.compile("^(.*?/)?resources/");
-    private static final Pattern TEST_LIBRARY = Pattern.compile(
-            "\\b(org\\.(junit|assertj|hamcrest)|junit\\.framework|net\\.jqwik|com\\.google\\.common\\.truth)\\.");
-    private static final Pattern TEST_MARK = Pattern.compile(
-            "@[\\w.]*(Test|TestFactory|TestTemplate|Property|Example|Theory)\\b|extends\\s+[\\w.]*TestCase\\b");
+    /** A path that leads to what learners must not get. */
+    static final Pattern SOLUTION = Pattern.compile(
+            "(?i)solution|solved|answer|l(oe|ö)sung|corrig|(?<![a-z])(soln?|ref|reference|staff|teacher|instructor)(?![a-z])");
+
+    private static final Pattern STARTER = Pattern.compile("(?i)start|template|skel|stub|student|handout|scaffold");
+    private static final Pattern IGNORED = Pattern.compile(
+            "(target|build|out|bin|dist)/.*|(.*/)?(\\..*|(target|build)/(\\w*-?classes|resources|generated).*|(module|package)-info\\.java|.*\\.class)");
+    private static final Pattern REFLECTION = Pattern.compile("forName|loadClass|findClass|MethodSource|\\bRefle");
+    private static final Pattern TEST_WORD = Pattern.compile(
+            "assert.+|fail|mock|Arbitrary|Arguments|.*(Matcher|Extension|Callback|Rule|Watcher|Provider|Runner|Listener)");
 
     private final Path root;
-    private final SortedMap<String, Path> files = new TreeMap<>();
+    private final SortedMap<String, Path> files;
+    private final List<Source> javaFiles;
     private final List<Source> sources = new ArrayList<>();
+    private final List<Source> starter = new ArrayList<>();
+    private final Map<Source, List<Source>> usedBy = new HashMap<>();
+    private final boolean findsByName;
 
-    /** Reads the folder, but not another one that may lie in it. */
-    ExerciseFolder(Path root, Optional<Path> except) throws IOException {
+    ExerciseFolder(Path root, ImportOptions options, EarlierLab earlier) throws IOException {
         this.root = realFolder(root);
-        Optional<Path> inner = except.isEmpty()
-                ? except
-                : Optional.of(realFolder(except.get())).filter(other -> !this.root.startsWith(other));
-        boolean isOfExercism = Files.isDirectory(root.resolve(EXERCISM));
-        CodeSources.filesIn(this.root).forEach((name, file) -> {
-            boolean isStarter =
-                    inner.filter(file::startsWith).isPresent() || isOfExercism && name.startsWith("src/main/java/");
-            if (!isStarter && !IGNORED.matcher(name.replace(EXERCISM, "")).matches()) {
-                files.put(name, file);
-            }
-        });
-        files.values().stream()
-                .filter(file -> file.toString().endsWith(".java"))
-                .forEach(file -> sources.addAll(Source.in(file, read(file))));
-        if (sources.isEmpty()) {
+        files = filesIn(this.root);
+        Optional<Path> solution = options.solution().map(ExerciseFolder::realFolder);
+        if (solution.isPresent() && !solution.get().startsWith(this.root)) {
+            filesIn(solution.get()).forEach((path, file) -> files.put("solution/" + path, file));
+        }
+        javaFiles = sourcesIn(files);
+        List<Source> all = javaFiles.stream()
+                .filter(one -> options.excluded().stream().noneMatch(one::isNamed))
+                .toList();
+        if (all.isEmpty()) {
             throw new UsageError("there is no Java class in " + root + ": name the folder that has the sources");
         }
-        List.copyOf(sources).stream().filter(this::isOfTests).forEach(this::renameIfTaken);
+        if (options.starter().isPresent()) {
+            readStarter(realFolder(options.starter().get()), all);
+        }
+        chooseAmongCopies(
+                all,
+                Comparator.comparing((Source one) -> !starter.contains(one))
+                        .thenComparing(
+                                one -> solution.filter(one.file()::startsWith).isPresent())
+                        .thenComparing(one -> SOLUTION.matcher(one.sourceRoot()).find())
+                        .thenComparing(one -> !STARTER.matcher(one.sourceRoot()).find())
+                        .thenComparing(one -> !earlier.leavesUnused(one)));
+        findsByName = sources.stream().map(Source::text).anyMatch(REFLECTION.asPredicate());
     }
 
-    private static Path realFolder(Path folder) throws IOException {
+    private static Path realFolder(Path folder) {
         if (!Files.isDirectory(folder)) {
             throw new UsageError(folder + " is no folder: name the folder that has the sources");
         }
-        return folder.toRealPath();
-    }
-
-    static String read(Path file) {
-        return TextFile.read(file).replace("\r\n", "\n").replace('\r', '\n');
-    }
-
-    /** A lab has one package, so a class of the tests gives way to a namesake in another package. */
-    private void renameIfTaken(Source test) {
-        if (sources.stream()
-                .anyMatch(other ->
-                        other.name().equals(test.name()) && !other.packageName().equals(test.packageName()))) {
-            String name = test.packageName().replaceFirst(".*\\.", "").toUpperCase(Locale.ROOT) + "_" + test.name();
-            Pattern word = Pattern.compile("(\"(?:[^\"\\\\\n]++|\\\\.)*+\")|\\b" + Pattern.quote(test.name()) + "\\b");
-            sources.replaceAll(user -> user.uses(test)
-                    ? Source.in(
-                                    user.file(),
-                                    word.matcher(user.text()).replaceAll(found -> found.group(1) == null ? name : "$0"))
-                            .get(0)
-                    : user);
+        try {
+            return folder.toRealPath();
+        } catch (IOException e) {
+            throw new UsageError(folder + " cannot be read: " + FileErrors.reason(e), e);
         }
+    }
+
+    /** A course may lie in the exercise's own repository, and is no part of it. */
+    private static SortedMap<String, Path> filesIn(Path folder) throws IOException {
+        SortedMap<String, Path> files = CodeSources.filesIn(folder);
+        List<Path> courses = files.values().stream()
+                .filter(file -> file.endsWith(CourseFolder.SETTINGS)
+                        && !file.getParent().equals(folder))
+                .map(Path::getParent)
+                .toList();
+        files.values().removeIf(file -> courses.stream().anyMatch(file::startsWith));
+        if (Files.isDirectory(folder.resolve(EXERCISM))) {
+            // The reference takes the place of Exercism's starter, which may be empty or pass all tests.
+            files.keySet().removeIf(path -> path.startsWith("src/main/java/"));
+            new TreeMap<>(files)
+                    .forEach((path, file) ->
+                            files.put(path.replace(EXERCISM, "src/main/").replace(".docs/", "docs/"), file));
+        }
+        files.keySet().removeIf(IGNORED.asMatchPredicate());
+        return files;
+    }
+
+    private static List<Source> sourcesIn(SortedMap<String, Path> files) {
+        return files.keySet().stream()
+                .filter(path -> path.endsWith(".java"))
+                .map(path -> Source.read(path, files.get(path)))
+                .toList();
+    }
+
+    private void readStarter(Path folder, List<Source> all) throws IOException {
+        sourcesIn(filesIn(folder)).stream()
+                .filter(one -> folder.startsWith(root) || !all.contains(one))
+                .forEach(starter::add);
+        if (starter.isEmpty()) {
+            throw new UsageError(
+                    "there is no Java class in the starter, " + folder + ": name the folder that has its sources");
+        }
+    }
+
+    /**
+     * Of the files that declare one class, the last in that order is the reference's. The folder of the first is the
+     * starter, unless the user has named one.
+     */
+    private void chooseAmongCopies(List<Source> all, Comparator<Source> order) {
+        Set<String> starterRoots = new HashSet<>();
+        Map<String, List<Source>> byName = all.stream()
+                .sorted(order)
+                .collect(Collectors.groupingBy(Source::qualifiedName, TreeMap::new, Collectors.toList()));
+        for (List<Source> copies : byName.values()) {
+            Source first = copies.get(0);
+            Source last = copies.get(copies.size() - 1);
+            sources.add(last);
+            // Copies that nothing tells apart are refused if a test uses them.
+            copies.stream()
+                    .filter(one -> one != last && order.compare(one, last) == 0 && !one.hasSameCode(last))
+                    .forEach(sources::add);
+            if (order.compare(first, last) < 0) {
+                starterRoots.add(first.sourceRoot());
+            }
+        }
+        sources.sort(Comparator.comparing(Source::path));
+        if (starter.isEmpty()) {
+            all.stream().filter(one -> starterRoots.contains(one.sourceRoot())).forEach(starter::add);
+        }
+    }
+
+    /** Whether the path is that file, or lies in that folder. */
+    static boolean liesIn(String path, String place) {
+        return place.equals(".")
+                || (path + "/").startsWith(place.replace('\\', '/').replaceAll("^\\./|/$", "") + "/");
+    }
+
+    /** Whether it has a class, file or folder of that name. */
+    boolean has(String name) {
+        return javaFiles.stream().anyMatch(one -> one.isNamed(name))
+                || files.keySet().stream().anyMatch(path -> liesIn(path, name));
     }
 
     Path root() {
         return root;
     }
 
-    /** All top-level types, by their paths. */
+    /** All files, by their paths in the lab's project. */
+    SortedMap<String, Path> files() {
+        return files;
+    }
+
+    /** The reference and the tests, in the order of their paths. */
     List<Source> sources() {
         return sources;
     }
 
-    String pathOf(Path file) {
-        return PathOrder.nameIn(root, file);
+    /** The files of the teacher's starter, with its tests. None if there is no starter. */
+    List<Source> starter() {
+        return starter;
+    }
+
+    /** The starter's version of that file. */
+    Optional<Source> inStarter(Source source) {
+        return starter.stream()
+                .filter(one -> one.qualifiedName().equals(source.qualifiedName()))
+                .findFirst();
     }
 
     boolean isOfTests(Source source) {
-        return pathOf(source.file()).matches("(.*/)?tests?/.*")
-                || TEST_LIBRARY.matcher(source.text()).find()
-                        && source.words().stream()
-                                .anyMatch(
-                                        word -> word.matches(
-                                                "assert.+|fail|Arbitrary|Arguments|.*(Matcher|Extension|Callback|Rule|Watcher|Provider)"))
+        return source.path().matches("(.*/)?tests?/.*")
+                || source.usesTestLibrary() && source.words().stream().anyMatch(TEST_WORD.asMatchPredicate())
                 || hasTests(source);
     }
 
     /** Whether it declares tests, or may inherit some. */
     boolean hasTests(Source source) {
-        return declaresTests(source)
+        return source.declaresTests()
                 || source.name().contains("Test")
-                        && reachedFrom(List.of(source)).stream().anyMatch(ExerciseFolder::declaresTests);
+                        && !Collections.disjoint(source.words(), Set.of("extends", "implements"))
+                        && reachedFrom(List.of(source)).stream().anyMatch(Source::declaresTests);
     }
 
-    private static boolean declaresTests(Source source) {
-        return TEST_LIBRARY.matcher(source.text()).find()
-                && TEST_MARK.matcher(source.text()).find();
-    }
-
-    /** The types that one type names. */
+    /** The files whose types one file names. */
     List<Source> usedBy(Source source) {
-        boolean findsByName = sources.stream()
-                .anyMatch(one -> one.words().contains("forName") || one.words().contains("loadClass"));
-        return sources.stream()
-                .filter(other -> source.uses(other)
-                        || (findsByName || source.words().contains("MethodSource")) && source.quotes(other))
-                .toList();
+        return usedBy.computeIfAbsent(
+                source,
+                user -> sources.stream()
+                        .filter(other -> user.uses(other) || findsByName && user.quotes(other))
+                        .toList());
     }
 
-    /** Those types and all that they use, directly or not. */
+    /** Those files and all that they use, directly or not. */
     List<Source> reachedFrom(Collection<Source> start) {
-        Set<Source> reached = new HashSet<>();
-        Deque<Source> next = new ArrayDeque<>(start);
-        while (!next.isEmpty()) {
-            Source one = next.remove();
-            if (reached.add(one)) {
-                next.addAll(usedBy(one));
-            }
-        }
-        return sources.stream().filter(reached::contains).toList();
-    }
-
-    /** The files that those tests may read, by their names on the class path: all in a resource folder, and those that they name. */
-    SortedMap<String, Path> resources(Collection<Source> tests) {
-        SortedMap<String, Path> resources = new TreeMap<>();
-        files.forEach((path, file) -> {
-            String name = file.getFileName().toString();
-            if (name.endsWith(".java")) {
-                return;
-            }
-            if (RESOURCE_ROOT.matcher(path).find()) {
-                resources.put(RESOURCE_ROOT.matcher(path).replaceFirst(""), file);
-            }
-            if (tests.stream()
-                    .anyMatch(test -> test.text().contains("\"" + name + "\"")
-                            || test.text().contains("/" + name + "\""))) {
-                resources.putIfAbsent(name, file);
-            }
-        });
-        return resources;
-    }
-
-    /** The instructions, if it has any. */
-    Optional<String> readme() {
-        return Stream.of("README.md", ".docs/instructions.md")
-                .map(root::resolve)
-                .filter(Files::isRegularFile)
-                .findFirst()
-                .map(ExerciseFolder::read);
+        return sources.stream()
+                .filter(Reachable.from(start, this::usedBy)::contains)
+                .toList();
     }
 }

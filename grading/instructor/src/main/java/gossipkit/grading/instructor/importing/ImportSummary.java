@@ -1,101 +1,139 @@
 package gossipkit.grading.instructor.importing;
 
-import gossipkit.grading.instructor.importing.Exercise.Role;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.project.Role;
 import gossipkit.grading.report.text.Columns;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Tells the teacher what has become of each file and test. */
-record ImportSummary(LabFiles files, Exercise exercise, LabTrial.Result trial) {
+record ImportSummary(Draft draft, CheckCatalogue checks, LabTrial.Result trial, Set<String> unreadAnnotations) {
+    private static final int NAMES_SHOWN = 8;
 
-    String text(Path target) {
-        List<String> lines = new ArrayList<>(List.of(
-                "Wrote the lab " + files.lab() + " to " + target,
-                "",
-                tasks(),
-                roles(),
-                "Mutants:          " + trial.mutants().text()));
-        trial.leftOut().forEach((id, why) -> lines.add("Does not count:   " + id + ": " + why));
-        if (!trial.passedByStarter().isEmpty()) {
-            lines.add(String.format(
-                    Locale.ROOT,
-                    "The starter gets: %.1f points, for %s. The pass mark is %d",
-                    files.starterScore(),
-                    trial.passedByStarter().size() + " of " + trial.checks().size() + " checks, such as "
-                            + trial.passedByStarter().get(0),
-                    files.passMark()));
-        }
-        trial.missingInStarter().forEach(missing -> lines.add("On the starter:   " + missing));
-        if (trial.limitFactor() > 1) {
-            lines.add("Limits:           " + trial.limitFactor()
-                    + " times the usual steps and calls, since the reference needs many");
-        }
-        lines.addAll(List.of(
-                "",
-                "Read these in that folder before you hand them out:",
-                "  " + files.instructionsPath()
-                        + (exercise.folder().readme().isPresent()
-                                ? ", which begins with your instructions"
-                                : ", which does not describe the task yet"),
-                "  " + LabSources.folder("exercise", files.lab())));
-        return String.join("\n", lines);
+    String text() {
+        return files() + "\n" + points() + "\n" + notes();
     }
 
-    private String tasks() {
-        List<Task> tasks = files.tasks();
-        List<List<String>> rows = new ArrayList<>(List.of(List.of("task", "name", "test class", "checks", "points")));
-        tasks.forEach(task -> rows.add(List.of(
-                "" + (tasks.indexOf(task) + 1),
-                task.id(),
-                task.test().name(),
-                "" + task.count(trial.checks()),
-                "" + task.points(tasks))));
-        return new Columns(Set.of(3, 4)).text(rows);
+    double starterScore() {
+        return checks.checks().stream()
+                .filter(check -> trial.passedByStarter().contains(check.id()))
+                .mapToDouble(check -> Points.of(check, checks))
+                .sum();
     }
 
-    private String roles() {
-        ExerciseFolder folder = exercise.folder();
-        List<List<String>> rows = new ArrayList<>(List.of(List.of("file", "is", "learners get")));
-        for (Role role : Role.values()) {
-            exercise.with(role).forEach(source -> rows.add(row(source, role)));
+    static String note(String label, String text) {
+        return String.format(Locale.ROOT, "%-17s %s\n", label + ":", text);
+    }
+
+    static String number(double points) {
+        return String.format(Locale.ROOT, "%.1f", points);
+    }
+
+    private String files() {
+        Roles roles = draft.roles();
+        List<List<String>> rows = new ArrayList<>(List.of(List.of("file", "role", "learners get")));
+        for (Role role : List.of(Role.LEARNER, Role.GIVEN, Role.TESTS, Role.PRIVATE)) {
+            roles.with(role).forEach(source -> rows.add(List.of(source.path(), role.key(), handedOut(source, role))));
+            pathsWith(role)
+                    .filter(path -> !path.endsWith(".java"))
+                    .forEach(
+                            path -> rows.add(List.of(path, role.key(), role == Role.PRIVATE ? "nothing" : "the file")));
         }
-        folder.resources(exercise.with(Role.TEST)).values().stream()
-                .distinct()
-                .forEach(file -> rows.add(List.of(folder.pathOf(file), "a resource of the tests", "the file")));
-        List<Source> handedOut = LabSources.ofStarter(exercise);
-        exercise.starter()
-                .ifPresent(starter -> starter.sources()
-                        .forEach(source -> rows.add(List.of(
-                                nameOf(source, starter),
-                                "in your starter",
-                                handedOut.contains(source) ? "its source" : "nothing: left out"))));
+        List<String> callable = draft.yaml().imported().texts("libraries");
+        for (String jar : LabYaml.namesOf(roles.exercise().libraries().jars())) {
+            rows.add(List.of(
+                    jar, "library", callable.contains(jar) ? "the file, and may call it" : "the file, for tests only"));
+        }
         return new Columns(Set.of()).text(rows);
     }
 
-    private List<String> row(Source source, Role role) {
-        String file = nameOf(source, exercise.folder());
-        String starter =
-                exercise.inStarter(source).isPresent() ? "your starter, and its declarations" : "its declarations";
+    private Stream<String> pathsWith(Role role) {
+        SortedMap<String, Role> roles = draft.yaml().roles();
+        return roles.keySet().stream().filter(path -> roles.get(path) == role);
+    }
+
+    private String handedOut(Source source, Role role) {
+        Roles roles = draft.roles();
+        boolean isCut = roles.hidden().members().stream()
+                .anyMatch(member -> source.qualifiedNames().contains(member.replaceFirst("[#$].*", "")));
         return switch (role) {
-            case LEARNERS -> List.of(file, "the learner's", starter);
+            case LEARNER -> {
+                if (draft.hasStarterFor(source)) {
+                    yield "a starter";
+                }
+                yield roles.written().contains(source)
+                        ? "nothing, but must write it (if not: --given or --hidden)"
+                        : "nothing: only the reference uses it";
+            }
             case GIVEN ->
-                List.of(
-                        file,
-                        "given",
-                        exercise.hasLogic(source)
-                                ? "its source, WITH ITS LOGIC (to keep it: --class " + source.name() + ")"
-                                : "its source");
-            case TEST -> List.of(file, "a test", "its source");
-            case HELPER -> List.of(file, "a helper of the reference", "nothing");
-            case UNUSED -> List.of(file, "left out: not used", "nothing");
+                roles.exercise().hasLogic(source)
+                                && roles.exercise()
+                                        .folder()
+                                        .inStarter(source)
+                                        .filter(source::hasSameCode)
+                                        .isEmpty()
+                        ? "the file, WITH ITS LOGIC (to keep it: --class " + source.name() + ")"
+                        : "the file";
+            case TESTS -> isCut ? "the file without its hidden parts" : "the file";
+            default -> "nothing";
         };
     }
 
-    private static String nameOf(Source source, ExerciseFolder folder) {
-        return folder.pathOf(source.file())
-                + (source.file().endsWith(source.name() + ".java") ? "" : ": " + source.name());
+    private String points() {
+        List<List<String>> rows = new ArrayList<>(List.of(List.of("task and check", "points", "")));
+        for (Item item : checks.lab().items()) {
+            rows.add(List.of(item.task() + " " + item.id(), number(item.points()), ""));
+            checks.of(item)
+                    .forEach(check -> rows.add(List.of(
+                            "  " + check.id(), number(Points.of(check, checks)), check.hidden() ? "hidden" : "")));
+        }
+        return new Columns(Set.of(1)).text(rows);
+    }
+
+    private String notes() {
+        StringBuilder notes = new StringBuilder();
+        List<String> ofStarter = draft.roles().exercise().folder().starter().stream()
+                .map(Source::path)
+                .toList();
+        List<String> unused = Stream.concat(draft.withoutRole().stream(), pathsWith(Role.UNUSED))
+                .filter(path -> !ofStarter.contains(path))
+                .toList();
+        if (!unused.isEmpty()) {
+            notes.append(note(
+                    "Not handed out",
+                    unused.stream().limit(NAMES_SHOWN).collect(Collectors.joining(", "))
+                            + (unused.size() > NAMES_SHOWN ? " and " + (unused.size() - NAMES_SHOWN) + " more" : "")
+                            + ". --given FILE hands one out"));
+        }
+        if (draft.instructions().isEmpty()) {
+            notes.append(note("Instructions", "none recognised. --given FILE hands yours out"));
+        }
+        trial.leftOut().forEach((id, why) -> notes.append(note("Does not count", id + ": " + why)));
+        Task.of(draft.roles()).stream()
+                .flatMap(task -> task.classes().stream())
+                .filter(name -> checks.checks().stream()
+                        .noneMatch(check -> check.type().getName().equals(name)))
+                .forEach(name -> notes.append(
+                        note("In no task", name + " is not graded until a task in lab.yaml names it under class")));
+        unreadAnnotations.forEach(
+                one -> notes.append(note("Not read", one + " looks like points: set weights in lab.yaml if it is")));
+        notes.append(note("Starter", draft.starterOrigin()));
+        trial.missingInStarter().forEach(missing -> notes.append(note("On the starter", missing)));
+        notes.append(note(
+                "Points",
+                "the reference gets 100, the starter " + number(starterScore()) + ". The pass mark in lab.yaml is "
+                        + draft.yaml().card().texts("passMark").get(0)));
+        if (trial.limitFactor() > 1) {
+            notes.append(note(
+                    "Limits",
+                    trial.limitFactor() + " times the usual steps and calls, since the reference needs many"));
+        }
+        return notes + note("Mutants", trial.mutants().text());
     }
 }

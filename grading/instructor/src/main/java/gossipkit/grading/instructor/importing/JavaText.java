@@ -2,13 +2,16 @@ package gossipkit.grading.instructor.importing;
 
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.base.UsageError;
@@ -27,6 +30,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,14 +67,17 @@ record JavaText(String text, CompilationUnitTree unit, JavacTask task) {
      *
      * @throws UsageError with the first error
      */
-    static Map<Source, JavaText> analyze(Collection<Source> sources, JavaRelease release) throws IOException {
+    static Map<Source, JavaText> analyze(Collection<Source> sources, List<Path> libraries, JavaRelease release)
+            throws IOException {
         List<String> options = ThisJava.compilerOptions(release);
 
         options.addAll(List.of(
                 "-sourcepath",
                 "",
                 "-cp",
-                classPath().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator))));
+                Stream.concat(classPath().stream(), libraries.stream())
+                        .map(Path::toString)
+                        .collect(Collectors.joining(File.pathSeparator))));
         DiagnosticCollector<JavaFileObject> messages = new DiagnosticCollector<>();
         JavacTask task = newTask(
                 sources.stream().map(one -> file(one.file(), one.text())).toList(), options, messages);
@@ -98,9 +105,12 @@ record JavaText(String text, CompilationUnitTree unit, JavacTask task) {
         String place = error.getSource() == null
                 ? "the exercise"
                 : Path.of(error.getSource().toUri()) + ", line " + error.getLineNumber();
-        String remedy = error.getCode().equals("compiler.err.doesnt.exist")
-                ? "An exercise can use the JDK, and its tests JUnit 4 and 5, jqwik, AssertJ, Hamcrest and Truth. Do without other libraries, or add their sources."
-                : "Correct it. If it needs a newer Java than " + release.number() + ", set java in course.yaml.";
+        String code = error.getCode();
+        String remedy = "Correct it, or leave the file out with --exclude. It is compiled for Java " + release.number()
+                + ", which java in course.yaml can change.";
+        if (code.matches("compiler\\.err\\.(doesnt\\.exist|cant\\.access)")) {
+            remedy = "If that belongs to a library, name a jar of it for Java " + release.number() + " with --library.";
+        }
         return new UsageError(place + ": does not compile: "
                 + error.getMessage(Locale.ENGLISH).replaceAll("\\s+", " ") + "\n" + remedy);
     }
@@ -159,6 +169,19 @@ record JavaText(String text, CompilationUnitTree unit, JavacTask task) {
             }
         }.scan(new TreePath(unit), null);
         return nodes;
+    }
+
+    /** The tokens of the methods and fields with that name. */
+    Set<String> wordsOfMembers(String name) {
+        return JavaLexer.words(nodes().stream()
+                .filter(node -> node.getParentPath().getLeaf() instanceof ClassTree)
+                .map(TreePath::getLeaf)
+                .filter(member ->
+                        member instanceof MethodTree method && method.getName().contentEquals(name)
+                                || member instanceof VariableTree field
+                                        && field.getName().contentEquals(name))
+                .map(this::textOf)
+                .toList());
     }
 
     /** Whether the node stands in the text. javac adds others, such as a default constructor. */

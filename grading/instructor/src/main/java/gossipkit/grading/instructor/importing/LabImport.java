@@ -2,52 +2,55 @@ package gossipkit.grading.instructor.importing;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.base.NearestNames;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.compat.OldImport;
 import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.course.CourseLayout;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.project.ProjectBuild;
+import gossipkit.grading.core.project.ProjectFolder;
 import gossipkit.grading.core.project.ProjectSources;
-import gossipkit.grading.instructor.importing.Exercise.Role;
+import gossipkit.grading.core.project.Role;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javax.lang.model.SourceVersion;
 
-/** Makes a lab of an exercise. It tries the lab in a temporary course, and writes into the real one only at the end. */
+/** Makes a lab of an exercise, or updates one. It tries the lab in a temporary folder, and writes into the course only at the end. */
 public final class LabImport {
 
+    private final CourseFolder course;
     private final String lab;
     private final Path target;
+    private final JavaRelease release;
     private final Consumer<String> progress;
 
     /**
      * @param progress told what is being done
-     * @throws UsageError if no new lab can have that name
+     * @throws UsageError if no lab of a course can have that name
      */
     public LabImport(CourseFolder course, String lab, Consumer<String> progress) {
         if (!lab.matches("[a-z]+") || SourceVersion.isKeyword(lab)) {
             throw new UsageError(
                     "\"" + lab + "\" cannot be the name of a lab: use only the letters a to z, and no keyword of Java");
+        } else if (Labs.namesOfKit().contains(lab) || CourseLayout.SHARED.contains(lab)) {
+            throw new UsageError("the kit uses the name " + lab + " itself: choose another name");
         }
+        this.course = course;
         this.lab = lab;
         this.target = course.labs().resolve(lab);
+        this.release = Labs.java().of(lab);
         this.progress = progress;
-        if (Files.exists(target)) {
-            throw new UsageError(
-                    target + " exists already: choose another name, or remove that folder to import again");
-        } else if (Labs.has(lab)) {
-            throw new UsageError("the kit has a lab " + lab + " itself: choose another name");
-        }
     }
 
     /**
@@ -57,77 +60,146 @@ public final class LabImport {
      * @throws UsageError if it cannot be a lab; then nothing is written
      */
     public String from(Path folder, ImportOptions options) {
-        try (TemporaryFolder work = TemporaryFolder.create("import")) {
+        if (Files.exists(target)) {
+            throw new UsageError(target + " exists already: add --update, or choose another name");
+        }
+        return run(folder, options);
+    }
+
+    /**
+     * Imports a new version of the exercise, and keeps what the teacher has set.
+     *
+     * @param folder if empty, the lab's own copy, which the teacher has edited
+     * @throws UsageError if that fails; then the lab is as it was
+     */
+    public String update(Optional<Path> folder, ImportOptions options) {
+        if (!Files.exists(target)) {
+            throw new UsageError("there is no lab " + target + " to update: correct its name, or leave out --update");
+        } else if (folder.isEmpty() && !course.isProject(lab)) {
+            throw new UsageError(target + " has no copy of your project: name the folder of the exercise");
+        }
+        return run(folder.orElse(target.resolve("project")), options);
+    }
+
+    private String run(Path folder, ImportOptions options) {
+        TemporaryFolder work = TemporaryFolder.create("import");
+        Path trial = work.path().resolve(lab);
+        try (work) {
             progress.accept("compiling");
-            Exercise exercise = new Exercise(folder, options, Labs.java().of(lab));
-            List<Task> all = Task.of(exercise);
-            requireTasks(all, exercise);
-            LabTrial.Result trial = tried(new LabFiles(lab, exercise, all, LabTrial.Result.NONE), options, work.path());
-            List<Task> tasks =
-                    all.stream().filter(task -> task.count(trial.checks()) > 0).toList();
-            requireTasks(tasks, exercise);
-            if (trial.passedByStarter().equals(trial.checks())) {
-                throw exercise.mainClass()
-                        .refusal(
-                                "passes all tests as a starter, so learners would have nothing to do. Add a test, or name a starter that has less with --starter");
-            }
-            LabFiles files = new LabFiles(lab, exercise, tasks, trial);
-            install(files, options);
-            return new ImportSummary(files, exercise, trial).text(target);
+            EarlierLab earlier = new EarlierLab(course, lab, release);
+            Exercise exercise = new Exercise(new ExerciseFolder(folder, options, earlier), options, earlier, release);
+            Draft draft = new Draft(lab, exercise, options, earlier);
+            draft.writeTo(trial);
+            ImportSummary summary = complete(draft, trial, options, earlier);
+            String text = earlier.exists()
+                    ? "Updated the lab " + lab + " in " + target + "\n\n" + summary.text() + "\n"
+                            + new LabChanges(earlier, draft, summary.checks()).text(trial, backup())
+                    : "Wrote the lab " + lab + " to " + target + "\n\n" + summary.text();
+            install(trial);
+            return text;
         } catch (UsageError refused) {
+            String message = refused.getMessage()
+                    .replace(trial.resolve("project").toString(), folder.toString())
+                    .replace(trial.toString(), target.toString());
             throw new UsageError(
-                    refused.getMessage()
-                            + "\nNothing was written. grading/docs/IMPORTING.md says what an exercise may do.",
+                    message + "\nNothing was written. grading/docs/IMPORTING.md says what an exercise may do.",
                     refused);
         } catch (IOException e) {
             throw new UsageError("cannot import " + folder + " into " + target + ": " + FileErrors.reason(e), e);
         }
     }
 
-    private static void requireTasks(List<Task> tasks, Exercise exercise) {
-        if (tasks.isEmpty()) {
-            throw exercise.mainClass()
+    /** Runs the tests, and adds what follows from them: points, limits, the pass mark and mutants. */
+    private ImportSummary complete(Draft draft, Path folder, ImportOptions options, EarlierLab earlier)
+            throws IOException {
+        LabYaml yaml = draft.yaml();
+        ProjectSources sources = sourcesIn(folder);
+        Lab tried = ProjectBuild.lab(sources, release);
+        List<CheckInfo> checks = new ArrayList<>(
+                new CheckCatalogue(tried, CheckCatalogue.shownClasses(tried), CheckCatalogue.hiddenClasses(tried))
+                        .checks());
+        exclude(options.excluded(), checks, draft);
+        LabTrial.Result trial = LabTrial.run(tried, checks, sources.reference(), folder.resolve("starter"), progress);
+        checks.removeIf(check -> !trial.checks().contains(check.id()));
+        if (checks.isEmpty()) {
+            throw draft.roles()
+                    .mainClass()
                     .refusal("is used by no test that runs. Add one, or count disabled tests with --include-disabled");
         }
+        yaml.record(trial, tried);
+        GraderAnnotations annotations = new GraderAnnotations(
+                draft.roles().exercise().tree(draft.roles().mainClass()).task(), checks);
+        Points points = new Points(yaml.card(), checks, annotations.weights(check -> 1));
+        if (earlier.exists()) {
+            points.keep(draft.tasks(), earlier.checks());
+        } else {
+            points.share(draft.tasks());
+        }
+        Files.writeString(folder.resolve("lab.yaml"), yaml.card().text());
+        CheckCatalogue catalogue = CheckCatalogue.of(ProjectBuild.lab(sourcesIn(folder), release));
+        ImportSummary summary = new ImportSummary(draft, catalogue, trial, annotations.unread());
+        if (Math.round(summary.starterScore()) == Points.ALL) {
+            throw draft.roles()
+                    .mainClass()
+                    .refusal("gets all points as a starter, so learners would have nothing to do."
+                            + " Add a test, or name a starter that has less with --starter");
+        } else if (!earlier.exists()) {
+            yaml.card().put("passMark", Points.passMark(summary.starterScore()));
+            Files.writeString(folder.resolve("lab.yaml"), yaml.card().text());
+        }
+        progress.accept("grading the reference");
+        ReferenceGrade.requireAllPoints(catalogue, draft.roles().with(Role.LEARNER));
+        Path mutants = Files.createDirectories(folder.resolve("mutants"));
+        for (Map.Entry<String, String> diff : trial.mutants().diffs().entrySet()) {
+            if (!Files.exists(mutants.resolve(diff.getKey() + ".diff"))) {
+                Files.writeString(mutants.resolve(diff.getKey() + ".diff"), diff.getValue());
+            }
+        }
+        return summary;
     }
 
-    private LabTrial.Result tried(LabFiles files, ImportOptions options, Path work) throws IOException {
-        CourseFolder course = new CourseFolder(Files.createDirectory(work.resolve("course")));
-        Files.writeString(course.settings(), "");
-        Path folder = course.labs().resolve(lab);
-        write(files, options, folder);
-        Lab draft = ProjectBuild.lab(
-                (ProjectSources) OldImport.orCurrent(course, lab).orElseThrow(),
-                Labs.java().of(lab));
-        return LabTrial.run(new CheckCatalogue(draft, CheckCatalogue.shownClasses(draft), List.of()), folder, progress);
+    private ProjectSources sourcesIn(Path folder) {
+        return new ProjectFolder(folder)
+                .sources()
+                .withHiddenChecks(lab, CourseFolder.entries(course.checks().resolve(lab)));
     }
 
-    /** Writes the lab whole or not at all. A course ignores a folder whose name begins with a dot. */
-    private void install(LabFiles files, ImportOptions options) throws IOException {
-        Path labs = Files.createDirectories(target.getParent());
+    private static void exclude(List<String> names, List<CheckInfo> checks, Draft draft) {
+        List<String> ids = checks.stream().map(CheckInfo::id).toList();
+        for (String name : names) {
+            if (checks.removeIf(check -> check.id().equals(name))) {
+                draft.yaml().leaveOut(List.of(name));
+            } else if (!draft.roles().exercise().folder().has(name)
+                    && !draft.yaml().imported().texts("leftOut").contains(name)) {
+                throw new UsageError("--exclude " + name + " names no file, class or check"
+                        + NearestNames.orAll(name, ids, "the checks are"));
+            }
+        }
+    }
+
+    /** A course ignores a folder whose name begins with a dot. */
+    private Path backup() {
+        return course.labs().resolve("." + lab + "-before-update");
+    }
+
+    /** Writes the lab whole or not at all. */
+    private void install(Path tried) throws IOException {
+        Path labs = Files.createDirectories(course.labs());
         try (TemporaryFolder unfinished = new TemporaryFolder(Files.createTempDirectory(labs, "." + lab))) {
-            write(files, options, unfinished.path().resolve(lab));
-            Files.move(unfinished.path().resolve(lab), target);
+            Path whole = unfinished.path().resolve(lab);
+            CodeSources.write(CodeSources.contents(tried, path -> true), whole);
+            boolean replaces = Files.exists(target);
+            if (replaces) {
+                new TemporaryFolder(backup()).close();
+                Files.move(target, backup());
+            }
+            try {
+                Files.move(whole, target);
+            } finally {
+                if (replaces && !Files.exists(target)) {
+                    Files.move(backup(), target);
+                }
+            }
         }
-    }
-
-    private void write(LabFiles files, ImportOptions options, Path folder) throws IOException {
-        Exercise exercise = files.exercise();
-        SortedMap<String, String> texts = LabSources.of(lab, exercise, files.tasks(), options.includeDisabled());
-        texts.put(files.resourcePath("lab.yaml"), files.card());
-        texts.put(files.instructionsPath(), files.instructions());
-        files.trial()
-                .mutants()
-                .diffs()
-                .forEach((id, diff) ->
-                        texts.put("mutants/src/main/resources/gossipkit/mutants/" + lab + "/" + id + ".diff", diff));
-        Map<String, byte[]> contents = new TreeMap<>();
-        texts.forEach((path, text) -> contents.put(path, text.getBytes(StandardCharsets.UTF_8)));
-        for (Map.Entry<String, Path> file :
-                exercise.folder().resources(exercise.with(Role.TEST)).entrySet()) {
-            String path = files.resourcePath("resources/" + file.getKey());
-            contents.put(path, Files.readAllBytes(file.getValue()));
-        }
-        CodeSources.write(contents, folder);
     }
 }

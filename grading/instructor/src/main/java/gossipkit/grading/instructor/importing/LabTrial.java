@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.importing;
 
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.TextFile;
@@ -10,9 +11,11 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.sandbox.CheckSandbox;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.LinkedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.remote.testrunner.CallLimits;
@@ -27,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -67,50 +71,49 @@ public final class LabTrial {
             List<String> passedByStarter,
             SortedSet<String> missingInStarter,
             int limitFactor,
-            MutantSearch.Result mutants) {
-        /** For the lab that is yet to be tried. */
-        static final Result NONE = new Result(
-                List.of(),
-                new TreeMap<>(),
-                List.of(),
-                new TreeSet<>(),
-                1,
-                new MutantSearch.Result(new TreeMap<>(), 0, 0, 0));
-    }
+            MutantSearch.Result mutants) {}
 
     private LabTrial(Lab lab, TrialBench bench) {
         this.lab = lab;
         this.bench = bench;
     }
 
-    /**
-     * Tries the lab in that folder.
-     *
-     * @throws UsageError if the reference fails, or it or the starter does not compile
-     */
-    public static Result run(CheckCatalogue catalogue, Path folder, Consumer<String> progress) throws IOException {
-        try (CheckSandbox sandbox = new CheckSandbox(catalogue.lab());
+    /** Repeats the trial of a lab of the course. */
+    public static Result repeat(Lab lab, KitFolder kit) throws IOException {
+        SortedMap<String, String> reference = new TreeMap<>();
+        CodeSources.filesIn(kit.solution(lab)).forEach((path, file) -> reference.put(path, TextFile.read(file)));
+        return run(lab, CheckCatalogue.of(lab).checks(), reference, kit.exercise(lab), what -> {});
+    }
+
+    /** @throws UsageError if the reference fails one of the checks */
+    static Result run(
+            Lab lab,
+            List<CheckInfo> checks,
+            SortedMap<String, String> reference,
+            Path starter,
+            Consumer<String> progress) {
+        try (CheckSandbox sandbox = new CheckSandbox(lab);
                 LinkedSubject.Sandbox process = sandbox.open(new Budget())) {
-            return new LabTrial(catalogue.lab(), new TrialBench(new Subjects(), process))
-                    .run(catalogue.checks(), folder, progress);
+            return new LabTrial(lab, new TrialBench(new Subjects(), process))
+                    .run(checks, new SubjectSources("the reference", lab, reference), starter, progress);
         } catch (Ungradable why) {
             why.requireSubjectAtFault();
-            throw new UsageError(why.subject() + " cannot be graded: " + why.reason()
-                    + "\nCorrect that. It can use the JDK and the given classes, but no library and no test.");
+            throw new UsageError(why.subject() + " cannot be graded: " + why.reason());
         }
     }
 
-    private Result run(List<CheckInfo> all, Path folder, Consumer<String> progress) throws IOException, Ungradable {
-        SubjectSources reference = read("the reference", folder.resolve(LabSources.folder("solution", lab.id())));
+    private Result run(List<CheckInfo> all, SubjectSources reference, Path starter, Consumer<String> progress)
+            throws Ungradable {
         Pattern chance = Pattern.compile("(?i)random|shuffle|jqwik|Subject.*seed");
         int seeds = lab.project().tests(true).values().stream().anyMatch(chance.asPredicate())
                         || reference.files().values().stream().anyMatch(chance.asPredicate())
                 ? SEEDS
                 : 1;
         progress.accept("running the tests on the reference");
-        tryReference(bench.link(bench.subjects().compile(reference)), all, seeds);
-        tryStarter(bench.subjects()
-                .compile(read("the starter", folder.resolve(LabSources.folder("exercise", lab.id())))));
+        CompiledSubject compiled = bench.subjects().compile(reference);
+        tryReference(bench.link(compiled), all, seeds);
+        tryStarter(starter);
+        tryWithoutLearner(compiled);
         return new Result(
                 checks.keySet().stream().map(CheckInfo::id).toList(),
                 leftOut,
@@ -120,10 +123,9 @@ public final class LabTrial {
                 new MutantSearch(bench, reference, checks, seeds).run(progress));
     }
 
-    private SubjectSources read(String name, Path folder) throws IOException {
-        SortedMap<String, String> files = new TreeMap<>();
-        CodeSources.filesIn(folder).forEach((path, file) -> files.put(path, TextFile.read(file)));
-        return new SubjectSources(name, lab, files);
+    /** The sources that are graded if a learner hands in that folder. */
+    static SubjectSources handedIn(String name, Lab lab, Path folder) throws Ungradable {
+        return new Submission(name, Optional.empty(), name, new TreeMap<>(Map.of(name, folder))).read(lab);
     }
 
     private void tryReference(LinkedSubject reference, List<CheckInfo> all, int seeds) {
@@ -151,7 +153,7 @@ public final class LabTrial {
                                     .map(problem -> "\n  " + problem)
                                     .collect(Collectors.joining())
                             + (more > 0 ? "\n  and " + more + " more" : "")
-                            + "\nCorrect the reference or the test, or remove the test. Each test runs alone, and has no files but its resources.");
+                            + "\nCorrect the reference or the test, or leave the test out with --exclude. Each test runs alone.");
         }
     }
 
@@ -164,21 +166,51 @@ public final class LabTrial {
     }
 
     /** A test that passes on the starter may still inspect it. Only one that passes without any class is worthless. */
-    private void tryStarter(CompiledSubject compiled) {
-        LinkedSubject starter = bench.link(compiled);
-        LinkedSubject nothing = bench.link(compiled.with(new TreeMap<>()));
-        CallLimits limits = CallLimits.times(limitFactor());
+    private void tryWithoutLearner(CompiledSubject reference) {
+        SortedMap<String, byte[]> given = new TreeMap<>(reference.classes());
+        reference.writtenClasses().forEach(given::remove);
+        LinkedSubject nothing = bench.link(reference.with(given));
         for (CheckInfo check : List.copyOf(checks.keySet())) {
-            Ending ending = bench.run(starter, check, 1, limits).ending();
-            if (ending.kind() == Kind.NOT_COMPILED) {
-                missingInStarter.add(ending.message());
-            } else if (ending.kind() == Kind.PASSED
-                    && bench.run(nothing, check, 1, limits).ending().kind() == Kind.PASSED) {
+            if (passedByStarter.contains(check.id())
+                    && !mayTestAConstant(check)
+                    && bench.run(nothing, check, 1, CallLimits.times(limitFactor()))
+                                    .ending()
+                                    .kind()
+                            == Kind.PASSED) {
                 leftOut.put(check.id(), "it passes without the learner's classes");
                 checks.remove(check);
-            } else if (ending.kind() == Kind.PASSED) {
-                passedByStarter.add(check.id());
+                passedByStarter.remove(check.id());
             }
+        }
+    }
+
+    /** javac copies a constant into the test, which then runs without the class that it came from. */
+    private boolean mayTestAConstant(CheckInfo check) {
+        String file = check.method().getDeclaringClass().getNestHost().getName().replace('.', '/') + ".java";
+        Set<String> words = JavaText.parse(lab.project().tests(true).getOrDefault(file, ""))
+                .map(text -> Reachable.from(List.of(check.method().getName()), text::wordsOfMembers))
+                .orElse(Set.of());
+        return lab.project().declarations().values().stream()
+                .flatMap(bytes -> ClassFiles.parse(bytes).fields.stream())
+                .anyMatch(field -> field.value != null && words.contains(field.name));
+    }
+
+    private void tryStarter(Path folder) {
+        try {
+            LinkedSubject starter = bench.link(bench.subjects().compile(handedIn("the starter", lab, folder)));
+            for (CheckInfo check : checks.keySet()) {
+                Ending ending = bench.run(starter, check, 1, CallLimits.times(limitFactor()))
+                        .ending();
+                if (ending.kind() == Kind.NOT_COMPILED) {
+                    missingInStarter.add(ending.message());
+                } else if (ending.kind() == Kind.PASSED) {
+                    passedByStarter.add(check.id());
+                }
+            }
+        } catch (Ungradable why) {
+            why.requireSubjectAtFault();
+            missingInStarter.add("it cannot be graded yet: "
+                    + why.reason().lines().findFirst().orElse(""));
         }
     }
 

@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.importing;
 
 import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.BlockTree;
+import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.ExpressionStatementTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.LambdaExpressionTree;
@@ -17,18 +18,27 @@ import java.util.Set;
 
 /** Tells a class that computes something from one that only holds data. */
 final class Logic {
-    private static final Set<String> BOILERPLATE = Set.of("equals", "hashCode", "toString", "getMessage");
+    static final Set<String> BOILERPLATE = Set.of("equals", "hashCode", "toString", "getMessage");
 
     private Logic() {}
 
     /** Whether a class does more than store and return its fields. An interface is a contract, even with default methods. */
     static boolean isIn(JavaText source) {
-        return source.types().get(0).getKind() != Tree.Kind.INTERFACE
-                && source.nodes().stream().map(TreePath::getLeaf).anyMatch(node -> computes(node, isException(source)));
+        return source.types().stream()
+                .filter(type -> type.getKind() != Tree.Kind.INTERFACE)
+                .anyMatch(type -> source.nodes().stream()
+                        .map(TreePath::getLeaf)
+                        .filter(node ->
+                                source.start(node) >= source.start(type) && source.end(node) <= source.end(type))
+                        .anyMatch(node -> computes(node, isException(type))));
     }
 
     static boolean isException(JavaText source) {
-        return String.valueOf(source.types().get(0).getExtendsClause()).matches(".*(Exception|Error|Throwable)");
+        return source.types().stream().allMatch(Logic::isException);
+    }
+
+    private static boolean isException(ClassTree type) {
+        return String.valueOf(type.getExtendsClause()).matches(".*(Exception|Error|Throwable)");
     }
 
     private static boolean computes(Tree node, boolean inException) {

@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.importing;
 
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.ExpressionStatementTree;
+import com.sun.source.tree.ImportTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
@@ -9,9 +10,7 @@ import com.sun.source.tree.VariableTree;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,7 +23,7 @@ import javax.lang.model.type.ExecutableType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 
-/** The declarations of a class that others need, without its comments, its private members and the bodies of its methods. */
+/** The declarations of a file that others need, with their Javadoc, but without private members and the bodies of methods. */
 final class Skeleton {
     private static final int INDENT = 4;
 
@@ -32,7 +31,6 @@ final class Skeleton {
     private final Set<String> needed;
     private final Set<String> names = new HashSet<>();
     private ToIntFunction<String> taskOf = name -> 1;
-    private Predicate<String> keepsValue = name -> true;
 
     /** Prepares one skeleton. {@code needed} has the names that other classes use. */
     Skeleton(JavaText source, Set<String> needed) {
@@ -54,23 +52,38 @@ final class Skeleton {
         return file();
     }
 
-    /** The file that tests are compiled against. javac would copy a constant into them, so only those named stay constant. */
-    String stub(Set<String> constants) {
-        keepsValue = constants::contains;
-        return "// The tests are compiled against these declarations. In a run, the submission replaces them.\n"
-                + file();
-    }
-
     private String file() {
-        String type = type(source.types().get(0));
-        Set<String> words = Source.wordsIn(type);
+        String types = source.types().stream()
+                .filter(type -> source.types().size() == 1
+                        || type.getModifiers().getFlags().contains(Modifier.PUBLIC)
+                        || needed.contains(type.getSimpleName().toString()))
+                .map(type -> javadoc(type) + type(type) + "\n")
+                .collect(Collectors.joining("\n"));
+        Set<String> words = Source.wordsIn(types);
         String imports = source.unit().getImports().stream()
-                .filter(one -> Source.isNeeded(one, words)
-                        && !(one.isStatic() && source.textOf(one).contains("*")))
+                .filter(one -> isNeeded(one, words))
                 .map(one -> source.textOf(one) + "\n")
                 .collect(Collectors.joining());
-        return "package " + Objects.toString(source.unit().getPackageName(), "unnamed") + ";\n\n"
-                + (imports.isEmpty() ? "" : imports + "\n") + type + "\n";
+        return (source.unit().getPackage() == null
+                        ? ""
+                        : "package " + source.unit().getPackageName() + ";\n\n")
+                + (imports.isEmpty() ? "" : imports + "\n")
+                + types;
+    }
+
+    private static boolean isNeeded(ImportTree one, Set<String> words) {
+        String last = one.getQualifiedIdentifier().toString().replaceFirst(".*\\.", "");
+        return last.equals("*") ? !one.isStatic() : words.contains(last);
+    }
+
+    private String javadoc(Tree declaration) {
+        if (source.trees().getDocComment(source.trees().getPath(source.unit(), declaration)) == null) {
+            return "";
+        }
+        int start = source.text().lastIndexOf("/**", source.start(declaration));
+        return source.text()
+                        .substring(start, source.text().indexOf("*/", start))
+                        .replaceAll("\n[ \t]*", "\n ") + "*/\n";
     }
 
     private String type(ClassTree type) {
@@ -78,17 +91,17 @@ final class Skeleton {
         if (type.getKind() == Tree.Kind.ENUM) {
             members.add(source.symbolOf(type).getEnclosedElements().stream()
                     .filter(one -> one.getKind() == ElementKind.ENUM_CONSTANT)
-                    .map(Element::getSimpleName)
+                    .map(one -> javadoc(source.trees().getTree(one)) + one.getSimpleName())
                     .collect(Collectors.joining(",\n", "", ";")));
         }
         for (Tree member : type.getMembers()) {
             if (member instanceof MethodTree method && source.isWritten(method) && keeps(method, type)) {
-                members.add(method(method, type));
+                members.add(javadoc(method) + method(method, type));
             } else if (member instanceof VariableTree field && keeps(source.symbolOf(field))) {
-                members.add(field(field, type));
+                members.add(javadoc(field) + field(field, type));
             } else if (member instanceof ClassTree nested
                     && needed.contains(nested.getSimpleName().toString())) {
-                members.add(type(nested));
+                members.add(javadoc(nested) + type(nested));
             }
         }
         return header(type) + "{\n"
@@ -201,7 +214,7 @@ final class Skeleton {
                                 .sorted()
                                 .map(word -> word + " ")
                                 .collect(Collectors.joining()) + field.getType() + " " + name;
-        if (symbol.getConstantValue() != null && (keepsValue.test(name) || owner.getKind() == Tree.Kind.INTERFACE)) {
+        if (symbol.getConstantValue() != null) {
             return declaration + " = " + source.task().getElements().getConstantExpression(symbol.getConstantValue())
                     + ";";
         }

@@ -1,62 +1,80 @@
 package gossipkit.grading.instructor.importing;
 
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
-import gossipkit.grading.instructor.importing.Exercise.Role;
-import java.util.Collection;
+import gossipkit.grading.core.project.Role;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import javax.lang.model.element.Modifier;
+import java.util.stream.Stream;
 
 /**
- * A test class, which becomes an item.
+ * Test classes that earn points together. A new lab has a task for each.
  *
- * @param id of the item
- * @param words the names in it, and in the other classes of the tests that it uses
+ * @param classes their full names
+ * @param words the names in them, and in the other classes of the tests that they use
  */
-record Task(String id, Source test, Set<String> words) {
-    static final int POINTS = 100;
+record Task(String id, List<String> classes, Set<String> words) {
 
-    /** The tasks that need little of the learner's classes come first. */
-    static List<Task> of(Exercise exercise) {
-        List<Source> classes = exercise.with(Role.TEST).stream()
-                .filter(test -> isConcrete(exercise.tree(test)))
-                .filter(exercise.folder()::hasTests)
-                .toList();
-        Set<String> declared = exercise.with(Role.LEARNERS).stream()
-                .flatMap(one -> exercise.skeleton(one).names().stream())
+    /** One task for each test class. Those that need little of the learner's classes come first. */
+    static List<Task> of(Roles roles) {
+        Map<String, Source> classes = new TreeMap<>();
+        for (Source test : roles.with(Role.TESTS, Role.PRIVATE)) {
+            roles.exercise()
+                    .types(test)
+                    .filter(HiddenTests::runsTests)
+                    .forEach(type -> classes.put(type.toString(), test));
+        }
+        Set<String> declared = roles.written().stream()
+                .flatMap(one -> roles.skeleton(one).names().stream())
                 .collect(Collectors.toSet());
-        return classes.stream()
-                .map(test -> new Task(idOf(test, classes), test, wordsOf(test, exercise)))
+        return classes.keySet().stream()
+                .map(name -> new Task(idOf(name, classes.keySet()), List.of(name), wordsOf(classes.get(name), roles)))
                 .sorted(Comparator.comparingLong((Task task) ->
                                 declared.stream().filter(task.words()::contains).count())
                         .thenComparing(Task::id))
                 .toList();
     }
 
-    private static boolean isConcrete(JavaText test) {
-        return !test.symbolOf(test.types().get(0)).getModifiers().contains(Modifier.ABSTRACT);
+    /** A task of the lab that is being updated, with those of its classes that are still there. */
+    static Task kept(String id, List<Task> found, EarlierLab earlier) {
+        List<Task> parts = earlier.classesOf(id).stream()
+                .flatMap(name -> found.stream()
+                        .filter(one -> ClassFiles.simpleName(one.classes.get(0)).equals(ClassFiles.simpleName(name)))
+                        .max(Comparator.comparing(one -> one.classes.contains(name)))
+                        .stream())
+                .toList();
+        return new Task(
+                id,
+                parts.stream().flatMap(one -> one.classes.stream()).toList(),
+                parts.stream().flatMap(one -> one.words.stream()).collect(Collectors.toSet()));
     }
 
-    private static Set<String> wordsOf(Source test, Exercise exercise) {
-        return exercise.folder().reachedFrom(List.of(test)).stream()
-                .filter(exercise.with(Role.TEST)::contains)
+    private static Set<String> wordsOf(Source test, Roles roles) {
+        return roles.exercise().folder().reachedFrom(List.of(test)).stream()
+                .filter(roles.with(Role.TESTS, Role.PRIVATE)::contains)
                 .flatMap(one -> one.words().stream())
                 .collect(Collectors.toSet());
     }
 
-    /** {@code deposit} for {@code DepositTest}, unless that is taken. */
-    private static String idOf(Source test, List<Source> all) {
-        String id = shortId(test);
-        boolean taken = id.equals(Item.GUARANTEES.id())
-                || all.stream().filter(other -> shortId(other).equals(id)).count() > 1;
-        return taken ? snake(test.name()) : id;
+    /** {@code deposit} for {@code bank.DepositTest}, or as much more of the name as tells it from the others. */
+    private static String idOf(String test, Set<String> all) {
+        return Stream.<UnaryOperator<String>>of(Task::shortId, name -> snake(ClassFiles.simpleName(name)))
+                .filter(form ->
+                        all.stream().map(form).filter(form.apply(test)::equals).count() == 1)
+                .map(form -> form.apply(test))
+                .filter(id -> !id.equals(Item.GUARANTEES.id()))
+                .findFirst()
+                .orElse(snake(test.replace('.', '_')));
     }
 
-    private static String shortId(Source test) {
-        return snake(test.name()
+    private static String shortId(String test) {
+        return snake(ClassFiles.simpleName(test)
                 .replaceFirst(
                         "^Tests?_?(?=\\p{Lu})|(?<=[^_])_?(Tests?|TestCase|Properties|Property|Spec|Checks)$", ""));
     }
@@ -65,13 +83,16 @@ record Task(String id, Source test, Set<String> words) {
         return CheckInfo.kebab(name).replaceAll("^-+|-+$", "").replaceAll("-+", "_");
     }
 
-    /** Its equal share of 100 points. The first tasks get what is left over. */
-    int points(List<Task> all) {
-        return POINTS / all.size() + (all.indexOf(this) < POINTS % all.size() ? 1 : 0);
+    /** Adds it to the tasks of a card. If it is there, its points stay. */
+    void addTo(CardEditor items, int points) {
+        CardEditor item = items.in(id);
+        item.put("class", classes.size() == 1 ? classes.get(0) : classes);
+        item.putIfAbsent("category", "Core");
+        item.putIfAbsent("points", points);
     }
 
-    /** How many of the checks with those ids are its own. */
-    long count(Collection<String> checks) {
-        return checks.stream().filter(check -> check.startsWith(id + ".")).count();
+    /** Those of the checks that are its own. */
+    List<CheckInfo> among(List<CheckInfo> checks) {
+        return checks.stream().filter(check -> check.item().id().equals(id)).toList();
     }
 }

@@ -8,9 +8,7 @@ import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.LinkedSubject;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
-import java.net.URLClassLoader;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -82,7 +80,7 @@ class ImportedLabTest {
         """;
 
     private static SampleExercise exercise;
-    private static URLClassLoader classes;
+
     private static CheckSandbox sandbox;
     private static LinkedSubject.Sandbox process;
 
@@ -95,22 +93,20 @@ class ImportedLabTest {
                 .with("in/src/test/java/shop/JarTest.java", JUPITER)
                 .with("in/src/test/java/shop/OldTest.java", VINTAGE)
                 .with("in/src/test/resources/in.txt", "hello");
-        assertThat(exercise.importWith(new ImportOptions(List.of(), List.of(), Optional.empty(), true)))
-                .containsPattern("Jar.java +the learner's")
+        assertThat(exercise.importWith(exercise.options("--include-disabled")))
+                .containsPattern("Jar.java +learner")
                 .containsPattern("Coin.java +given")
-                .containsPattern("Draft.java +left out")
+                .containsPattern("Not handed out: .*Draft.java")
                 .doesNotContain("Does not count");
-        classes = exercise.with("course/checks/own/JarTest.java", HIDDEN)
-                .load(List.of("JarTest", "OldTest"), List.of("hidden.JarTest"));
+        exercise.with("course/checks/own/JarTest.java", HIDDEN).load();
         sandbox = new CheckSandbox(exercise.lab());
         process = sandbox.open(new Budget());
     }
 
     @AfterAll
-    static void close() throws IOException {
+    static void close() {
         process.close();
         sandbox.close();
-        classes.close();
     }
 
     private static String failuresWith(String part, String replacement) throws Ungradable {
@@ -141,7 +137,7 @@ class ImportedLabTest {
         private int    | public int         | jar.hides FAILED
         coins += count | coins += count % 9 | jar.secret FAILED coins are lost
         coins += count | coins += 1         | (at OldTest.java:9, in the case adds[1])
-        labels()       | names()            | jar.labels CRASHED a declaration that the test needs is missing
+        labels()       | names()            | jar.labels FAILED Jar has no method labels()
         "tips"         | "" + 1 / coins     | labels(...) threw ArithmeticException: / by zero (Jar.java:6) (at JarTest.java:3)
         new Refused()  | new UnsupportedOperationException("TODO 1: add") | jar.refuses CRASHED
         throw new Refused(); | while (true) {} | jar.refuses TIMED_OUT

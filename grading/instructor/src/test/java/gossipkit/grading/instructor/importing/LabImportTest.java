@@ -10,6 +10,8 @@ import gossipkit.grading.cli.ErrorLine;
 import gossipkit.grading.core.base.ClassArchives;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.project.ProjectFolder;
+import gossipkit.grading.core.project.Role;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -18,8 +20,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,26 +37,26 @@ class LabImportTest {
 
     @Test
     void theStarterHasWhatOthersNeedAndNothingElseOfTheReference() throws IOException {
-        Map<String, String> starter = pile(
-                        """
-        /** secret */ static final int SIZE = 1 + 1; private int secret; int secretToo() { return 1; }
+        Path starter = pile("""
+        /** How many fit. */ static final int SIZE = 1 + 1; /** secret */ private int secret; int secretToo() { return 1; }
         enum Kind { A(7) { int rank() { return 1; } }; Kind(int secret) {} abstract int rank(); }
         record Pair(int a) { Pair() { this(42); } }
         static class Empty extends Exception { Empty() { super("secret"); } }
         int rank() { enum Local { X } return switch (SIZE) { default: yield Secret.of(); }; }
         """, "Object[] used = {Pile.SIZE, Pile.Kind.A.rank(), new Pile.Pair(), new Pile.Empty()};")
                 .with("in/Secret.java", "class Secret { static int of() { return 1; } }")
-                .starter(SampleExercise.DEFAULTS);
+                .draft("")
+                .resolve("starter/Pile.java");
 
-        assertThat(starter).containsOnlyKeys("Pile.java", "Stack.java");
-        assertThat(starter.get("Pile.java"))
-                .contains("SIZE = 2;", "enum Kind", "record Pair(int a)", "TODO 1: top")
+        assertThat(starter.resolveSibling("Secret.java")).doesNotExist();
+        assertThat(starter)
+                .content()
+                .contains("/** How many fit. */", "SIZE = 2;", "enum Kind", "record Pair(int a)", "TODO 1: top")
                 .doesNotContainIgnoringCase("secret")
                 .doesNotContain("42");
-        List<Source> sources = starter.entrySet().stream()
-                .flatMap(file -> Source.in(folder.resolve(file.getKey()), file.getValue()).stream())
-                .toList();
-        assertThat(JavaText.analyze(sources, JavaRelease.DEFAULT)).hasSize(2);
+        List<Source> sources =
+                List.of(Source.read("Pile.java", starter), Source.read("Stack.java", folder.resolve("in/Stack.java")));
+        assertThat(JavaText.analyze(sources, List.of(), JavaRelease.DEFAULT)).hasSize(2);
     }
 
     @Test
@@ -64,10 +64,8 @@ class LabImportTest {
         SampleExercise exercise = pile("", "Twice.of(new Pile());")
                 .with("in/Twice.java", "class Twice { static int of(Pile pile) { return 2 * pile.top(); } }");
 
-        assertThat(exercise.starter(SampleExercise.DEFAULTS).get("Twice.java")).doesNotContain("2 *");
-        assertThat(exercise.starter(new ImportOptions(List.of(), List.of("Twice"), Optional.empty(), false))
-                        .get("Twice.java"))
-                .contains("2 *");
+        assertThat(exercise.draft("").resolve("starter/Twice.java")).content().doesNotContain("2 *");
+        assertThat(new ProjectFolder(exercise.draft("--given Twice")).roles()).containsEntry("Twice.java", Role.GIVEN);
     }
 
     @Test
@@ -75,10 +73,8 @@ class LabImportTest {
         String own = "import java.util.List;\n/** Begin here. */\nclass Pile {}\n// And end here.\n";
         SampleExercise exercise = pile("", "").with("in/start/Pile.java", own);
 
-        assertThat(exercise.starter(
-                                new ImportOptions(List.of(), List.of(), Optional.of(folder.resolve("in/start")), false))
-                        .get("Pile.java"))
-                .endsWith(own);
+        assertThat(exercise.draft("--starter in/start").resolve("starter/Pile.java"))
+                .hasContent(own);
     }
 
     @Test
@@ -91,7 +87,7 @@ class LabImportTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         int broken = ;          | ''                     | Pile.java, line 1: does not compile
-        ''                      | org.mockito.Mockito m; | Do without other libraries
+        ''                      | org.mockito.Mockito m; | with --library
         ''                      | assert false : "no";   | the reference fails pile.works: no (at PileTest.java:1)
         Object t = new Thread(); | ''                    | Pile.java:1: uses java.lang.Thread
         """)

@@ -17,19 +17,20 @@ import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.fixtures.Schemas;
 import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** An exercise of a few lines, and the lab that it becomes, graded in this JVM's own grader. */
 final class SampleExercise {
-    static final ImportOptions DEFAULTS = new ImportOptions(List.of(), List.of(), Optional.empty(), false);
+    static final ImportOptions DEFAULTS = new SampleExercise(Path.of("")).options("");
     private static final String IMPORTS = "import java.util.*; ";
 
     private final Path folder;
@@ -46,6 +47,27 @@ final class SampleExercise {
         return this;
     }
 
+    /** The options of a command line such as {@code --given Twice --starter in/start}. */
+    ImportOptions options(String line) {
+        Function<String, List<String>> values = option -> Pattern.compile("--" + option + " (\\S+)")
+                .matcher(line)
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+        Function<String, Stream<Path>> paths =
+                option -> values.apply(option).stream().map(folder::resolve);
+        return new ImportOptions(
+                values.apply("class"),
+                values.apply("given"),
+                values.apply("hidden"),
+                values.apply("visible"),
+                values.apply("exclude"),
+                paths.apply("starter").findFirst(),
+                paths.apply("solution").findFirst(),
+                paths.apply("library").toList(),
+                line.contains("--include-disabled"));
+    }
+
     String importWith(ImportOptions options) {
         return new LabImport(course(), "own", what -> {}).from(folder.resolve("in"), options);
     }
@@ -54,22 +76,23 @@ final class SampleExercise {
         return new CourseFolder(folder.resolve("course"));
     }
 
-    /** The sources that learners get, by file name. This runs no test. */
-    Map<String, String> starter(ImportOptions options) throws IOException {
-        Exercise exercise = new Exercise(folder.resolve("in"), options, JavaRelease.DEFAULT);
-        String prefix = LabSources.folder("exercise", "own");
-        return LabSources.of("own", exercise, Task.of(exercise), false).entrySet().stream()
-                .filter(file -> file.getKey().startsWith(prefix))
-                .collect(Collectors.toMap(file -> file.getKey().substring(prefix.length()), Map.Entry::getValue));
+    /** Writes the lab that the import proposes, and returns its folder. This runs no test. */
+    Path draft(String line) throws IOException {
+        ImportOptions options = options(line);
+        EarlierLab earlier = new EarlierLab(course(), "own", JavaRelease.DEFAULT);
+        Exercise exercise = new Exercise(
+                new ExerciseFolder(folder.resolve("in"), options, earlier), options, earlier, JavaRelease.DEFAULT);
+        Path lab = Files.createTempDirectory(folder, "draft");
+        new Draft("own", exercise, options, earlier).writeTo(lab);
+        return lab;
     }
 
-    /** Compiles the imported lab. The loader is the caller's to close. */
-    URLClassLoader load(List<String> shown, List<String> hidden) throws IOException {
+    /** Compiles the imported lab. */
+    void load() throws IOException {
         with("course/course.yaml", "");
         Schemas.assertValid(course().card("own"));
         checks = CheckCatalogue.of(ProjectBuild.lab(
                 (ProjectSources) OldImport.orCurrent(course(), "own").orElseThrow(), JavaRelease.DEFAULT));
-        return new URLClassLoader(new URL[0]);
     }
 
     Lab lab() {

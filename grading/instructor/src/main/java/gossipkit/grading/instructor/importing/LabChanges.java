@@ -1,0 +1,70 @@
+package gossipkit.grading.instructor.importing;
+
+import static gossipkit.grading.instructor.importing.ImportSummary.note;
+
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SortedMap;
+
+/** Tells the teacher what an update changes. */
+record LabChanges(EarlierLab earlier, Draft draft, CheckCatalogue checks) {
+
+    /**
+     * @param updated the folder of the updated lab
+     * @param backup where the earlier one is kept
+     */
+    String text(Path updated, Path backup) throws IOException {
+        List<String> lines = new ArrayList<>();
+        if (earlier.isOld()) {
+            lines.add(note(
+                    "New layout", "the lab now holds your project. Its starter and instructions come from there too"));
+        } else {
+            for (String folder : List.of("project/", "starter/", "lib/")) {
+                addFiles(folder, CodeSources.contents(updated, path -> path.startsWith(folder)), lines);
+            }
+        }
+        addChecks(lines);
+        draft.roles()
+                .marks()
+                .overruled()
+                .forEach(test -> lines.add(
+                        note("Still visible", test + " looks hidden, but was visible so far. --hidden hides it")));
+        lines.add(note("Earlier version", backup.toString()));
+        return String.join("", lines);
+    }
+
+    private void addFiles(String folder, SortedMap<String, byte[]> now, List<String> lines) throws IOException {
+        SortedMap<String, byte[]> before = earlier.files(folder);
+        now.forEach((path, content) -> {
+            byte[] old = before.remove(path.substring(folder.length()));
+            if (!Arrays.equals(old, content)) {
+                lines.add(note(old == null ? "New file" : "Changed file", path));
+            }
+        });
+        before.keySet().forEach(path -> lines.add(note("Removed file", folder + path)));
+    }
+
+    private void addChecks(List<String> lines) {
+        for (CheckInfo check : checks.checks()) {
+            double points = Points.of(check, checks);
+            if (!earlier.checks().contains(check.id())) {
+                lines.add(note(
+                        "New check",
+                        check.id()
+                                + (points == 0
+                                        ? " earns nothing until you give it a weight in lab.yaml"
+                                        : " earns " + ImportSummary.number(points) + " points")));
+            }
+        }
+        earlier.checks().stream()
+                .filter(id -> checks.check(id).isEmpty())
+                .forEach(
+                        id -> lines.add(note("Removed check", id + ". The other checks of its task share its points")));
+    }
+}

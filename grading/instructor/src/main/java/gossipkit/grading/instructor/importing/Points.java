@@ -1,0 +1,98 @@
+package gossipkit.grading.instructor.importing;
+
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import java.math.BigDecimal;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Shares the points of a lab among its tasks and checks. An update moves none between tasks, and gives none to a new test. */
+final class Points {
+    static final int ALL = 100;
+
+    private final CardEditor items;
+    private final List<CheckInfo> checks;
+    private final Map<String, BigDecimal> stated;
+
+    /**
+     * @param checks those that count
+     * @param stated the points in their annotations, by id; empty if none has any
+     */
+    Points(CardEditor card, List<CheckInfo> checks, Map<String, BigDecimal> stated) {
+        this.stated = stated.values().stream().anyMatch(points -> points.signum() > 0) ? stated : Map.of();
+        this.items = card.in("exercise").in("items");
+        this.checks = checks;
+    }
+
+    /** Writes the tasks of a new lab. Points are whole numbers, so each next one goes to the task that lacks most. */
+    void share(List<Task> all) {
+        Map<Task, Integer> points = new LinkedHashMap<>();
+        all.stream().filter(task -> worth(task) > 0).forEach(task -> points.put(task, 1));
+        double total = all.stream().mapToDouble(this::worth).sum();
+        for (int given = points.size(); given < ALL; given++) {
+            Task next = Collections.max(
+                    points.keySet(), Comparator.comparing(task -> worth(task) * ALL / total - points.get(task)));
+            points.merge(next, 1, Integer::sum);
+        }
+        points.forEach((task, share) -> {
+            task.addTo(items, share);
+            task.among(checks)
+                    .forEach(check -> items.in(task.id()).in("weights").put(nameOf(check), weightOf(check)));
+        });
+    }
+
+    private double worth(Task task) {
+        double sum = task.among(checks).stream()
+                .mapToDouble(check -> weightOf(check).doubleValue())
+                .sum();
+        return stated.isEmpty() ? Math.signum(sum) : sum;
+    }
+
+    /** YAML would mark a whole number of type BigDecimal as a fraction. */
+    private Number weightOf(CheckInfo check) {
+        BigDecimal weight = stated.getOrDefault(check.id(), BigDecimal.ONE);
+        return weight.scale() > 0 ? weight : weight.toBigInteger();
+    }
+
+    /**
+     * Brings the tasks of a card up to date.
+     *
+     * @throws UsageError if one has no test left
+     */
+    void keep(List<Task> tasks, Set<String> known) {
+        for (Task task : tasks) {
+            List<CheckInfo> own = task.among(checks);
+            if (own.isEmpty()) {
+                throw new UsageError("the task " + task.id() + " would have no test. In lab.yaml, correct its class, or"
+                        + " remove it and give its points to other tasks.");
+            }
+            task.addTo(items, 1);
+            CardEditor weights = items.in(task.id()).in("weights");
+            List<String> names = own.stream().map(Points::nameOf).toList();
+            weights.keys().stream().filter(name -> !names.contains(name)).forEach(weights::remove);
+            boolean isAllNew = own.stream().map(CheckInfo::id).noneMatch(known::contains);
+            own.forEach(check -> weights.putIfAbsent(
+                    nameOf(check), isAllNew ? weightOf(check) : known.contains(check.id()) ? 1 : 0));
+        }
+    }
+
+    private static String nameOf(CheckInfo check) {
+        return check.id().substring(check.item().id().length() + 1);
+    }
+
+    /** Half of the points, unless the starter gets these: then half of the rest too. */
+    static int passMark(double ofStarter) {
+        int half = ALL / 2;
+        return Math.round(ofStarter) < half ? half : half + (int) Math.ceil(ofStarter / 2);
+    }
+
+    /** The points that a check is worth. */
+    static double of(CheckInfo check, CheckCatalogue all) {
+        return (double) check.item().points() / all.of(check.item()).size();
+    }
+}
