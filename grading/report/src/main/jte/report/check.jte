@@ -9,7 +9,7 @@
 
 @template.piece.fold(id = check.id(), open = open, summary = @`
 <span class="check">
-<span class="row"><strong>${check.inWords()}</strong>
+<span class="row"><strong>${check.inWords()}</strong>${FailureText.worth(check)}
 @template.piece.badge(text = FailureText.word(check), tone = Tone.BAD)
 @if(check.essential())
 @template.piece.badge(text = "essential", tone = Tone.WARN)

@@ -65,7 +65,8 @@ final class Reports {
                 Optional.empty(),
                 true,
                 false,
-                Suspects.NONE);
+                Suspects.NONE,
+                Optional.empty());
     }
 
     static GradeReport notCompiled(String reason) {

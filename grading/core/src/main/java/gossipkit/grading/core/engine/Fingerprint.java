@@ -34,7 +34,7 @@ public final class Fingerprint {
             + "|/classicMistakes/[^/=]+/name=");
     /** The values of a card that a batch applies anew to the results that it has kept. */
     static final Pattern MARKING =
-            Pattern.compile("/(title|place|hours|passMark|needs)\\b|/(exercise|bonus)/items/[^/=]+/points=");
+            Pattern.compile("/(title|place|hours|passMark|needs)\\b|/(exercise|bonus)/items/[^/=]+/(points=|weights/)");
 
     private static SortedMap<String, String> hashes;
 

@@ -63,7 +63,7 @@ public final class ImportedRun {
             subject.reachedForbidden(answer.ending().message());
         }
         boolean explains = shrinkTries > 0 && ClassRun.isShared(check);
-        return diagnosis(answer.ending())
+        return RowCredit.addTo(diagnosis(answer.ending()), check, answer.rows())
                 .map(found -> explains && passesAlone(run, answer, found) ? found.withNote(PASSES_ALONE) : found);
     }
 

@@ -4,24 +4,30 @@ import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.lab.Rule;
+import gossipkit.grading.core.lab.Weights;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Points;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 
 /**
  * The marking table. Without its essential check an item is worth nothing. With it, it is worth a quarter of its
- * points, and each of its rules that no failed check blames earns an equal share of the rest. Full points are for items
- * of which every check passes, and only for these. A check that names no rule counts as a rule of its own. An item
- * without an essential check, as in an imported lab, has no such quarter.
+ * points, and each of its rules that no failed check blames earns an equal share of the rest. Full points are only for
+ * items that lose no share. A check that names no rule counts as a rule of its own, with its {@link Weights weight}. An
+ * item without an essential check, as in an imported lab, has no such quarter.
  */
 public final class Rubric {
 
-    private static final int QUARTERS = 4;
+    private static final double QUARTER = 0.25;
+
+    /** Lets an exact half round up although doubles compute it. */
+    private static final double ROUNDING_SLACK = 1e-9;
 
     private Rubric() {}
 
@@ -33,7 +39,7 @@ public final class Rubric {
     public static List<ItemReport> items(Lab lab, List<CheckResult> results, Optional<Item> item) {
         return item.equals(Optional.of(Item.GUARANTEES))
                 ? List.of()
-                : items(results, item.map(List::of).orElseGet(lab.exercise()::items));
+                : items(lab, results, item.map(List::of).orElseGet(lab.exercise()::items));
     }
 
     /**
@@ -41,7 +47,7 @@ public final class Rubric {
      * @return a report for each item of the bonus
      */
     public static List<ItemReport> bonus(Lab lab, List<CheckResult> results) {
-        return items(results, lab.bonusItems());
+        return items(lab, results, lab.bonusItems());
     }
 
     /**
@@ -56,7 +62,7 @@ public final class Rubric {
     private static List<ItemReport> scoredAnew(Lab lab, List<ItemReport> items) {
         return items.stream()
                 .filter(item -> !lab.terms().drops(item.item().id()))
-                .map(item -> item(lab.item(item.item().id()).orElse(item.item()), toldBy(lab, item.checks())))
+                .map(item -> item(lab, lab.item(item.item().id()).orElse(item.item()), toldBy(lab, item.checks())))
                 .toList();
     }
 
@@ -74,8 +80,10 @@ public final class Rubric {
                 .toList();
     }
 
-    private static List<ItemReport> items(List<CheckResult> results, List<Item> items) {
-        return items.stream().map(item -> item(item, ofItem(results, item))).toList();
+    private static List<ItemReport> items(Lab lab, List<CheckResult> results, List<Item> items) {
+        return items.stream()
+                .map(item -> item(lab, item, ofItem(results, item)))
+                .toList();
     }
 
     private static List<CheckReport> ofItem(List<CheckResult> results, Item item) {
@@ -85,28 +93,55 @@ public final class Rubric {
                 .toList();
     }
 
-    private static ItemReport item(Item item, List<CheckReport> checks) {
-        return new ItemReport(item, points(Points.of(item.points()), checks), checks);
+    private static ItemReport item(Lab lab, Item item, List<CheckReport> checks) {
+        Weights weights = lab.weights();
+        ToDoubleFunction<CheckReport> weight =
+                check -> check.rules().isEmpty() ? weights.of(check.id()).doubleValue() : 0;
+        double shares = count(checks, CheckReport::rules)
+                + checks.stream().mapToDouble(weight).sum();
+        double lost = count(checks, CheckReport::broken)
+                + checks.stream()
+                        .mapToDouble(check -> weight.applyAsDouble(check) * lostPart(check, weights))
+                        .sum();
+        double shared = item.points() * (checks.stream().anyMatch(CheckReport::essential) ? 1 - QUARTER : 1);
+
+        Points points = Points.of(item.points());
+        boolean allOrNothing = shares == 0;
+        if (checks.isEmpty()
+                || checks.stream().anyMatch(check -> !check.passed() && (check.essential() || allOrNothing))) {
+            points = Points.ZERO;
+        } else if (lost > 0 && item.points() > 0) {
+            points = new Points(
+                    Math.min(rounded(item.points() - shared * lost / shares).tenths(), points.tenths() - 1));
+        }
+
+        boolean isWeighted = checks.stream()
+                        .map(check -> weights.of(check.id()).doubleValue())
+                        .distinct()
+                        .count()
+                > 1;
+        return new ItemReport(
+                item,
+                points,
+                checks.stream()
+                        .map(check -> check.withWorth(
+                                isWeighted && check.rules().isEmpty() && !check.essential()
+                                        ? Optional.of(rounded(shared * weight.applyAsDouble(check) / shares))
+                                        : Optional.empty()))
+                        .toList());
     }
 
-    private static Points points(Points full, List<CheckReport> checks) {
-        if (!checks.stream().filter(CheckReport::essential).allMatch(CheckReport::passed) || checks.isEmpty()) {
-            return Points.ZERO;
-        }
-        if (checks.stream().allMatch(CheckReport::passed)) {
-            return full;
-        }
-        List<CheckReport> withoutRules =
-                checks.stream().filter(check -> check.rules().isEmpty()).toList();
-        int shares = count(checks, CheckReport::rules) + withoutRules.size();
-        int kept = shares
-                - count(checks, CheckReport::broken)
-                - (int) withoutRules.stream().filter(check -> !check.passed()).count();
-        boolean hasEssential = checks.stream().anyMatch(CheckReport::essential);
-        int earned = hasEssential ? shares + (QUARTERS - 1) * kept : QUARTERS * kept;
-        int possible = QUARTERS * shares;
-        int halfUp = (2 * full.tenths() * earned + possible) / (2 * possible);
-        return new Points(Math.min(halfUp, full.tenths() - 1));
+    private static double lostPart(CheckReport check, Weights weights) {
+        return check.passed()
+                ? 0
+                : 1
+                        - weights.rows(check.id())
+                                .map(rows -> (double) check.earningRows() / rows)
+                                .orElse(0.0);
+    }
+
+    private static Points rounded(double points) {
+        return Points.of(BigDecimal.valueOf(points + ROUNDING_SLACK));
     }
 
     private static int count(List<CheckReport> checks, Function<CheckReport, List<Rule>> which) {

@@ -3,6 +3,7 @@ package gossipkit.grading.core.lab;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.NearestNames;
 import gossipkit.grading.core.base.UsageError;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -156,6 +157,19 @@ public final class CardNode {
         } catch (NumberFormatException e) {
             throw wrong("must be a whole number, not " + text());
         }
+    }
+
+    boolean isList() {
+        return node instanceof SequenceNode;
+    }
+
+    /** A number that is not negative, with or without decimals. */
+    BigDecimal decimal() {
+        String text = node instanceof ScalarNode scalar ? scalar.getValue().strip() : "";
+        if (!text.matches("\\d{1,9}|\\d{0,9}\\.\\d{1,20}")) {
+            throw wrongKey("must be a number from 0, such as 2 or 0.5");
+        }
+        return new BigDecimal(text);
     }
 
     /** A whole number in those bounds. */

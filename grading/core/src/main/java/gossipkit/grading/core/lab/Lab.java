@@ -130,6 +130,11 @@ public record Lab(
         return exercise.imported().orElseThrow().project();
     }
 
+    /** How its checks share the points of their tasks. */
+    public Weights weights() {
+        return exercise.imported().map(Part.Imported::weights).orElse(Weights.EQUAL);
+    }
+
     /** The package of what the learner's class speaks of. */
     public String vocabulary() {
         return exercise.hasInterface() ? exercise.type().getPackageName() : "gossipkit." + id;

@@ -70,7 +70,7 @@ public final class LabCard {
     }
 
     private Part part(CardNode part, boolean bonus) {
-        Optional<Part.Imported> imported = part.find("imported").map(this::imported);
+        Optional<Part.Imported> imported = part.find("imported").map(node -> imported(node, part.get("items")));
         List<Rule> rules = part.find("rules").map(CardNode::entries).orElse(Map.of()).entrySet().stream()
                 .map(rule ->
                         new Rule(rule.getKey(), ++rulesSoFar, rule.getValue().text()))
@@ -78,7 +78,15 @@ public final class LabCard {
         part.find("clauses").map(CardNode::entries).orElse(Map.of()).forEach((id, node) -> addClause(id, node, rules));
         List<Item> items = new ArrayList<>();
         part.get("items").entries().forEach((id, item) -> {
-            items.add(new Item(id, bonus, items.size() + 1, item.get("category").text(), points(item.get("points"))));
+            if (imported.isEmpty()) {
+                Weights.refuseIn(item);
+            }
+            items.add(new Item(
+                    id,
+                    bonus,
+                    items.size() + 1,
+                    item.get("category").text(),
+                    points(item.get("points"), imported.isPresent() ? 0 : 1)));
             (imported.isPresent() ? item.find("essential") : Optional.of(item.get("essential")))
                     .ifPresent(check -> essential.add(id + "." + check.text()));
             item.find("hints")
@@ -109,16 +117,18 @@ public final class LabCard {
                 .toList();
     }
 
-    private Part.Imported imported(CardNode node) {
+    private Part.Imported imported(CardNode node, CardNode items) {
         return new Part.Imported(
                 new Project(card.get("id").text(), files),
                 new TreeSet<>(node.texts("leftOut")),
-                Math.max(1, node.find("limitFactor").map(CardNode::number).orElse(1)));
+                Math.max(1, node.find("limitFactor").map(CardNode::number).orElse(1)),
+                new Weights(items.entries()));
     }
 
-    private static int points(CardNode points) {
-        if (points.number() < 1) {
-            throw points.wrong("must be at least 1. To drop a task, give it 0 points in the course.yaml of a course");
+    private static int points(CardNode points, int least) {
+        if (points.number() < least) {
+            throw points.wrong(
+                    "must be at least " + least + ". To drop a task, give it 0 points in the course.yaml of a course");
         }
         return points.number();
     }

@@ -154,7 +154,8 @@ final class LabSettings {
         ArrayNode letters = settings.putArray(MISTAKES);
         lab.classicMistakes().forEach(mistake -> letters.add(mistake.letter()));
         ObjectNode points = settings.putObject(POINTS);
-        lab.items().forEach(item -> points.put(item.id(), item.points()));
+        // Here, 0 would drop a task that the card keeps without points.
+        lab.items().stream().filter(item -> item.points() > 0).forEach(item -> points.put(item.id(), item.points()));
         terms.dropped().stream()
                 .filter(item -> !item.equals(Item.GUARANTEES.id()))
                 .forEach(item -> points.put(item, 0));

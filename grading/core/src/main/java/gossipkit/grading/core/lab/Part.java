@@ -39,7 +39,7 @@ public record Part(
      * @param leftOut the ids of the tests that are no checks
      * @param limitFactor multiplies the limits of steps and calls
      */
-    public record Imported(Project project, Set<String> leftOut, int limitFactor) {}
+    public record Imported(Project project, Set<String> leftOut, int limitFactor, Weights weights) {}
 
     /**
      * What it costs if answers depend on an order or a hash code that the JVM chooses.

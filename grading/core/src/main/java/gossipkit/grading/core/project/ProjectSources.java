@@ -10,6 +10,7 @@ import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.BundledLab;
 import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Project;
 import gossipkit.grading.core.lab.ProjectJar.Folder;
 import gossipkit.grading.core.lab.ProjectOutline;
@@ -139,7 +140,9 @@ public final class ProjectSources implements BundledLab {
 
     @Override
     public SortedMap<String, byte[]> build(JavaRelease release) {
-        return ProjectBuild.lab(this, release).project().entries();
+        Lab lab = ProjectBuild.lab(this, release);
+        lab.weights().requireFit(lab);
+        return lab.project().entries();
     }
 
     Path cardFile() {

@@ -32,6 +32,7 @@ import java.util.stream.Stream;
  * @param alone whether one member runs in it, among others that the check plays
  * @param history whether that run was generated, and is no scene that was written for one purpose
  * @param suspects where its cause may be; only the first failure of a report has any
+ * @param worth its part of the points of its task, if the checks of that task have different weights
  */
 public record CheckReport(
         String id,
@@ -46,7 +47,8 @@ public record CheckReport(
         Optional<Diagram> diagram,
         boolean alone,
         boolean history,
-        Suspects suspects) {
+        Suspects suspects,
+        Optional<Points> worth) {
 
     /** Makes the text safe to print. */
     public CheckReport {
@@ -72,7 +74,8 @@ public record CheckReport(
                 story.filter(run -> result.outcome() != Outcome.NOT_RUN).flatMap(run -> diagram(run, result)),
                 story.map(CheckReport::isAlone).orElse(false),
                 result.playsHistory(),
-                Suspects.NONE);
+                Suspects.NONE,
+                Optional.empty());
     }
 
     private static Optional<Diagram> diagram(Story run, CheckResult result) {
@@ -212,7 +215,8 @@ public record CheckReport(
                 Optional.empty(),
                 alone,
                 history,
-                Suspects.NONE);
+                Suspects.NONE,
+                worth);
     }
 
     /** The same without what holds the seed. */
@@ -235,10 +239,22 @@ public record CheckReport(
         return explainedBy(message, hints, replay, diagram, found);
     }
 
+    /** This check with what it is worth now. */
+    public CheckReport withWorth(Optional<Points> points) {
+        return new CheckReport(
+                id, essential, hidden, rules, outcome, broken, message, hints, replay, diagram, alone, history,
+                suspects, points);
+    }
+
+    /** How many of its rows earn points although it has failed. */
+    public int earningRows() {
+        return message.map(told -> told.failure().rows()).orElse(0);
+    }
+
     private CheckReport explainedBy(
             Optional<Message> text, List<String> help, Optional<String> token, Optional<Diagram> run, Suspects lines) {
         return new CheckReport(
-                id, essential, hidden, rules, outcome, broken, text, help, token, run, alone, history, lines);
+                id, essential, hidden, rules, outcome, broken, text, help, token, run, alone, history, lines, worth);
     }
 
     /** In words: what follows the item in its id. */

@@ -23,6 +23,7 @@ import java.util.function.UnaryOperator;
  * @param clause the id of the clause that is broken, or of its rule if it has no clauses
  * @param awkward the unusual values of the run without which it does not fail in this way
  * @param exception the simple name of the exception that the submission threw, if it did
+ * @param rows how many rows of the check earn points all the same
  */
 public record Failure(
         Optional<String> rule,
@@ -36,7 +37,8 @@ public record Failure(
         boolean symptom,
         Optional<String> clause,
         List<String> awkward,
-        Optional<String> exception) {
+        Optional<String> exception,
+        int rows) {
 
     /** A line of the subject. */
     public record Place(String file, int line) {
@@ -96,7 +98,8 @@ public record Failure(
                 false,
                 clause,
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                0);
     }
 
     /** That clause is broken, or that rule. */
@@ -111,7 +114,8 @@ public record Failure(
 
     /** This, as the symptom of a classic mistake. */
     public Failure asSymptom() {
-        return new Failure(rule, expected, found, about, todo, place, calls, state, true, clause, awkward, exception);
+        return new Failure(
+                rule, expected, found, about, todo, place, calls, state, true, clause, awkward, exception, rows);
     }
 
     /** This, with a sentence added to what was found. */
@@ -128,29 +132,49 @@ public record Failure(
                 symptom,
                 clause,
                 awkward,
-                exception);
+                exception,
+                rows);
     }
 
     /** This, caused by an exception with that simple name. */
     public Failure causedBy(String type) {
         return new Failure(
-                rule, expected, found, about, todo, place, calls, state, symptom, clause, awkward, Optional.of(type));
+                rule,
+                expected,
+                found,
+                about,
+                todo,
+                place,
+                calls,
+                state,
+                symptom,
+                clause,
+                awkward,
+                Optional.of(type),
+                rows);
     }
 
     /** This, found after so many calls. */
     public Failure after(int count) {
         return new Failure(
-                rule, expected, found, about, todo, place, count, state, symptom, clause, awkward, exception);
+                rule, expected, found, about, todo, place, count, state, symptom, clause, awkward, exception, rows);
     }
 
     /** This, in a run that needs those unusual values. */
     public Failure needing(List<String> values) {
-        return new Failure(rule, expected, found, about, todo, place, calls, state, symptom, clause, values, exception);
+        return new Failure(
+                rule, expected, found, about, todo, place, calls, state, symptom, clause, values, exception, rows);
     }
 
     /** This, with what the member held. */
     public Failure withState(Optional<StateTable> table) {
         return new Failure(
-                rule, expected, found, about, todo, place, calls, table, symptom, clause, awkward, exception);
+                rule, expected, found, about, todo, place, calls, table, symptom, clause, awkward, exception, rows);
+    }
+
+    /** This, in a check of which so many rows earn points. */
+    public Failure withRows(int count) {
+        return new Failure(
+                rule, expected, found, about, todo, place, calls, state, symptom, clause, awkward, exception, count);
     }
 }

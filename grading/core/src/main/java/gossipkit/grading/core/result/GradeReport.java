@@ -202,7 +202,10 @@ public record GradeReport(
 
     /** Whether it has passed, and nothing is left to earn in the exercise and in the bonus. */
     public boolean isPerfect() {
-        return passed() && score().equals(Points.of(maxScore())) && bonus().equals(Points.of(bonusMax()));
+        return passed()
+                && allItems().stream().allMatch(ItemReport::isFull)
+                && score().equals(Points.of(maxScore()))
+                && bonus().equals(Points.of(bonusMax()));
     }
 
     /** What the bonus is worth; 0 if the lab has none. */

@@ -13,9 +13,9 @@ import java.util.function.UnaryOperator;
  */
 public record ItemReport(Item item, Points points, List<CheckReport> checks) {
 
-    /** Whether it earned all that it is worth. */
+    /** Whether it earned all that it is worth, and its checks without weight have passed too. */
     public boolean isFull() {
-        return points.equals(Points.of(item.points()));
+        return points.equals(Points.of(item.points())) && failures().isEmpty();
     }
 
     /** Applies the change to each check of this task. The points stay. */

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * What the checks found in one mutant with one seed. It has no points, so it stays true when these change.
  *
  * @param checks those that did not pass, in the catalogue's order, each with its outcome and the rule that it names, as
- *     in {@code FAILED M1}
+ *     in {@code FAILED M1}; or with the rows that earn points, as in {@code FAILED +3}
  * @param first the first failure of its report, if it has one
  */
 record MutantFailures(
@@ -35,7 +35,11 @@ record MutantFailures(
             if (!check.passed()) {
                 Optional<String> rule =
                         check.message().flatMap(told -> told.failure().rule());
-                checks.put(check.id(), check.outcome() + rule.map(" "::concat).orElse(""));
+                checks.put(
+                        check.id(),
+                        check.outcome()
+                                + rule.map(" "::concat)
+                                        .orElse(check.earningRows() > 0 ? " +" + check.earningRows() : ""));
             }
         }
         return new MutantFailures(checks, first, false);
@@ -71,7 +75,13 @@ record MutantFailures(
         String[] words = checks.getOrDefault(check.id(), "").split(" ", 2);
         return words.length == 1
                 ? CheckResult.of(check, outcome(check.id()))
-                : CheckResult.of(check, outcome(check.id()), Failure.ofRule(words[1], "", "", Optional.empty()));
+                : CheckResult.of(check, outcome(check.id()), failure(words[1]));
+    }
+
+    private static Failure failure(String detail) {
+        return detail.startsWith("+")
+                ? Failure.of("").withRows(Integer.parseInt(detail))
+                : Failure.ofRule(detail, "", "", Optional.empty());
     }
 
     private Outcome outcome(String id) {

@@ -170,7 +170,8 @@ public final class Classes {
                 Optional.empty(),
                 false,
                 false,
-                Suspects.NONE);
+                Suspects.NONE,
+                Optional.empty());
     }
 
     private static CheckReport said(CheckReport check, Message message, Diagram diagram) {
@@ -187,7 +188,8 @@ public final class Classes {
                 Optional.of(diagram),
                 false,
                 false,
-                Suspects.NONE);
+                Suspects.NONE,
+                Optional.empty());
     }
 
     private static GradeReport report(Verdict verdict, Optional<String> reason, List<ItemReport> items) {

@@ -153,6 +153,7 @@ final class SmallReport {
                 Optional.empty(),
                 false,
                 false,
-                Suspects.NONE);
+                Suspects.NONE,
+                Optional.empty());
     }
 }

@@ -8,11 +8,12 @@ import java.util.Optional;
  * @param printed what the test and the submission have printed
  * @param probes the coverage of the run, as the bytes of a bit set
  */
-public record CheckAnswer(Ending ending, Usage usage, byte[] printed, byte[] probes) {
+public record CheckAnswer(Ending ending, Rows rows, Usage usage, byte[] printed, byte[] probes) {
 
     /** The answer for a check that has not run. */
     public static CheckAnswer of(Kind kind, String message) {
-        return new CheckAnswer(Ending.of(kind, message, ""), new Usage(0, 0, 0, 0), new byte[0], new byte[0]);
+        return new CheckAnswer(
+                Ending.of(kind, message, ""), new Rows(0, 0), new Usage(0, 0, 0, 0), new byte[0], new byte[0]);
     }
 
     /** The ways in which a run can end. */
@@ -56,6 +57,9 @@ public record CheckAnswer(Ending ending, Usage usage, byte[] printed, byte[] pro
             return new Ending(kind, message, testPlace, "", 0, Optional.empty(), Optional.empty());
         }
     }
+
+    /** How many cases of the test have ended, and how many of them have passed. A test without rows is one case. */
+    public record Rows(int ended, int passed) {}
 
     /** What the submission has used: in all, in its longest call, and in the case or try with the most calls. */
     public record Usage(long steps, long stepsOfCallMax, long calls, long callsOfCaseMax) {}

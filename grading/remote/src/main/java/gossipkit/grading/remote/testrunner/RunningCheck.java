@@ -19,7 +19,8 @@ final class RunningCheck {
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final BitSet probes = new BitSet();
     private int turns;
-    private boolean passed;
+    private int endedRows;
+    private int passedRows;
     private boolean skipped;
     private Throwable failure;
     private String testCase = "";
@@ -55,8 +56,9 @@ final class RunningCheck {
     void finished(TestIdentifier test, TestExecutionResult result) {
         boolean isOneOfMany =
                 test.getUniqueIdObject().getLastSegment().getValue().matches("(?s)#.*|\\w+\\[.*");
+        endedRows += test.isTest() ? 1 : 0;
         switch (result.getStatus()) {
-            case SUCCESSFUL -> passed |= test.isTest();
+            case SUCCESSFUL -> passedRows += test.isTest() && meter.stopped().isEmpty() ? 1 : 0;
             case ABORTED -> skipped = true;
             case FAILED ->
                 fail(result.getThrowable().orElseGet(AssertionError::new), isOneOfMany ? test.getDisplayName() : "");
@@ -90,7 +92,12 @@ final class RunningCheck {
     }
 
     CheckAnswer answer() {
-        Ending ending = badEnding.orElse(Ending.of(passed && !skipped ? Kind.PASSED : Kind.SKIPPED, "", ""));
-        return new CheckAnswer(ending, meter.usage(), printed.toByteArray(), probes.toByteArray());
+        Ending ending = badEnding.orElse(Ending.of(passedRows > 0 && !skipped ? Kind.PASSED : Kind.SKIPPED, "", ""));
+        return new CheckAnswer(
+                ending,
+                new CheckAnswer.Rows(endedRows, passedRows),
+                meter.usage(),
+                printed.toByteArray(),
+                probes.toByteArray());
     }
 }

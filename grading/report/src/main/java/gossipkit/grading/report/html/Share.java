@@ -14,12 +14,12 @@ public final class Share {
      * In percent, with one decimal, rounded down: only what is whole looks whole.
      *
      * @param part from 0 to {@code whole}
-     * @param whole more than 0
+     * @param whole 0 for a task without points
      */
     public static String percent(long part, long whole) {
         return BigDecimal.valueOf(part)
                 .multiply(HUNDRED)
-                .divide(BigDecimal.valueOf(whole), 1, RoundingMode.DOWN)
+                .divide(BigDecimal.valueOf(Math.max(1, whole)), 1, RoundingMode.DOWN)
                 .toPlainString();
     }
 }

@@ -99,13 +99,13 @@ public final class FailureText {
     private String head(CheckReport check) {
         String essential =
                 check.essential() ? paint.weak("  essential: the task scores 0 until this check passes") : "";
-        return "  " + paint.strong(check.id()) + "  " + paint.bad(word(check)) + essential;
+        return "  " + paint.strong(check.id()) + "  " + paint.bad(word(check)) + worth(check) + essential;
     }
 
     /** A cause in one line: with what was expected and found if that fits, or else with its rule or source line. */
     String brief(FailureGroup group) {
         CheckReport check = group.first();
-        String name = "  " + check.id() + "  " + word(check);
+        String name = "  " + check.id() + "  " + word(check) + worth(check);
         String more =
                 group.repeats().isEmpty() ? "" : " (and " + group.repeats().size() + " more like it)";
         String whole = name + ": " + reason(check, Harmless.CHARS_MAX) + more;
@@ -155,5 +155,10 @@ public final class FailureText {
     /** What came of it, as it is written. */
     public static String word(CheckReport check) {
         return check.isUnwritten() ? "NOT WRITTEN" : check.outcome().name().replace('_', ' ');
+    }
+
+    /** What follows the outcome of a weighted check; empty for any other. */
+    public static String worth(CheckReport check) {
+        return check.worth().map(points -> " (worth " + points + " points)").orElse("");
     }
 }

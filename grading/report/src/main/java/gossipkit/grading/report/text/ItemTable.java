@@ -46,7 +46,7 @@ public final class ItemTable {
     private String bar(ItemReport report) {
         int filled = report.points().tenths()
                 * CELLS
-                / Points.of(report.item().points()).tenths();
+                / Math.max(1, Points.of(report.item().points()).tenths());
         return "[" + paint.good("#".repeat(filled)) + paint.weak(".".repeat(CELLS - filled)) + "]";
     }
 

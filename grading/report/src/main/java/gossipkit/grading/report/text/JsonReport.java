@@ -139,6 +139,7 @@ public final class JsonReport {
         ObjectNode check = JsonNodeFactory.instance.objectNode();
         check.put("id", report.id());
         check.put("essential", report.essential());
+        report.worth().ifPresent(points -> check.put("maxPoints", points.value()));
         ArrayNode rules = check.putArray("rules");
         report.rules().forEach(rule -> rules.add(rule.id()));
         check.put("outcome", report.outcome().name());

@@ -192,6 +192,7 @@ public final class Reports {
                         .filter(drawn -> wrong),
                 false,
                 false,
-                Suspects.NONE);
+                Suspects.NONE,
+                Optional.empty());
     }
 }

@@ -139,6 +139,7 @@ class FocusedReportTest {
                 Optional.empty(),
                 false,
                 false,
-                Suspects.NONE);
+                Suspects.NONE,
+                Optional.empty());
     }
 }

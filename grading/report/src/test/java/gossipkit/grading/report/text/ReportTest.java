@@ -51,7 +51,8 @@ class ReportTest {
             Optional.of(Diagrams.of("leave()")),
             true,
             false,
-            Suspects.NONE);
+            Suspects.NONE,
+            Optional.empty());
     private static final CheckReport BRIEF = check(
             "refutation.old-claims",
             false,
@@ -212,7 +213,8 @@ class ReportTest {
                 Optional.empty(),
                 false,
                 true,
-                like.suspects());
+                like.suspects(),
+                Optional.empty());
 
         assertThat(ids(history, broken("leave.scene", "L1", 9))).containsExactly("leave.scene");
         assertThat(ids(broken("leave.scene", "L1", 404), history)).containsExactly("leave.history");
@@ -245,7 +247,8 @@ class ReportTest {
                 Optional.empty(),
                 false,
                 false,
-                Suspects.NONE);
+                Suspects.NONE,
+                Optional.empty());
     }
 
     private static CheckReport failed(String id) {
@@ -287,7 +290,8 @@ class ReportTest {
                 Optional.of(Diagrams.of(diagram)),
                 alone,
                 false,
-                Suspects.NONE);
+                Suspects.NONE,
+                Optional.empty());
     }
 
     @Test
@@ -349,6 +353,7 @@ class ReportTest {
                 Optional.empty(),
                 false,
                 false,
-                Suspects.NONE);
+                Suspects.NONE,
+                Optional.empty());
     }
 }
