@@ -44,7 +44,7 @@ final class MissingCode {
     String explain(CompilerMessages.Located error, String user) {
         String message = PACKAGE.matcher(error.message()).replaceAll("").replace("<nulltype>", "null");
         Matcher call = NOT_APPLICABLE.matcher(message);
-        if (call.lookingAt() && classes.containsKey(call.group("owner"))) {
+        if (call.lookingAt() && isOfLearner(call.group("owner"))) {
             return "the %s %s takes (%s), but %s passes (%s)"
                     .formatted(
                             call.group("kind"), call.group("name"), call.group("declared"), user, call.group("passed"))
@@ -52,31 +52,41 @@ final class MissingCode {
         }
         Matcher symbol = NO_SYMBOL.matcher(message);
         Optional<String> missing =
-                symbol.lookingAt() ? missingSymbol(symbol) : error.unknownName().flatMap(this::missingClass);
+                symbol.lookingAt() ? missingSymbol(symbol, error) : error.unknownName().flatMap(this::missingClass);
         return missing.orElse(user + " does not compile with your code: "
                 + PACKAGE.matcher(error.text()).replaceAll(""));
     }
 
-    private Optional<String> missingSymbol(Matcher symbol) {
+    private Optional<String> missingSymbol(Matcher symbol, CompilerMessages.Located error) {
         String name = symbol.group("name");
         String owner = ClassFiles.simpleName(Objects.toString(symbol.group("owner"), ""));
-        ClassNode type = classes.get(owner);
-        if (type == null) {
-            return missingClass(name);
-        }
-        if (symbol.group("parameters") != null) {
-            return Optional.of(owner + " has no method " + name + symbol.group("parameters")
-                    + nearName(name, type.methods.stream().map(method -> method.name)));
-        }
-        return Optional.of(owner + " does not declare " + name
-                + nearName(
-                        name, Stream.concat(type.fields.stream().map(field -> field.name), classes.keySet().stream())));
-    }
+        String parameters = symbol.group("parameters");
+if (!isOfLearner(owner)) {
+// Without a dot before it, a name can only have come from the submission.
+boolean standsAlone = !error.source().getCharContent(true).startsWith(".", error.position()) && classes.values().stream().flatMap(MissingCode::namesIn).noneMatch(name::equals);
+return missingClass(name).or(() -> Optional.of("your code does not declare " + name + nearName(name, classes.values().stream().flatMap(MissingCode::namesIn))).filter(sentence -> standsAlone));
+}
+Stream<String> members = Stream.ofNullable(classes.get(owner)).flatMap(MissingCode::namesIn);
+        if (parameters != null) {
+return Optional.of(owner + " has no method " + name + parameters + nearName(name, members));
+}
+return Optional.of(owner + " does not declare " + name + nearName(name, members));
+}
 
-    private Optional<String> missingClass(String name) {
-        return lab.project().outline().required().stream()
-                .filter(type -> ClassFiles.simpleName(type).equals(name) && !classes.containsKey(name))
-                .findFirst()
+private static Stream<String> namesIn(ClassNode type) {
+return Stream.of(type.methods.stream().map(method -> method.name), type.fields.stream().map(field -> field.name), type.innerClasses.stream().map(inner -> inner.innerName)).flatMap(names -> names).filter(Objects::nonNull);
+}
+
+    private boolean isOfLearner(String simpleName) {
+return classes.containsKey(simpleName) || isRequired(simpleName);
+}
+
+private boolean isRequired(String simpleName) {
+return lab.project().outline().required().stream().map(ClassFiles::simpleName).anyMatch(simpleName::equals);
+}
+
+private Optional<String> missingClass(String name) {
+        return Optional.of(name).filter(type -> isRequired(type) && !classes.containsKey(type))
                 .map(type -> "your code has no class " + name + nearName(name, classes.keySet().stream()));
     }
 
