@@ -62,6 +62,11 @@
       <artifactId>truth</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>com.google.jimfs</groupId>
+      <artifactId>jimfs</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <!-- Splits sources into tokens, to compare submissions. -->
     <dependency>
       <groupId>com.github.javaparser</groupId>

@@ -44,6 +44,12 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- The files of a check. Only the graders of labs that use files have it. -->
+    <dependency>
+      <groupId>com.google.jimfs</groupId>
+      <artifactId>jimfs</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>gossipkit</groupId>
       <artifactId>gossipkit-tests</artifactId>

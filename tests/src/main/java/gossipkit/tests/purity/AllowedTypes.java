@@ -21,9 +21,13 @@ final class AllowedTypes {
     private final Map<String, Boolean> answers = new HashMap<>();
 
     private AllowedTypes(Stream<String> names, String... lists) {
-        allowed = Pattern.compile(
+        this(Pattern.compile(
                 Stream.concat(names.map(AllowedTypes::pattern), Stream.of(lists).map(AllowedTypes::read))
-                        .collect(Collectors.joining("|")));
+                        .collect(Collectors.joining("|"))));
+    }
+
+    private AllowedTypes(Pattern allowed) {
+        this.allowed = allowed;
     }
 
     /**
@@ -49,6 +53,11 @@ final class AllowedTypes {
                 "allowed-types.txt",
                 "allowed-in-protocols.txt",
                 "allowed-in-tests.txt");
+    }
+
+    /** These types, and those of one more list. */
+    AllowedTypes and(String list) {
+        return new AllowedTypes(Pattern.compile(allowed.pattern() + "|" + read(list)));
     }
 
     /** @param name a binary name, without array brackets */

@@ -159,20 +159,57 @@ final class DeniedMembers {
             rule("net.jqwik.api.*", "forType|traverse|newInstance", ANY, Category.REFLECTION),
             rule("net.jqwik.api.*", "sample(Stream)?|setSeed", ANY, Category.RANDOMNESS));
 
+    /** Of the types in {@code allowed-in-imports.txt}. */
+    private static final List<Rule> MORE_IN_IMPORTS = List.of(
+            // It reads a system property.
+            rule("java.awt.Color", "getColor", ANY, Category.OTHER),
+            rule("java.util.Calendar", "getInstance", ANY, Category.WALL_CLOCK),
+            rule(
+                    "java.util.GregorianCalendar",
+                    CONSTRUCTOR,
+                    parameters -> !parameters.contains("int"),
+                    Category.WALL_CLOCK),
+            rule("java.text.DateFormat", "getCalendar", ANY, Category.WALL_CLOCK));
+
+    /** Of the types in {@code allowed-with-files.txt}. */
+    private static final List<Rule> MORE_WITH_FILES = List.of(
+            // Only the grader's subclass is made from a Path.
+            rule("java.io.File", CONSTRUCTOR, parameters -> !parameters.contains("java.nio.file.Path"), Category.FILES),
+            rule("java.io.File", "createTempFile|listRoots|toURL", ANY, Category.FILES),
+            rule("java.(io|util)..*", CONSTRUCTOR, parameters -> parameters.contains("java.io.File"), Category.FILES),
+            rule("java.nio.file.Path", "of|toFile|toUri", ANY, Category.FILES),
+            rule("java.nio.file.Files", "createTemp.*|probeContentType", ANY, Category.FILES),
+            rule("java.net.URI", "toURL", ANY, Category.SOCKETS),
+            rule(
+                    "java.net.URL",
+                    allBut("open(Stream|Connection)|get(File|Path|Protocol)|to(URI|String|ExternalForm)"),
+                    ANY,
+                    Category.SOCKETS),
+            rule("java.net.URLConnection", allBut("getInputStream"), ANY, Category.SOCKETS),
+            rule("java.lang.ClassLoader", ".*", ANY, Category.REFLECTION),
+            rule("java.lang.Thread", allBut("currentThread|getContextClassLoader"), ANY, Category.THREADS));
+
     /** For an implementation. */
-    static final DeniedMembers IN_PROTOCOLS = new DeniedMembers(MORE_IN_PROTOCOLS);
+    static final DeniedMembers IN_PROTOCOLS = new DeniedMembers(RULES, MORE_IN_PROTOCOLS);
 
     /** For tests of implementations. */
-    static final DeniedMembers IN_TESTS = new DeniedMembers(
-            Stream.concat(MORE_IN_PROTOCOLS.stream(), MORE_IN_TESTS.stream()).toList());
+    static final DeniedMembers IN_TESTS = new DeniedMembers(IN_PROTOCOLS.rules, MORE_IN_TESTS);
 
     private final List<Rule> rules;
 
     /** A class has hundreds of calls, to a few types of the libraries. */
     private final Map<String, List<Rule>> rulesByOwner = new ConcurrentHashMap<>();
 
-    private DeniedMembers(List<Rule> more) {
-        this.rules = Stream.concat(RULES.stream(), more.stream()).toList();
+    private DeniedMembers(List<Rule> first, List<Rule> more) {
+        this.rules = Stream.concat(first.stream(), more.stream()).toList();
+    }
+
+    DeniedMembers inImports() {
+        return new DeniedMembers(rules, MORE_IN_IMPORTS);
+    }
+
+    DeniedMembers withFiles() {
+        return new DeniedMembers(rules, MORE_WITH_FILES);
     }
 
     private static String allBut(String names) {

@@ -23,8 +23,8 @@ public final class Gate {
 
     private final AllowedTypes allowed;
     private final DeniedMembers denied;
-    private final Function<Category, String> advice;
-    private final Type trap;
+    private final Function<Violation, String> advice;
+    private final Class<? extends Error> trap;
 
     /**
      * Makes the gate of one lab.
@@ -37,19 +37,19 @@ public final class Gate {
         this(
                 AllowedTypes.inProtocols(vocabulary, trap.getName()),
                 DeniedMembers.IN_PROTOCOLS,
-                category -> category.because() + ". " + category.instead(constructor),
+                use -> use.category().because() + ". " + use.category().instead(constructor),
                 trap);
     }
 
     private Gate(
             AllowedTypes allowed,
             DeniedMembers denied,
-            Function<Category, String> advice,
+            Function<Violation, String> advice,
             Class<? extends Error> trap) {
         this.allowed = allowed;
         this.denied = denied;
         this.advice = advice;
-        this.trap = Type.getType(trap);
+        this.trap = trap;
     }
 
     /**
@@ -61,7 +61,11 @@ public final class Gate {
     public static Gate forTests(String vocabulary, List<String> more, Class<? extends Error> trap) {
         List<String> types =
                 Stream.concat(more.stream(), Stream.of(trap.getName())).toList();
-        return new Gate(AllowedTypes.inTests(vocabulary, types), DeniedMembers.IN_TESTS, Category::inTests, trap);
+        return new Gate(
+                AllowedTypes.inTests(vocabulary, types),
+                DeniedMembers.IN_TESTS,
+                use -> use.category().inTests(),
+                trap);
     }
 
     /** Makes the gate of an imported lab. It also allows the types that {@code more} names. */
@@ -71,7 +75,26 @@ public final class Gate {
                         vocabulary,
                         Stream.concat(more.stream(), Stream.of(trap.getName())).toArray(String[]::new)),
                 DeniedMembers.IN_PROTOCOLS,
-                category -> "a submission may not do that. Take what you need as an argument, and return the result",
+                use -> "a submission may not do that. Take what you need as an argument, and return the result",
+                trap);
+    }
+
+    /** This gate, which also allows the value classes of imported labs, such as {@code java.awt.Point}. */
+    public Gate withValueClasses() {
+        return new Gate(allowed.and("allowed-in-imports.txt"), denied.inImports(), advice, trap);
+    }
+
+    /** This gate, which also allows code to use a file that it is given, but not to name one of the machine. */
+    public Gate withFiles() {
+        return new Gate(allowed.and("allowed-with-files.txt"), denied.withFiles(), advice, trap);
+    }
+
+    /** This gate for the classes of a library. A refusal names the library's file. */
+    public Gate inLibrary() {
+        return new Gate(
+                allowed,
+                denied,
+                use -> "a submission may not do that, even through " + use.file() + " of a library. Remove the call",
                 trap);
     }
 
@@ -117,7 +140,7 @@ public final class Gate {
 
     /** What was done, why it is forbidden, and what to do instead. */
     public String reason(Violation violation) {
-        return violation.use() + ": " + advice.apply(violation.category()) + ".";
+        return violation.use() + ": " + advice.apply(violation) + ".";
     }
 
     /**
@@ -146,7 +169,7 @@ public final class Gate {
             ClassNode type = new ClassNode();
             new ClassReader(bytes).accept(type, ClassReader.EXPAND_FRAMES);
             ForbiddenUses uses = new ForbiddenUses(own, type, allowed, denied);
-            new Traps(own, uses, trap, this::reason).addTo(type);
+            new Traps(own, uses, Type.getType(trap), this::reason).addTo(type);
             ClassWriter writer = new ClassWriter(0);
             type.accept(placeholders.usedIn(writer));
             rewritten.put(name, writer.toByteArray());

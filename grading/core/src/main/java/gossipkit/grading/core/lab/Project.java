@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.ProjectJar.Folder;
+import gossipkit.grading.remote.files.CheckFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -110,9 +112,22 @@ public final class Project {
         return libraryLoader;
     }
 
-    /** A folder with the resources, since tests turn their URLs into paths. It lasts as long as this process. */
+    /** What a check finds in its {@link CheckFiles}, by the paths from their root. */
+    public SortedMap<String, byte[]> checkFiles(boolean hidden) {
+        SortedMap<String, byte[]> files = new TreeMap<>();
+        dataFiles(hidden).forEach((path, content) -> files.put(CheckFiles.PROJECT + "/" + path, content));
+        resources(hidden).forEach((path, content) -> files.put(CheckFiles.RESOURCES + "/" + path, content));
+        if (isConverted()) {
+            // The old import has moved the resources that lay beside the tests to the top.
+            String beside = CheckFiles.RESOURCES + "/" + outline().mainPackage().replace('.', '/') + "/";
+            resources(hidden).forEach((path, content) -> files.putIfAbsent(beside + path, content));
+        }
+        return files;
+    }
+
+    /** The folder with the resources, in a copy of {@link #checkFiles} that lasts as long as this process. */
     public Path resourceFolder(boolean hidden) {
-        return unpack(Folder.RESOURCES, hidden);
+        return unpack(Folder.DATA.path(hidden), () -> checkFiles(hidden)).resolve(CheckFiles.RESOURCES);
     }
 
     /** The test classes, for reflection. */
@@ -145,14 +160,14 @@ public final class Project {
     }
 
     private List<Path> jarsIn(Folder folder) {
-        return CourseFolder.entries(unpack(folder, false));
+        return CourseFolder.entries(unpack(folder.path(false), () -> read(folder, false)));
     }
 
-    private synchronized Path unpack(Folder folder, boolean hidden) {
-        return unpacked.computeIfAbsent(folder.path(hidden), first -> {
+    private synchronized Path unpack(String name, Supplier<SortedMap<String, byte[]>> files) {
+        return unpacked.computeIfAbsent(name, first -> {
             Path target = TemporaryFolder.untilExit("project");
             try {
-                CodeSources.write(read(folder, hidden), target);
+                CodeSources.write(files.get(), target);
             } catch (IOException e) {
                 throw new GraderFault("there is no room for temporary files: " + e.getMessage(), e);
             }

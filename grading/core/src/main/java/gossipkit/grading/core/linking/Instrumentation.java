@@ -2,12 +2,13 @@ package gossipkit.grading.core.linking;
 
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.remote.host.CountedClass;
+import gossipkit.grading.remote.host.StandIns;
 import gossipkit.grading.remote.testrunner.CallMeter;
 import gossipkit.grading.remote.testrunner.CheckRunner;
 import gossipkit.grading.remote.testrunner.EqualsGuard;
-import gossipkit.grading.remote.testrunner.RepeatableJdk;
 import gossipkit.tests.Check;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -16,7 +17,6 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
@@ -32,7 +32,7 @@ public final class Instrumentation {
 
     /** A class of a test with a simulated clock and seeded random numbers, and without limits in seconds. */
     public static byte[] untimed(byte[] classFile) {
-        return ClassFiles.edited(RepeatableTests.of(classFile), type -> {
+        return ClassFiles.edited(Simulated.CLOCK.in(classFile), type -> {
             type.fields.stream()
                     .filter(field -> field.desc.equals("Lorg/junit/rules/Timeout;"))
                     .forEach(field -> field.visibleAnnotations = null);
@@ -113,22 +113,12 @@ public final class Instrumentation {
         }
     }
 
-    /** A class of a submission with the clock, the random numbers and the standard input of the test that calls it. */
-    public static byte[] repeatable(byte[] classFile) {
-        return ClassFiles.edited(
-                RepeatableTests.of(classFile),
-                type -> forEachInstruction(type, (method, instruction) -> {
-                    if (instruction instanceof FieldInsnNode field
-                            && (field.owner + "." + field.name).equals("java/lang/System.in")) {
-                        method.instructions.set(
-                                field,
-                                new MethodInsnNode(
-                                        Opcodes.INVOKESTATIC,
-                                        Type.getInternalName(RepeatableJdk.class),
-                                        "in",
-                                        "()" + field.desc));
-                    }
-                }));
+    /** Makes the class files of an imported lab's tests ready to run. */
+    public static void prepareChecks(Map<String, byte[]> tests, Simulated simulated) {
+        tests.replaceAll((name, bytes) -> StandIns.hashesIn(metered(untimed(simulated.in(bytes)))));
+        if (simulated == Simulated.FILES) {
+            JunitFiles.redirectIn(tests);
+        }
     }
 
     /** A class of a submission that counts its steps, and reports what it throws. */

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -19,10 +18,12 @@ public final class Linker {
 
     private Linker() {}
 
-    /** Makes classes that have passed the gate, or are trusted, count their steps. */
-    public static LinkedClasses link(Lab lab, Map<String, byte[]> own) {
-        SortedMap<String, byte[]> classes = new TreeMap<>(own);
-        classes.replaceAll((name, bytes) -> Instrumentation.counted(Instrumentation.repeatable(bytes)));
+    /** Makes classes that have passed the gate, or are trusted, count their steps. Adds what they or the tests use of libraries. */
+    public static LinkedClasses link(Lab lab, Map<String, byte[]> own, Map<String, byte[]> tests) {
+        SortedMap<String, byte[]> classes = Libraries.of(lab).linkedFor(own);
+        classes.putAll(Libraries.of(lab).linkedFor(tests));
+        Simulated simulated = Effects.of(lab).ofSubmissions();
+        own.forEach((name, bytes) -> classes.put(name, Instrumentation.counted(simulated.in(bytes))));
         ProjectOutline outline = lab.project().outline();
         int limitFactor = lab.exercise().imported().orElseThrow().limitFactor();
         return new LinkedClasses(classes, outline.required(), outline.given(), outline.assertions(), limitFactor);

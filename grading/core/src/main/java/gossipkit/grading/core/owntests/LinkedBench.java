@@ -9,13 +9,12 @@ import gossipkit.grading.core.submission.CompiledTests;
 import gossipkit.grading.remote.testrunner.LinkedClasses;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Links the implementations of an imported lab with the tests of one learner, each of them once. */
 final class LinkedBench {
-    private final Set<String> testNames;
+    private final Map<String, byte[]> tests;
     private final TestProcess process;
     private final Map<Implementation, LinkedClasses> linked = new HashMap<>();
 
@@ -24,10 +23,10 @@ final class LinkedBench {
 
         SortedMap<String, byte[]> metered = new TreeMap<>(tests.classes());
         metered.replaceAll((name, bytes) -> Instrumentation.metered(bytes));
-        this.testNames = metered.keySet();
+        this.tests = metered;
         this.process = process;
         process.load(new CompiledTests(tests.name(), tests.leftOut(), metered), seed);
-        process.use(Linker.link(lab, lab.project().declarations()));
+        process.use(Linker.link(lab, lab.project().declarations(), metered));
     }
 
     /** The next tests run on that implementation. */
@@ -37,6 +36,7 @@ final class LinkedBench {
                 implementation,
                 first -> Linker.link(
                         compiled.lab(),
-                        Linker.withFreeNames(compiled.lab(), compiled.classes(), testNames::contains))));
+                        Linker.withFreeNames(compiled.lab(), compiled.classes(), tests::containsKey),
+                        tests)));
     }
 }

@@ -9,6 +9,8 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.LabCard;
 import gossipkit.grading.core.lab.ProjectJar;
 import gossipkit.grading.core.lab.ProjectJar.Folder;
+import gossipkit.grading.core.linking.Effects;
+import gossipkit.grading.core.linking.Simulated;
 import gossipkit.grading.core.submission.FixedNames;
 import gossipkit.grading.core.submission.ReferenceCompiler;
 import gossipkit.grading.core.submission.TestLibrary;
@@ -18,8 +20,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -61,7 +65,13 @@ public final class ProjectBuild {
             add(all, false);
         }
         card.get("exercise").get("items").entries().forEach(this::markClassesOf);
-        addIndex(TestLibrary.INDEX, false, TestLibrary.usedBy(withLibraries(all.classes())));
+        Set<String> libraries = new LinkedHashSet<>(TestLibrary.usedBy(withLibraries(all.classes())));
+        Effects effects = Effects.find(lab, reference, all.classes());
+        if (effects.ofTests() == Simulated.FILES) {
+            libraries.add(TestLibrary.JIMFS.name());
+        }
+        addIndex(Effects.INDEX, false, effects.lines());
+        addIndex(TestLibrary.INDEX, false, libraries);
         entries.put("lab.yaml", sources.card().getBytes(StandardCharsets.UTF_8));
         return lab;
     }

@@ -28,7 +28,7 @@ public final class CheckSandbox implements AutoCloseable {
         this.folder = HostFolder.with(parent -> TestHostJars.write(Files.createDirectory(parent.resolve(JARS)), lab));
         Box box = new Boxes(folder.path().resolve(JARS)).best().withThreads(THREADS_MAX);
         this.hosts =
-                new SpareHost(TestProcess.hosts(Jvm.testHost(box, folder.path().resolve(JARS)), timeLimit(lab)));
+                new SpareHost(TestProcess.hosts(Jvm.checkHost(box, folder.path().resolve(JARS)), timeLimit(lab)));
         hosts.prepare();
     }
 

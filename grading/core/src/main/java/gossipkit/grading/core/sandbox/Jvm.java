@@ -28,6 +28,8 @@ final class Jvm {
             "-XX:+DisableAttachMechanism",
             "-XX:ErrorFile=" + (OperatingSystem.WINDOWS.isCurrent() ? "NUL" : "/dev/null"));
 
+    private static final String ONE_HASH_CODE = "-XX:hashCode=2";
+
     private static final String ENDS_WITHOUT_MEMORY = "-XX:+ExitOnOutOfMemoryError";
 
     /**
@@ -36,7 +38,7 @@ final class Jvm {
      */
     private static final List<String> SAME_ORDER = List.of(
             "-XX:+UnlockExperimentalVMOptions",
-            "-XX:hashCode=2",
+            ONE_HASH_CODE,
             "-XX:CompileCommand=quiet",
             "-XX:CompileCommand=exclude,java.util.ImmutableCollections$Set12*::*",
             "-XX:CompileCommand=exclude,java.util.ImmutableCollections$SetN$*::*",
@@ -85,6 +87,13 @@ final class Jvm {
      */
     static List<String> testHost(Box box, Path jars) {
         return boxed(box, TESTS, jars, TestHost.class);
+    }
+
+    /** Runs an imported lab's checks. If all objects had one hash code, no test could notice a missing hashCode(). */
+    static List<String> checkHost(Box box, Path jars) {
+        List<String> command = testHost(box, jars);
+        command.remove(ONE_HASH_CODE);
+        return command;
     }
 
     private static List<String> boxed(Box box, List<String> limits, Path files, Class<?> main) {

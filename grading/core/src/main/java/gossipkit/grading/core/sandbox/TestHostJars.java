@@ -6,6 +6,7 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.OwnTestsCompiler;
 import gossipkit.grading.core.submission.TestLibrary;
 import gossipkit.grading.remote.client.RemoteObject;
+import gossipkit.grading.remote.files.CheckFiles;
 import gossipkit.grading.remote.testrunner.CheckRunner;
 import gossipkit.grading.remote.testrunner.SeedHook;
 import gossipkit.sim.Simulation;
@@ -55,13 +56,15 @@ final class TestHostJars {
             Files.write(folder.resolve("lab-" + library.getFileName()), Files.readAllBytes(library));
         }
         for (boolean hidden : List.of(false, true)) {
-            CodeSources.write(lab.project().resources(hidden), folder.resolve(resources(hidden)));
+            CodeSources.write(
+                    lab.project().checkFiles(hidden),
+                    folder.resolve(resources(hidden)).getParent());
         }
     }
 
     /** The folder, beside the jars, with the resources of hidden or of visible checks. */
     static String resources(boolean hidden) {
-        return hidden ? "all-resources" : "resources";
+        return (hidden ? "all/" : "visible/") + CheckFiles.RESOURCES;
     }
 
     private static JarOutputStream begin(Path folder, List<TestLibrary> libraries, Class<?> hook) throws IOException {
@@ -75,6 +78,7 @@ final class TestHostJars {
         HostJar.addHost(jar);
         HostJar.add(jar, RemoteObject.class);
         HostJar.add(jar, SeedHook.class);
+        HostJar.add(jar, CheckFiles.class);
         addService(jar, LifecycleHook.class, hook);
         return jar;
     }

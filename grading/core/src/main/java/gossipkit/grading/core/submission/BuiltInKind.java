@@ -3,6 +3,8 @@ package gossipkit.grading.core.submission;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.remote.host.ForbiddenCall;
 import gossipkit.tests.purity.Gate;
+import gossipkit.tests.purity.Violation;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -23,7 +25,11 @@ record BuiltInKind(Lab lab) implements LabKind {
     }
 
     @Override
-    public Gate gate() {
+    public List<Violation> violations(CompiledSubject compiled) {
+        return gate().violations(compiled.classes());
+    }
+
+    private Gate gate() {
         return new Gate(lab.vocabulary(), lab.exercise().constructor(), ForbiddenCall.class);
     }
 

@@ -7,6 +7,7 @@ import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Project;
 import gossipkit.grading.core.linking.Declarations;
+import gossipkit.grading.core.linking.Effects;
 import gossipkit.grading.core.linking.Instrumentation;
 import gossipkit.grading.remote.testrunner.NotCompiled;
 import gossipkit.net.Bytes;
@@ -68,9 +69,10 @@ final class ChecksCompiler {
         MissingCode missing = new MissingCode(lab, subject.values());
         SourceCuts cuts = SourceCuts.ofChecks(tests, error -> missing.explain(error, "the test"));
         SortedMap<String, byte[]> classes = compileWithCuts(cuts, names);
-        boolean enable = lab.project().outline().includeDisabled();
-        classes.replaceAll((type, bytes) ->
-                Instrumentation.metered(Instrumentation.untimed(enable ? Instrumentation.enabled(bytes) : bytes)));
+        if (lab.project().outline().includeDisabled()) {
+            classes.replaceAll((type, bytes) -> Instrumentation.enabled(bytes));
+        }
+        Instrumentation.prepareChecks(classes, Effects.of(lab).ofTests());
         CompiledChecks.Classes compiled = new CompiledChecks.Classes(classes, cuts.removed());
         if (cuts.files().equals(tests)) {
             if (CACHE.size() >= CACHED_MAX) {

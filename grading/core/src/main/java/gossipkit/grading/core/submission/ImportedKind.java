@@ -3,12 +3,11 @@ package gossipkit.grading.core.submission;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
-import gossipkit.grading.core.linking.Instrumentation;
+import gossipkit.grading.core.linking.Effects;
+import gossipkit.grading.core.linking.Libraries;
 import gossipkit.grading.core.linking.Linker;
-import gossipkit.grading.remote.host.ForbiddenCall;
-import gossipkit.grading.remote.testrunner.NotCompiled;
-import gossipkit.grading.remote.testrunner.RepeatableJdk;
-import gossipkit.tests.purity.Gate;
+import gossipkit.grading.core.linking.Simulated;
+import gossipkit.tests.purity.Violation;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -29,21 +28,24 @@ record ImportedKind(Lab lab) implements LabKind {
     }
 
     @Override
-    public Gate gate() {
-        List<String> types = List.of(RepeatableJdk.class.getName(), NotCompiled.class.getName());
-        return Gate.forImportedLab(lab.vocabulary(), types, ForbiddenCall.class);
+    public List<Violation> violations(CompiledSubject compiled) {
+        return Effects.gate(lab).violations(Libraries.of(lab).with(compiled.classes()));
     }
 
     /** The given classes pass the gate too, since the submission can call them. */
     @Override
     public CompiledSubject gated(CompiledSubject compiled) throws Ungradable {
         SortedMap<String, byte[]> classes = new TreeMap<>(compiled.classes());
+        Simulated simulated = Effects.of(lab).ofSubmissions();
         try {
-            classes.replaceAll((name, bytes) -> Instrumentation.repeatable(bytes));
+            classes.replaceAll((name, bytes) -> simulated.in(bytes));
         } catch (MethodTooLargeException | ClassTooLargeException e) {
             throw new Ungradable(Verdict.NOT_COMPILED, compiled.name(), e.getMessage() + ": split it");
         }
-        return compiled.with(gate().rewrite(classes));
+        Libraries libraries = Libraries.of(lab);
+        SortedMap<String, byte[]> gated = Effects.gate(lab).rewrite(libraries.with(classes));
+        gated.keySet().removeIf(name -> libraries.has(name) && !classes.containsKey(name));
+        return compiled.with(gated);
     }
 
     @Override

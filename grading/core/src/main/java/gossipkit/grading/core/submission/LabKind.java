@@ -1,7 +1,8 @@
 package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.tests.purity.Gate;
+import gossipkit.tests.purity.Violation;
+import java.util.List;
 
 /** How the subjects of a lab are compiled, gated and loaded. */
 sealed interface LabKind permits BuiltInKind, ImportedKind {
@@ -17,7 +18,8 @@ sealed interface LabKind permits BuiltInKind, ImportedKind {
      */
     CompiledSubject compile(Javac javac, SubjectSources sources, CompilerMessages messages) throws Ungradable;
 
-    Gate gate();
+    /** What is forbidden in a subject, and not behind a trap. */
+    List<Violation> violations(CompiledSubject compiled);
 
     /** The subject with substitutes and traps in place of forbidden code. */
     CompiledSubject gated(CompiledSubject compiled) throws Ungradable;

@@ -39,7 +39,8 @@ public final class LinkedSubject implements Instances {
 
     /** Links a submission, to run in that sandbox or else in this process. */
     public LinkedSubject(CompiledSubject compiled, Optional<Sandbox> sandbox) {
-        this.classes = Linker.link(compiled.lab(), compiled.classes());
+        this.classes = Linker.link(
+                compiled.lab(), compiled.classes(), compiled.checks().of(true).files());
         this.checks = compiled.checks();
         this.sandbox = sandbox;
     }

@@ -4,7 +4,7 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.linking.RepeatableTests;
+import gossipkit.grading.core.linking.Simulated;
 import gossipkit.grading.remote.testrunner.RepeatableJdk;
 import gossipkit.grading.remote.testrunner.Trap;
 import gossipkit.net.Address;
@@ -49,7 +49,7 @@ public final class OwnTestsCompiler {
     public CompiledTests compile(SubjectSources sources) throws Ungradable {
         CompiledTests compiled = compileAnything(sources);
         SortedMap<String, byte[]> classes = new TreeMap<>(compiled.classes());
-        classes.replaceAll((name, bytes) -> RepeatableTests.of(bytes));
+        classes.replaceAll((name, bytes) -> Simulated.CLOCK.in(bytes));
         CompiledTests gated = new CompiledTests(
                 compiled.name(), compiled.leftOut(), gate(sources.lab()).rewrite(classes));
         requireAllowed(gated, sources.lab());

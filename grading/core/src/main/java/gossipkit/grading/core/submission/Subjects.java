@@ -128,7 +128,7 @@ public final class Subjects implements SubjectLoader {
 
     /** @throws Ungradable if the classes have forbidden code that is not behind a trap */
     public static void requireAllowed(CompiledSubject compiled) throws Ungradable {
-        List<Violation> violations = LabKind.of(compiled.lab()).gate().violations(compiled.classes());
+        List<Violation> violations = LabKind.of(compiled.lab()).violations(compiled);
         if (!violations.isEmpty()) {
             throw new Ungradable(Verdict.FORBIDDEN, compiled.name(), listed(violations, Violation::toString));
         }

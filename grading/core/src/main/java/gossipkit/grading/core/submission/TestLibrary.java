@@ -33,6 +33,12 @@ public enum TestLibrary {
             "org.junit.Test",
             "org.junit.vintage.engine.VintageTestEngine",
             "org.hamcrest.Matcher"),
+    /** Holds the files of a check. */
+    JIMFS(
+            List.of("com/google/common/jimfs/"),
+            "com.google.common.jimfs.Jimfs",
+            "com.google.common.base.Optional",
+            "com.google.common.util.concurrent.internal.InternalFutures"),
     TRUTH(
             List.of("com/google/common/"),
             "com.google.common.truth.Truth",

@@ -56,6 +56,7 @@ class OwnTestsCompilerTest {
                         + ".extracting(n -> n + 1).filteredOn(n -> n > 1).hasSize(2); }",
                 "void a() { org.assertj.core.api.Assertions.assertThatThrownBy(() -> a()).hasMessageContaining(\"no\"); }",
                 "long a() { return System.nanoTime(); }",
+                "java.util.function.Supplier<Object> a = java.util.Random::new;",
                 "double a() { return Math.random(); }",
                 "Object a() { return new java.util.Random(); }",
                 "Object a(Throwable t) { return t.getStackTrace()[0].getLineNumber(); }",
@@ -100,7 +101,6 @@ class OwnTestsCompilerTest {
                 "Object a() { return net.jqwik.api.domains.DomainContext.DomainContextFacade.class; }",
                 "Object a() { return new java.util.Locale(\"kept\"); }",
                 "Object a(java.lang.reflect.Method m) throws Exception { return m.invoke(null); }",
-                "java.util.function.Supplier<Object> a = java.util.Random::new;",
                 "native void a();"
             })
     void whatCouldTellMoreThanTheAnswersBecomesATrap(String body) throws Ungradable {

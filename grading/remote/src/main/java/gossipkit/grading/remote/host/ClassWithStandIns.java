@@ -1,49 +1,56 @@
 package gossipkit.grading.remote.host;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 
 /** Makes a class use the {@link StandIns}, and gives it a {@code hashCode()} if it would inherit that of Object. */
-final class ClassWithStandIns extends ClassVisitor {
+final class ClassWithStandIns extends CallRewriter {
 
     /** No source can declare a member with a hyphen in its name. */
     private static final String NUMBER = "identity-number";
 
-    private static final int HIDDEN = Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNTHETIC;
-
-    private final List<Runnable> bridges = new ArrayList<>();
     private String className;
-    private boolean isInterface;
     private boolean needsHashCode;
 
     ClassWithStandIns(ClassVisitor next, boolean addsHashCode) {
-        super(Opcodes.ASM9, next);
+        super(next, "stand-in-");
         needsHashCode = addsHashCode;
+    }
+
+    @Override
+    protected Optional<Consumer<MethodVisitor>> replacement(
+            int opcode, String owner, String name, String type, boolean ofInterface) {
+        return StandIns.of(opcode, owner, name, type, ofInterface);
+    }
+
+    @Override
+    protected Optional<Consumer<MethodVisitor>> fieldReplacement(String owner, String name, String type) {
+        if (!owner.equals("java/lang/System") || name.equals("in")) {
+            return Optional.empty();
+        }
+        String stream = name.toUpperCase(Locale.ROOT);
+        return Optional.of(code -> code.visitFieldInsn(Opcodes.GETSTATIC, StandIns.SYSTEM, stream, type));
     }
 
     @Override
     public void visit(int version, int access, String name, String signature, String parent, String[] interfaces) {
         className = name;
-        isInterface = (access & Opcodes.ACC_INTERFACE) != 0;
-        needsHashCode &= !isInterface && parent.equals("java/lang/Object");
-        super.visit(version, access, name, signature, StandIns.subclassOf(parent), interfaces);
+        needsHashCode &= (access & Opcodes.ACC_INTERFACE) == 0 && parent.equals("java/lang/Object");
+        super.visit(version, access, name, signature, parent, interfaces);
     }
 
     @Override
     public MethodVisitor visitMethod(int access, String name, String type, String signature, String[] thrown) {
         needsHashCode &= !(name + type).equals("hashCode()I");
-        return new Code(super.visitMethod(access, name, type, signature, thrown));
+        return super.visitMethod(access, name, type, signature, thrown);
     }
 
     @Override
     public void visitEnd() {
-        bridges.forEach(Runnable::run);
         if (needsHashCode) {
             addHashCode();
         }
@@ -53,7 +60,7 @@ final class ClassWithStandIns extends ClassVisitor {
     /** {@code return Hashes.ofNumber(number = Hashes.number(number));}. */
     private void addHashCode() {
         super.visitField(HIDDEN, NUMBER, "I", null, null).visitEnd();
-        MethodVisitor code = super.visitMethod(Opcodes.ACC_PUBLIC, "hashCode", "()I", null, null);
+        MethodVisitor code = cv.visitMethod(Opcodes.ACC_PUBLIC, "hashCode", "()I", null, null);
         code.visitCode();
         code.visitVarInsn(Opcodes.ALOAD, 0);
         code.visitInsn(Opcodes.DUP);
@@ -65,97 +72,5 @@ final class ClassWithStandIns extends ClassVisitor {
         code.visitInsn(Opcodes.IRETURN);
         code.visitMaxs(3, 1);
         code.visitEnd();
-    }
-
-    /**
-     * The target for a method reference: the same, or a new method that calls the stand-in.
-     *
-     * @param captured the types of the values that the reference holds
-     */
-    private Handle bridged(Handle target, Type[] captured) {
-        int opcode = switch (target.getTag()) {
-            case Opcodes.H_INVOKESTATIC -> Opcodes.INVOKESTATIC;
-            case Opcodes.H_NEWINVOKESPECIAL, Opcodes.H_INVOKESPECIAL -> Opcodes.INVOKESPECIAL;
-            case Opcodes.H_INVOKEINTERFACE -> Opcodes.INVOKEINTERFACE;
-            default -> Opcodes.INVOKEVIRTUAL;
-        };
-        return StandIns.of(opcode, target.getOwner(), target.getName(), target.getDesc(), target.isInterface())
-                .map(call -> bridge(target, captured, call))
-                .orElse(target);
-    }
-
-    private Handle bridge(Handle target, Type[] captured, Consumer<MethodVisitor> call) {
-        boolean constructs = target.getTag() == Opcodes.H_NEWINVOKESPECIAL;
-        Type owner = Type.getObjectType(target.getOwner());
-        List<Type> parameters = new ArrayList<>(List.of(Type.getArgumentTypes(target.getDesc())));
-        if (!constructs && target.getTag() != Opcodes.H_INVOKESTATIC) {
-            parameters.add(0, captured.length > 0 ? captured[0] : owner);
-        }
-        Type result = constructs ? owner : Type.getReturnType(target.getDesc());
-        String type = Type.getMethodDescriptor(result, parameters.toArray(Type[]::new));
-        String name = "stand-in-" + bridges.size();
-        bridges.add(() -> {
-            MethodVisitor code = super.visitMethod(HIDDEN | Opcodes.ACC_STATIC, name, type, null, null);
-            code.visitCode();
-            if (constructs) {
-                code.visitTypeInsn(Opcodes.NEW, StandIns.subclassOf(target.getOwner()));
-                code.visitInsn(Opcodes.DUP);
-            }
-            int slots = 0;
-            for (Type parameter : parameters) {
-                code.visitVarInsn(parameter.getOpcode(Opcodes.ILOAD), slots);
-                slots += parameter.getSize();
-            }
-            call.accept(code);
-            code.visitInsn(result.getOpcode(Opcodes.IRETURN));
-            code.visitMaxs(slots + Waits.STACK, slots);
-            code.visitEnd();
-        });
-        return new Handle(Opcodes.H_INVOKESTATIC, className, name, type, isInterface);
-    }
-
-    private final class Code extends MethodVisitor {
-
-        Code(MethodVisitor next) {
-            super(Opcodes.ASM9, next);
-        }
-
-        @Override
-        public void visitTypeInsn(int opcode, String type) {
-            super.visitTypeInsn(opcode, opcode == Opcodes.NEW ? StandIns.subclassOf(type) : type);
-        }
-
-        @Override
-        public void visitFieldInsn(int opcode, String owner, String name, String type) {
-            if (owner.equals("java/lang/System") && !name.equals("in")) {
-                super.visitFieldInsn(opcode, StandIns.SYSTEM, name.equals("out") ? "OUT" : "ERR", type);
-            } else {
-                super.visitFieldInsn(opcode, owner, name, type);
-            }
-        }
-
-        @Override
-        public void visitMethodInsn(int opcode, String owner, String name, String type, boolean ofInterface) {
-            StandIns.of(opcode, owner, name, type, ofInterface)
-                    .ifPresentOrElse(
-                            call -> call.accept(mv),
-                            () -> super.visitMethodInsn(opcode, owner, name, type, ofInterface));
-        }
-
-        @Override
-        public void visitInvokeDynamicInsn(String name, String type, Handle bootstrap, Object... arguments) {
-            Object[] replaced = arguments.clone();
-            for (int i = 0; i < replaced.length; i++) {
-                if (replaced[i] instanceof Handle target && target.getTag() > Opcodes.H_PUTSTATIC) {
-                    replaced[i] = bridged(target, Type.getArgumentTypes(type));
-                }
-            }
-            super.visitInvokeDynamicInsn(name, type, bootstrap, replaced);
-        }
-
-        @Override
-        public void visitMaxs(int stack, int locals) {
-            super.visitMaxs(stack + Waits.STACK, locals);
-        }
     }
 }

@@ -15,7 +15,10 @@ public final class ForbiddenCall extends Error {
 
     /** Called by a trap, which throws the result. */
     public static Error reached(String reason) {
-        SubmissionLine line = SubmissionLine.running().orElseThrow();
+        SubmissionLine line = SubmissionLine.running().orElse(null);
+        if (line == null) {
+            return new AssertionError("the test has called code that submissions can call too, which " + reason);
+        }
         String message = line + ": " + reason;
         if (Branches.isAnyTurned()) {
             // The kit has led the code here, so it is not the submission's doing.

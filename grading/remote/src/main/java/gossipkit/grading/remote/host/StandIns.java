@@ -63,6 +63,21 @@ public final class StandIns {
         return writer.toByteArray();
     }
 
+    /** A class of a test that sees the same hash codes as the submission, and a fixed order in its hash tables. */
+    public static byte[] hashesIn(byte[] classFile) {
+        ClassWriter writer = new ClassWriter(0);
+        CallRewriter hashes = new CallRewriter(writer, "hash-") {
+            @Override
+            protected Optional<Consumer<MethodVisitor>> replacement(
+                    int opcode, String owner, String name, String type, boolean ofInterface) {
+                return of(opcode, owner, name, type, ofInterface)
+                        .filter(call -> name.matches("<init>|hash|hashCode|identityHashCode"));
+            }
+        };
+        new ClassReader(classFile).accept(hashes, 0);
+        return writer.toByteArray();
+    }
+
     /** The class to make or extend in place of that one. */
     static String subclassOf(String type) {
         return SUBCLASSES.getOrDefault(type, type);

@@ -4,6 +4,6 @@ package gossipkit.grading.remote.testrunner;
  * One run of one test method of an imported lab.
  *
  * @param shrinkTries how many tries a failing property gets to find a smaller sample
- * @param resources the folder with the tests' resources
+ * @param resources the folder with the tests' resources. The check's files are a copy of its parent
  */
 public record CheckRequest(TestName test, long seed, int shrinkTries, CallLimits limits, String resources) {}

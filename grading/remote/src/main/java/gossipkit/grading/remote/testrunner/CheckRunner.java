@@ -1,5 +1,6 @@
 package gossipkit.grading.remote.testrunner;
 
+import gossipkit.grading.remote.files.CheckFiles;
 import gossipkit.grading.remote.host.DefaultZone;
 import gossipkit.grading.remote.host.Printed;
 import gossipkit.grading.remote.host.jdk.MemberJvm;
@@ -99,7 +100,8 @@ public final class CheckRunner {
         Locale.setDefault(Locale.ENGLISH);
         DefaultZone.fix();
         RepeatableJdk.reset(request.seed());
-        new MemberJvm(false, () -> {}).enter();
+        CheckFiles.reset(Optional.ofNullable(Path.of(request.resources()).getParent()), RepeatableJdk.source());
+        new MemberJvm(false, () -> {}).enterAllThreads();
         Thread.currentThread().setContextClassLoader(loader);
         turns.run();
     }

@@ -1,9 +1,13 @@
 package gossipkit.grading.remote.testrunner;
 
+import gossipkit.grading.remote.host.SubmissionScope;
+import java.io.File;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,36 +20,61 @@ import org.objectweb.asm.commons.Method;
 
 /**
  * AssertJ and Truth ask the submission's object whether it equals the expected one. So where the JDK defines equality, an
- * {@code equals} of the submission that returns true although the JDK disagrees fails the test.
+ * {@code equals} of the submission that returns true although the JDK disagrees fails the test. The JDK is asked first, since
+ * that method could change either object to match the other.
  */
 public final class EqualsGuard extends ClassVisitor {
+    /** The JDK defines their equality, also in the classes of tests and libraries. */
+    private static final List<Class<?>> VALUES =
+            List.of(Enum.class, List.class, Set.class, Map.class, File.class, Path.class);
+
+    private static final Type GUARD = Type.getType(EqualsGuard.class);
+
     /** Makes a visitor that adds the guard to a class with expanded frames. */
     public EqualsGuard(ClassVisitor next) {
         super(Opcodes.ASM9, next);
     }
 
-    /** Called with the result of {@code own.equals(other)}, which it returns. */
-    public static boolean confirm(boolean claimed, Object own, Object other) {
-        boolean isOfJdk = other instanceof Enum
-                || other != null && other.getClass().getModule().isNamed();
-        if (claimed && isOfJdk && !isEqual(own, other)) {
-            CallMeter.stop(new AssertionError(
-                    "equals is true for a " + other.getClass().getSimpleName() + " that is not equal"));
+    /** Called before {@code own.equals(other)}. Returns the other object if the answer must be false, and else null. */
+    public static Object unequal(Object own, Object other) {
+        try {
+            return other == null || !hasEqualityOfJdk(other) || isEqual(own, other) ? null : other;
+        } catch (RuntimeException cannotShowItsElements) {
+            return other;
+        }
+    }
+
+    /** Called with the result of {@code equals}, which it returns, and with that of {@link #unequal}. */
+    public static boolean confirm(boolean claimed, Object unequal) {
+        if (claimed && unequal != null) {
+            AssertionError forged = new AssertionError("equals is true for an object that is not equal");
+            // With its frames, the report would say that the submission threw it.
+            forged.setStackTrace(new StackTraceElement[0]);
+            CallMeter.stop(forged);
         }
         return claimed;
     }
 
+    private static boolean hasEqualityOfJdk(Object other) {
+        Class<?> type = other.getClass();
+        if (type.getClassLoader() instanceof SubmissionScope scope && scope.isOfSubmission(type.getName())) {
+            return other instanceof Enum;
+        }
+        return type.getModule().isNamed() || VALUES.stream().anyMatch(value -> value.isInstance(other));
+    }
+
     private static boolean isEqual(Object own, Object other) {
-        if (own instanceof List<?> list) {
-            return other.equals(new ArrayList<>(list));
-        } else if (own instanceof Set<?> set) {
-            return other.equals(new HashSet<>(set));
-        } else if (own instanceof Map<?, ?> map) {
+        if (own instanceof Map<?, ?> map && other instanceof Map) {
             return other.equals(new HashMap<>(map));
         } else if (own instanceof Iterable<?> elements && other instanceof Collection<?> expected) {
             List<Object> copy = new ArrayList<>();
-            elements.forEach(copy::add);
-            return new ArrayList<>(expected).equals(copy);
+            Iterator<?> each = elements.iterator();
+            while (copy.size() <= expected.size() && each.hasNext()) {
+                copy.add(each.next());
+            }
+            return expected instanceof Set
+                    ? copy.size() == expected.size() && expected.equals(new HashSet<>(copy))
+                    : new ArrayList<>(expected).equals(copy);
         }
         return other.equals(own);
     }
@@ -57,23 +86,22 @@ public final class EqualsGuard extends ClassVisitor {
             return next;
         }
         return new AdviceAdapter(api, next, access, name, type) {
-            private int other;
+            private int unequal;
 
             @Override
             protected void onMethodEnter() {
-                other = newLocal(Type.getType(Object.class));
+                unequal = newLocal(Type.getType(Object.class));
+                loadThis();
                 loadArg(0);
-                storeLocal(other);
+                invokeStatic(GUARD, Method.getMethod("Object unequal(Object, Object)"));
+                storeLocal(unequal);
             }
 
             @Override
             protected void onMethodExit(int opcode) {
                 if (opcode == IRETURN) {
-                    loadThis();
-                    loadLocal(other);
-                    invokeStatic(
-                            Type.getType(EqualsGuard.class),
-                            Method.getMethod("boolean confirm(boolean, Object, Object)"));
+                    loadLocal(unequal);
+                    invokeStatic(GUARD, Method.getMethod("boolean confirm(boolean, Object)"));
                 }
             }
         };

@@ -1,19 +1,13 @@
 package gossipkit.grading.remote.testrunner;
 
+import gossipkit.grading.remote.host.Replaces;
 import gossipkit.grading.remote.host.SubmissionScope;
-import java.io.InputStream;
-import java.lang.annotation.Retention;
-import java.lang.annotation.RetentionPolicy;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
@@ -36,14 +30,6 @@ public final class RepeatableJdk {
     private static SplittableRandom seeds = new SplittableRandom(0);
     private static Instant now = START;
 
-    /** Names the method of the JDK that a method stands for. A receiver becomes the first parameter. */
-    @Retention(RetentionPolicy.RUNTIME)
-    public @interface Replaces {
-
-        /** The internal name of its class, a dot, and its own name. */
-        String[] value();
-    }
-
     private RepeatableJdk() {}
 
     /** A run begins. */
@@ -58,17 +44,18 @@ public final class RepeatableJdk {
     }
 
     /** The seed for the constructor of a generator that was given no seed. */
+    @Replaces({"java/util/Random.<init>", "java/util/SplittableRandom.<init>"})
     public static synchronized long seed() {
         return seeds.nextLong();
     }
 
     @Replaces({"java/lang/Math.random", "java/lang/StrictMath.random"})
-    public static double random() {
+    public static synchronized double random() {
         return seeds.nextDouble();
     }
 
-    /** For {@code ThreadLocalRandom}, which is renamed to {@code Random} first. */
-    @Replaces("java/util/Random.current")
+    /** For {@code ThreadLocalRandom} and {@code SecureRandom}, which are renamed to {@code Random} first. */
+    @Replaces({"java/util/Random.current", "java/util/Random.getInstanceStrong"})
     public static Random current() {
         return new Random(seed());
     }
@@ -109,13 +96,13 @@ public final class RepeatableJdk {
         return factory.create(seed());
     }
 
-    @Replaces("java/time/Instant.now")
+    /** Reads the simulated clock. */
     public static synchronized Instant instant() {
         now = now.plusNanos(NANOS_PER_READING);
         return now;
     }
 
-    @Replaces("java/lang/System.currentTimeMillis")
+    @Replaces({"java/lang/System.currentTimeMillis", "java/util/Date.<init>"})
     public static long millis() {
         return instant().toEpochMilli();
     }
@@ -158,30 +145,5 @@ public final class RepeatableJdk {
     @Replaces({"java/time/Clock.systemUTC", "java/time/Clock.systemDefaultZone"})
     public static Clock clock() {
         return clock(ZoneOffset.UTC);
-    }
-
-    @Replaces("java/time/LocalDate.now")
-    public static LocalDate localDate() {
-        return LocalDate.now(clock());
-    }
-
-    @Replaces("java/time/LocalDateTime.now")
-    public static LocalDateTime localDateTime() {
-        return LocalDateTime.now(clock());
-    }
-
-    @Replaces("java/time/OffsetDateTime.now")
-    public static OffsetDateTime offsetDateTime() {
-        return OffsetDateTime.now(clock());
-    }
-
-    @Replaces("java/time/ZonedDateTime.now")
-    public static ZonedDateTime zonedDateTime() {
-        return ZonedDateTime.now(clock());
-    }
-
-    /** For a submission that reads what a test has put into {@code System.in}. */
-    public static InputStream in() {
-        return System.in;
     }
 }

@@ -1,5 +1,6 @@
 package gossipkit.grading.remote.testrunner;
 
+import gossipkit.grading.remote.files.CheckFiles;
 import gossipkit.grading.remote.host.Codec;
 import gossipkit.grading.remote.host.Decoder;
 import gossipkit.grading.remote.host.Encoder;
@@ -130,6 +131,7 @@ public final class TestHost {
         StandIn.places = new MemberPlaces(pipe);
 
         RepeatableJdk.reset(SeedHook.seed);
+        CheckFiles.reset(Optional.empty(), RepeatableJdk.source());
         Trap.take();
         meter = CallMeter.begin(CallLimits.times(subject.limitFactor()));
         Thread thread = new Thread(

@@ -65,7 +65,8 @@ public final class TestLoader extends ClassLoader implements SubmissionScope {
     protected URL findResource(String name) {
         Optional<File> file = resources.stream()
                 .flatMap(folder -> Stream.of(name, name.substring(name.lastIndexOf('/') + 1))
-                        .map(path -> new File(folder.toFile(), path)))
+                        .map(path ->
+                                new File(new File(folder.toFile(), path).toURI().normalize())))
                 .filter(File::exists)
                 .findFirst();
         try {

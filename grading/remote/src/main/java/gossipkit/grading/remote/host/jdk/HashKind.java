@@ -3,6 +3,7 @@ package gossipkit.grading.remote.host.jdk;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,8 @@ enum HashKind {
     VALUE,
     /** The JVM chooses them. */
     IDENTITY,
+    /** A path: its hash code holds the identity of its file system. */
+    PATH,
     /** The JDK combines those of the record's components. */
     RECORD,
     /** The JDK combines those of the elements. */
@@ -70,6 +73,9 @@ enum HashKind {
                 || declaring == Enum.class
                 || declaring.getName().startsWith("java.util.stream.Gatherers$")) {
             return IDENTITY;
+        }
+        if (Path.class.isAssignableFrom(type)) {
+            return PATH;
         }
         if (declaring.getModule().isNamed()) {
             return CONTAINERS.stream().anyMatch(container -> container.isAssignableFrom(type)) ? CONTAINER : VALUE;

@@ -31,6 +31,9 @@ public final class Hashes {
         if (kind == HashKind.IDENTITY) {
             return identity(object);
         }
+        if (kind == HashKind.PATH) {
+            return object.toString().hashCode();
+        }
         if (kind == HashKind.RECORD) {
             return combined(0, HashKind.components(object));
         }
@@ -80,7 +83,7 @@ public final class Hashes {
         }
         return switch (HashKind.of(object.getClass())) {
             case VALUE -> false;
-            case IDENTITY -> true;
+            case IDENTITY, PATH -> true;
             case RECORD -> anyDependsOnIdentity(HashKind.components(object));
             case CONTAINER -> anyDependsOnIdentity(contents(object));
         };

@@ -21,6 +21,8 @@ public final class MemberJvm {
     /** Flipping these bits of all hash codes reverses the buckets of a hash table. */
     private static final int BUCKET_BITS = 0xffff;
 
+    private static volatile MemberJvm ofAllThreads;
+
     private final boolean otherOrder;
     private final Runnable orderUsed;
     private final Map<String, PrintingLogger> loggers = new HashMap<>();
@@ -41,11 +43,18 @@ public final class MemberJvm {
 
     /** The stand-ins serve this member on this thread from now on. */
     public void enter() {
+        ofAllThreads = null;
         CURRENT.set(this);
     }
 
+    /** The stand-ins serve this member on every thread until another enters, for a test that may start threads. */
+    public void enterAllThreads() {
+        ofAllThreads = this;
+    }
+
     static MemberJvm current() {
-        return CURRENT.get();
+        MemberJvm shared = ofAllThreads;
+        return shared != null ? shared : CURRENT.get();
     }
 
     Map<String, PrintingLogger> loggers() {
@@ -53,12 +62,12 @@ public final class MemberJvm {
     }
 
     /** A number for an object that has none yet: positive, and the same sequence for every member. */
-    int nextIdentity() {
+    synchronized int nextIdentity() {
         return Math.max(1, scramble(++drawn) >>> 1);
     }
 
     /** The number of an object that has no field for it. */
-    int identityOf(Object object) {
+    synchronized int identityOf(Object object) {
         if (identities == null) {
             identities = new IdentityHashMap<>();
         }

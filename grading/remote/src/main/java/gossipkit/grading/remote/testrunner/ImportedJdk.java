@@ -1,0 +1,131 @@
+package gossipkit.grading.remote.testrunner;
+
+import gossipkit.grading.remote.files.CheckFiles;
+import gossipkit.grading.remote.host.Replaces;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.text.DateFormat;
+import java.text.ParseException;
+import java.text.SimpleDateFormat;
+import java.time.Duration;
+import java.time.ZonedDateTime;
+import java.util.Calendar;
+import java.util.Date;
+import java.util.Locale;
+import java.util.Random;
+import java.util.TimeZone;
+
+/** What an imported lab gets beside {@link RepeatableJdk}: the test's input, and older ways to a date or a seed. */
+public final class ImportedJdk {
+
+    /** The JDK reads a year of two digits as lying in the century that began so many years ago. */
+    private static final int CENTURY_AGE = 80;
+
+    /** The arguments of a {@code GregorianCalendar}. */
+    public record Moment(int year, int month, int day, int hour, int minute, int second) {}
+
+    private ImportedJdk() {}
+
+    @Replaces("java/lang/System.in")
+    public static InputStream in() {
+        return System.in;
+    }
+
+    /** The JDK would keep reading the input of the first check. */
+    @Replaces("java/lang/IO.readln")
+    public static String readLine() throws IOException {
+        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        int next = System.in.read();
+        while (next >= 0 && next != '\n') {
+            line.write(next);
+            next = System.in.read();
+        }
+        return next < 0 && line.size() == 0
+                ? null
+                : line.toString(StandardCharsets.UTF_8).replaceFirst("\r$", "");
+    }
+
+    @Replaces("java/lang/IO.readln")
+    public static String readLine(String prompt) throws IOException {
+        System.out.print(prompt);
+        return readLine();
+    }
+
+    @Replaces("java/lang/Thread.sleep")
+    public static void sleep(long millis, int nanos) throws InterruptedException {
+        RepeatableJdk.sleep(Duration.ofMillis(millis).plusNanos(nanos));
+    }
+
+    /** For {@code SecureRandom}, which is renamed to {@code Random} first. */
+    @Replaces("java/util/Random.<init>")
+    public static long seed(byte[] bytes) {
+        return RepeatableJdk.seed();
+    }
+
+    @Replaces("java/util/Random.getInstance")
+    public static Random generator(String algorithm) {
+        return RepeatableJdk.current();
+    }
+
+    @Replaces({"java/util/Calendar.getInstance", "java/util/GregorianCalendar.getInstance"})
+    public static Calendar calendar() {
+        return calendar(TimeZone.getDefault());
+    }
+
+    @Replaces("java/util/Calendar.getInstance")
+    public static Calendar calendar(TimeZone zone) {
+        return calendar(zone, Locale.getDefault());
+    }
+
+    @Replaces("java/util/Calendar.getInstance")
+    public static Calendar calendar(Locale locale) {
+        return calendar(TimeZone.getDefault(), locale);
+    }
+
+    @Replaces("java/util/Calendar.getInstance")
+    public static Calendar calendar(TimeZone zone, Locale locale) {
+        Calendar calendar = Calendar.getInstance(zone, locale);
+        calendar.setTimeInMillis(RepeatableJdk.millis());
+        return calendar;
+    }
+
+    @Replaces("java/util/GregorianCalendar.<init>")
+    public static Moment moment() {
+        ZonedDateTime now = ZonedDateTime.now(RepeatableJdk.clock());
+        int month = now.getMonth().ordinal();
+        return new Moment(now.getYear(), month, now.getDayOfMonth(), now.getHour(), now.getMinute(), now.getSecond());
+    }
+
+    @Replaces({"java/text/DateFormat.parse", "java/text/SimpleDateFormat.parse"})
+    public static Date parse(DateFormat format, String text) throws ParseException {
+        if (format instanceof SimpleDateFormat simple && followsRealClock(simple)) {
+            Calendar start = calendar();
+            start.add(Calendar.YEAR, -CENTURY_AGE);
+            simple.set2DigitYearStart(start.getTime());
+        }
+        return format.parse(text);
+    }
+
+    private static boolean followsRealClock(SimpleDateFormat format) {
+        long usual = new SimpleDateFormat().get2DigitYearStart().getTime();
+        return Duration.ofMillis(usual - format.get2DigitYearStart().getTime()).toDays() == 0;
+    }
+
+    /** Corrects the value of a system property that names a folder or the separator, in a lab with files. */
+    public static String property(String key, String value) {
+        return switch (key) {
+            case "user.dir", "user.home" -> "/" + CheckFiles.PROJECT;
+            case "java.io.tmpdir" -> CheckFiles.TEMPORARY;
+            case "file.separator" -> "/";
+            default -> value;
+        };
+    }
+
+    /** A collection needs it for {@code toArray(T[])}. */
+    @Replaces({"java/lang/Class.getComponentType", "java/lang/Class.componentType"})
+    public static Class<?> componentType(Class<?> type) {
+        return type.getComponentType();
+    }
+}
