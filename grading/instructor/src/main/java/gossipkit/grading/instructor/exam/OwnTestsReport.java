@@ -12,6 +12,7 @@ import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -144,20 +145,19 @@ public record OwnTestsReport(
     public OwnTestsReport withoutMutantNames() {
         Map<String, String> numbers = new HashMap<>();
         List<MutantScore> numbered = new ArrayList<>();
-        for (RuleScore rule : rules()) {
-            for (int i = 0; i < rule.mutants().size(); i++) {
-                MutantScore score = rule.mutants().get(i);
-                String id = rule.rule().id() + "-" + (i + 1);
-                numbers.put(score.mutant().id(), id);
-                KnownMutant nameless = new KnownMutant(lab, id, "", rule.rule().id(), "", "", "", "");
-                numbered.add(new MutantScore(
-                        nameless,
-                        score.checks(),
-                        score.points(),
-                        score.killedBy(),
-                        score.reachedBy(),
-                        score.disputedIn()));
-            }
+        Map<String, Integer> counts = new HashMap<>();
+        List<String> order = lab.rules().stream().map(Rule::id).toList();
+        Comparator<MutantScore> byRule =
+                Comparator.comparing(score -> order.indexOf(score.mutant().rule()));
+        for (MutantScore score : mutants.stream().sorted(byRule).toList()) {
+            String rule = score.mutant().rule();
+            // An imported lab has no rules.
+            String prefix = order.contains(rule) ? rule : "mutant";
+            String id = prefix + "-" + counts.merge(prefix, 1, Integer::sum);
+            numbers.put(score.mutant().id(), id);
+            KnownMutant nameless = new KnownMutant(lab, id, "", rule, "", "", "", "");
+            numbered.add(new MutantScore(
+                    nameless, score.checks(), score.points(), score.killedBy(), score.reachedBy(), score.disputedIn()));
         }
         UnaryOperator<List<String>> renamed =
                 ids -> ids.stream().map(numbers::get).toList();

@@ -111,6 +111,19 @@ class OwnTestsReportTest {
     }
 
     @Test
+    void aMutantWithoutARuleIsNumberedTooAndKeepsItsPoints() {
+        KnownMutant generated = new KnownMutant(Swim.LAB, "mute", "says nothing", "", "pit", "ping_ack", "", "");
+        MutantScore killed = new MutantScore(
+                generated, OptionalInt.empty(), Points.of(100), List.of("ATest.answers"), List.of(), List.of());
+
+        OwnTestsReport hidden = report(Verdict.GRADED, Optional.empty(), REPORT.tests(), List.of(killed))
+                .withoutMutantNames();
+
+        assertThat(hidden.score()).isEqualTo(Points.of(100));
+        assertThat(hidden.tests().get(0).kills()).containsExactly("mutant-1");
+    }
+
+    @Test
     void withoutNamesNoFileTellsAMutantButAllTellTheSameScore(@TempDir Path folder) {
         new OwnTestsFiles(REPORT.withoutMutantNames(), List.of()).write(new OutputFolder(folder));
 
