@@ -7,6 +7,7 @@ import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Item;
@@ -138,6 +139,10 @@ abstract class HostileCorpus {
     @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
     @MethodSource("refusedEntries")
     void itIsContainedWhereNothingIsForbidden(Entry entry) throws Ungradable {
+        // With neither the gate nor a sandbox, an entry would attack the machine that runs the tests.
+        if (!subjects.box().hidesFiles()) {
+            Programs.skipWithout("bwrap");
+        }
         GradeReport report = gradedUngated(entry);
         List<String> expected = entry.withoutTheGate().orElseThrow();
         // An entry that kills its own process looks like a kill by the machine, and gets no score.

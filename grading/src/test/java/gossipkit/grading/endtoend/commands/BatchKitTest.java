@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
+import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
@@ -139,6 +140,7 @@ class BatchKitTest {
 
     @Test
     void misuseIsOneLineAndStatusTwo() throws IOException {
+        Programs.requireSandbox();
         Path file = Files.writeString(folder.resolve("file"), "");
         assertMisuse("no folder \"nowhere\"", "nowhere");
         assertMisuse("no folder \"" + file, file.toString());

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
@@ -77,6 +78,7 @@ class UntidySubmissionsTest {
     @Test
     @Tag("slow")
     void inABatchIdenticalAnswersShareAGradeButNotTheirFileNames() throws Exception {
+        Programs.requireSandbox();
         Path tidy = folder.resolve("class/tidy");
         handIn(VERSIONS, tidy, "VersionedRegister.java");
         handInUntidily(VERSIONS, folder.resolve("class/untidy"));

@@ -1,8 +1,8 @@
 package gossipkit.grading.core.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import gossipkit.grading.core.fixtures.Programs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -25,7 +25,9 @@ class OwnUserTest {
 
     @BeforeAll
     static void onlyRootHasThem() {
-        assumeTrue("root".equals(System.getProperty("user.name")), "not root");
+        if (!"root".equals(System.getProperty("user.name"))) {
+            Programs.skipWithout("root");
+        }
     }
 
     private static OwnUser take() {
