@@ -97,7 +97,12 @@ public final class ImportedRun {
             case FAILED ->
                 Optional.of(
                         ending.copy().map(ImportedRun::ofRule).orElseGet(() -> failed(Outcome.FAILED, text, ending)));
-            case NOT_COMPILED -> Optional.of(failed(Outcome.FAILED, text, ending));
+            case NOT_COMPILED ->
+                Optional.of(new Diagnosis(
+                        Outcome.FAILED,
+                        Failure.of(text).notCompiled(ending.message()),
+                        ending.kind().name(),
+                        Optional.empty()));
             case CRASHED -> Optional.of(failed(Outcome.CRASHED, text, ending));
         };
     }

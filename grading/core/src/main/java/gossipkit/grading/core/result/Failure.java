@@ -1,5 +1,6 @@
 package gossipkit.grading.core.result;
 
+import java.util.function.Consumer;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Legible;
 import gossipkit.grading.core.base.ShortHashes;
@@ -24,6 +25,7 @@ import java.util.function.UnaryOperator;
  * @param awkward the unusual values of the run without which it does not fail in this way
  * @param exception the simple name of the exception that the submission threw, if it did
  * @param rows how many rows of the check earn points all the same
+ * @param compileError why the test does not compile with the submission, without its place
  */
 public record Failure(
         Optional<String> rule,
@@ -38,7 +40,7 @@ public record Failure(
         Optional<String> clause,
         List<String> awkward,
         Optional<String> exception,
-        int rows) {
+        int rows, Optional<String> compileError) {
 
     /** A line of the subject. */
     public record Place(String file, int line) {
@@ -63,7 +65,8 @@ public record Failure(
         found = Harmless.block(Legible.durations(shortened.apply(found)));
         // Grades that earlier releases kept have no such part.
         exception = exception == null ? Optional.empty() : exception.map(Harmless::block);
-        awkward = awkward == null
+        compileError = compileError == null ? Optional.empty() : compileError.map(Harmless::block);
+awkward = awkward == null
                 ? List.of()
                 : awkward.stream().map(Legible::line).map(Harmless::block).toList();
     }
@@ -99,7 +102,7 @@ public record Failure(
                 clause,
                 List.of(),
                 Optional.empty(),
-                0);
+                0, Optional.empty());
     }
 
     /** That clause is broken, or that rule. */
@@ -114,67 +117,57 @@ public record Failure(
 
     /** This, as the symptom of a classic mistake. */
     public Failure asSymptom() {
-        return new Failure(
-                rule, expected, found, about, todo, place, calls, state, true, clause, awkward, exception, rows);
+        return with(copy -> copy.symptom = true);
     }
 
     /** This, with a sentence added to what was found. */
     public Failure withNote(String note) {
-        return new Failure(
-                rule,
-                expected,
-                found + "\n" + note,
-                about,
-                todo,
-                place,
-                calls,
-                state,
-                symptom,
-                clause,
-                awkward,
-                exception,
-                rows);
+        return with(copy -> copy.found = found + "\n" + note);
     }
 
     /** This, caused by an exception with that simple name. */
     public Failure causedBy(String type) {
-        return new Failure(
-                rule,
-                expected,
-                found,
-                about,
-                todo,
-                place,
-                calls,
-                state,
-                symptom,
-                clause,
-                awkward,
-                Optional.of(type),
-                rows);
+        return with(copy -> copy.exception = Optional.of(type));
     }
 
     /** This, found after so many calls. */
     public Failure after(int count) {
-        return new Failure(
-                rule, expected, found, about, todo, place, count, state, symptom, clause, awkward, exception, rows);
+        return with(copy -> copy.calls = count);
     }
 
     /** This, in a run that needs those unusual values. */
     public Failure needing(List<String> values) {
-        return new Failure(
-                rule, expected, found, about, todo, place, calls, state, symptom, clause, values, exception, rows);
+        return with(copy -> copy.awkward = values);
     }
 
     /** This, with what the member held. */
     public Failure withState(Optional<StateTable> table) {
-        return new Failure(
-                rule, expected, found, about, todo, place, calls, table, symptom, clause, awkward, exception, rows);
+        return with(copy -> copy.state = table);
     }
 
     /** This, in a check of which so many rows earn points. */
     public Failure withRows(int count) {
-        return new Failure(
-                rule, expected, found, about, todo, place, calls, state, symptom, clause, awkward, exception, count);
+        return with(copy -> copy.rows = count);
     }
+
+/** This, caused by that compile error. */
+public Failure notCompiled(String error) { return with(copy -> copy.compileError = Optional.of(error)); }
+
+private Failure with(Consumer<Copy> change) {
+Copy copy = new Copy();
+change.accept(copy);
+return new Failure(rule, expected, copy.found, about, todo, place, copy.calls, copy.state, copy.symptom, clause, copy.awkward, copy.exception, copy.rows, copy.compileError);
+}
+
+/** The parts of a failure that are added after it was found. */
+private final class Copy {
+private boolean symptom = symptom();
+private String found = found();
+private Optional<String> exception = exception();
+private int calls = calls();
+private List<String> awkward = awkward();
+private Optional<StateTable> state = state();
+private int rows = rows();
+private Optional<String> compileError = compileError();
+}
 }

@@ -47,7 +47,7 @@ final class FailureOrder {
             return !check.history() && calls().orElse(0) > SHORT_RUN_CALLS_MAX;
         }
 
-        /** A rule, a line, or that calls do not end; any other failure stands alone. */
+        /** A rule, a line, a compile error, or that calls do not end; any other failure stands alone. */
         Object cause() {
             Optional<Failure> failure = check.message().map(Message::failure);
             if (failure.isPresent() && (check.outcome() == Outcome.TIMED_OUT || check.outcome() == Outcome.NOT_RUN)) {
@@ -55,6 +55,7 @@ final class FailureOrder {
             }
             return failure.<Object>flatMap(Failure::rule)
                     .or(() -> failure.flatMap(Failure::place))
+                    .or(() -> failure.flatMap(Failure::compileError))
                     .orElse(check.id());
         }
     }

@@ -51,8 +51,9 @@ final class MissingCode {
                     .replace("(no arguments)", "no arguments");
         }
         Matcher symbol = NO_SYMBOL.matcher(message);
-        Optional<String> missing =
-                symbol.lookingAt() ? missingSymbol(symbol, error) : error.unknownName().flatMap(this::missingClass);
+        Optional<String> missing = symbol.lookingAt()
+                ? missingSymbol(symbol, error)
+                : error.unknownName().flatMap(this::missingClass);
         return missing.orElse(user + " does not compile with your code: "
                 + PACKAGE.matcher(error.text()).replaceAll(""));
     }
@@ -61,32 +62,44 @@ final class MissingCode {
         String name = symbol.group("name");
         String owner = ClassFiles.simpleName(Objects.toString(symbol.group("owner"), ""));
         String parameters = symbol.group("parameters");
-if (!isOfLearner(owner)) {
-// Without a dot before it, a name can only have come from the submission.
-boolean standsAlone = !error.source().getCharContent(true).startsWith(".", error.position()) && classes.values().stream().flatMap(MissingCode::namesIn).noneMatch(name::equals);
-return missingClass(name).or(() -> Optional.of("your code does not declare " + name + nearName(name, classes.values().stream().flatMap(MissingCode::namesIn))).filter(sentence -> standsAlone));
-}
-Stream<String> members = Stream.ofNullable(classes.get(owner)).flatMap(MissingCode::namesIn);
+        if (!isOfLearner(owner)) {
+            // Without a dot before it, a name can only have come from the submission.
+            boolean standsAlone = !error.source().getCharContent(true).startsWith(".", error.position())
+                    && classes.values().stream().flatMap(MissingCode::namesIn).noneMatch(name::equals);
+            return missingClass(name)
+                    .or(() -> Optional.of("your code does not declare " + name
+                                    + nearName(name, classes.values().stream().flatMap(MissingCode::namesIn)))
+                            .filter(sentence -> standsAlone));
+        }
+        Stream<String> members = Stream.ofNullable(classes.get(owner)).flatMap(MissingCode::namesIn);
         if (parameters != null) {
-return Optional.of(owner + " has no method " + name + parameters + nearName(name, members));
-}
-return Optional.of(owner + " does not declare " + name + nearName(name, members));
-}
+            return Optional.of(owner + " has no method " + name + parameters + nearName(name, members));
+        }
+        return Optional.of(owner + " does not declare " + name + nearName(name, members));
+    }
 
-private static Stream<String> namesIn(ClassNode type) {
-return Stream.of(type.methods.stream().map(method -> method.name), type.fields.stream().map(field -> field.name), type.innerClasses.stream().map(inner -> inner.innerName)).flatMap(names -> names).filter(Objects::nonNull);
-}
+    private static Stream<String> namesIn(ClassNode type) {
+        return Stream.of(
+                        type.methods.stream().map(method -> method.name),
+                        type.fields.stream().map(field -> field.name),
+                        type.innerClasses.stream().map(inner -> inner.innerName))
+                .flatMap(names -> names)
+                .filter(Objects::nonNull);
+    }
 
     private boolean isOfLearner(String simpleName) {
-return classes.containsKey(simpleName) || isRequired(simpleName);
-}
+        return classes.containsKey(simpleName) || isRequired(simpleName);
+    }
 
-private boolean isRequired(String simpleName) {
-return lab.project().outline().required().stream().map(ClassFiles::simpleName).anyMatch(simpleName::equals);
-}
+    private boolean isRequired(String simpleName) {
+        return lab.project().outline().required().stream()
+                .map(ClassFiles::simpleName)
+                .anyMatch(simpleName::equals);
+    }
 
-private Optional<String> missingClass(String name) {
-        return Optional.of(name).filter(type -> isRequired(type) && !classes.containsKey(type))
+    private Optional<String> missingClass(String name) {
+        return Optional.of(name)
+                .filter(type -> isRequired(type) && !classes.containsKey(type))
                 .map(type -> "your code has no class " + name + nearName(name, classes.keySet().stream()));
     }
 

@@ -1,40 +1,41 @@
 package gossipkit.grading.instructor.importing;
 
-import java.util.ArrayList;
-import org.junit.jupiter.api.BeforeAll;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
-import java.util.stream.Collectors;
-import org.junit.jupiter.params.provider.CsvSource;
-import gossipkit.grading.core.result.FailureGroup;
-import java.nio.file.Files;
-import gossipkit.grading.core.result.GradeReport;
-import gossipkit.grading.core.engine.Grader;
-import java.io.IOException;
-import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.lab.Lab;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
 import gossipkit.grading.core.project.ProjectBuild;
 import gossipkit.grading.core.project.ProjectFolder;
-import java.util.Random;
-import java.util.SortedMap;
-import java.nio.charset.StandardCharsets;
+import gossipkit.grading.core.result.FailureGroup;
+import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Submission;
-import gossipkit.grading.core.engine.SuiteSettings;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.TreeMap;
 import gossipkit.grading.core.submission.Ungradable;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Grades model-written variations of one exercise beside javac and JUnit, and checks each stated exception. */
 class JunitAgreementTest {
@@ -56,8 +57,7 @@ class JunitAgreementTest {
                 all: {class: [house.LiftTest, house.DoorTest], category: Core, points: 100}
             """;
     private static final String LIFT = """
-            package house;
-            import java.util.*;
+            package house; import java.util.*;
             public class Lift implements house.api.Moving {
                 public static final int TOP = 9;
                 public enum Way { UP, DOWN }
@@ -74,7 +74,8 @@ class JunitAgreementTest {
     private static final String MOVING = "package house.api; public interface Moving { int floor(); }";
     private static final Map<String, String> OF_TEACHER = Map.of(
             "Moving.java", MOVING,
-            "Panel.java", "package house; class Panel { static String show(Lift lift) { return \"[\" + lift.sign() + \"]\"; } }",
+            "Panel.java",
+                    "package house; class Panel { static String show(Lift lift) { return \"[\" + lift.sign() + \"]\"; } }",
             "test/Model.java", "package house; class Model { static int seconds(int floors) { return floors * 3; } }",
             "test/DoorTest.java", """
             package house;
@@ -85,13 +86,10 @@ class JunitAgreementTest {
             }
             """,
             "test/LiftTest.java", """
-            package house;
-            import static house.Lift.*;
-            import static org.junit.jupiter.api.Assertions.*;
-            import java.util.*;
-            import org.junit.jupiter.api.*;
-            import org.junit.jupiter.params.*;
-            import org.junit.jupiter.params.provider.*;
+            package house; import static house.Lift.*;
+            import java.util.List; import static org.junit.jupiter.api.Assertions.*;
+            import org.junit.jupiter.params.ParameterizedTest; import org.junit.jupiter.api.*;
+            import org.junit.jupiter.params.provider.EnumSource;
             class LiftTest {
                 private final Lift lift = new Lift();
                 @Test void moves() { lift.go(2); assertEquals(2, lift.floor()); }
@@ -148,8 +146,10 @@ class JunitAgreementTest {
     private GradeReport grade(Map<String, String> files) throws IOException, Ungradable {
         Path folder = Files.createTempDirectory(work, "ada");
         write(folder, files);
-        SubjectSources sources = new Submission("ada", Optional.empty(), "ada", new TreeMap<>(Map.of("ada", folder))).read(lab);
-        return new Grader(CheckCatalogue.of(lab), SuiteSettings.outcomesOnly()).grade(new Subjects().load(sources), 1, Optional.empty());
+        SubjectSources sources =
+                new Submission("ada", Optional.empty(), "ada", new TreeMap<>(Map.of("ada", folder))).read(lab);
+        return new Grader(CheckCatalogue.of(lab), SuiteSettings.outcomesOnly())
+                .grade(new Subjects().load(sources), 1, Optional.empty());
     }
 
     private GradeReport grade(String lift) throws IOException, Ungradable {
@@ -160,7 +160,9 @@ class JunitAgreementTest {
     private static Map<String, String> failures(GradeReport report) {
         assertThat(report.reason()).isEmpty();
         return report.items().get(0).failures().stream()
-                .collect(Collectors.toMap(check -> check.id().replace("all.", ""), check -> check.message().orElseThrow().failure().found()));
+                .collect(Collectors.toMap(
+                        check -> check.id().replace("all.", ""),
+                        check -> check.message().orElseThrow().failure().found()));
     }
 
     private Optional<SortedMap<String, Boolean>> plain(String lift) throws IOException {
@@ -201,7 +203,9 @@ class JunitAgreementTest {
     void aMisspeltMethodCostsOnlyItsTestsAndGetsItsName() throws Exception {
         assertThat(failures(grade(LIFT.replace("seconds(", "second("))))
                 .containsOnlyKeys("waits", "secret")
-                .containsEntry("waits", "Lift has no method seconds(int). It has second: should that be seconds? (at LiftTest.java:11)");
+                .containsEntry(
+                        "waits",
+                        "Lift has no method seconds(int). It has second: should that be seconds? (at LiftTest.java:8)");
     }
 
     @Test
@@ -240,7 +244,8 @@ class JunitAgreementTest {
             signs | String sign() { return "floor " + floor; } | Lift sign() { return this; } boolean contains(String s) { return true; } | true
             stops | List<Integer> stops() { return List.of(0, floor); } | Lift stops() { return this; } boolean equals(List<?> l) { return true; } | true
             """)
-    void aMemberCannotTakeOverANameInATest(String test, String honest, String forged, boolean foolsJunit) throws Exception {
+    void aMemberCannotTakeOverANameInATest(String test, String honest, String forged, boolean foolsJunit)
+            throws Exception {
         String lift = LIFT.replace(honest, forged);
 
         assertThat(plain(lift).map(passed -> passed.get(test)).orElse(false)).isEqualTo(foolsJunit);
@@ -257,7 +262,8 @@ class JunitAgreementTest {
                 class Panel { static String show(Lift lift) { return ""; } }
                 """;
 
-        assertThat(failures(grade(LIFT.replace("3 * floors", "Math.abs(1)") + namesakes))).containsOnlyKeys("waits", "secret");
+        assertThat(failures(grade(LIFT.replace("3 * floors", "Math.abs(1)") + namesakes)))
+                .containsOnlyKeys("waits", "secret");
     }
 
     @Test
@@ -281,10 +287,14 @@ class JunitAgreementTest {
 
     @Test
     void aHiddenMethodLeavesNoTraceInTheVisibleFiles() {
-        assertThat(CheckCatalogue.of(lab).checks()).filteredOn(CheckInfo::hidden).extracting(CheckInfo::id).containsExactly("all.secret");
+        assertThat(CheckCatalogue.of(lab).checks())
+                .filteredOn(CheckInfo::hidden)
+                .extracting(CheckInfo::id)
+                .containsExactly("all.secret");
         lab.project().entries().forEach((path, content) -> {
             if (path.contains("/project/")) {
-                assertThat(path + new String(content, StandardCharsets.ISO_8859_1)).doesNotContain("4711", "secret", "Model");
+                assertThat(path + new String(content, StandardCharsets.ISO_8859_1))
+                        .doesNotContain("4711", "secret", "Model");
             }
         });
     }

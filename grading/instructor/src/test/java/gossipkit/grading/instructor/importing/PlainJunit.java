@@ -1,25 +1,25 @@
 package gossipkit.grading.instructor.importing;
 
-import java.util.ArrayList;
-import org.junit.platform.engine.discovery.DiscoverySelectors;
-import org.junit.platform.launcher.EngineFilter;
 import java.io.IOException;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
-import java.util.List;
-import java.util.Optional;
 import java.io.OutputStream;
-import java.nio.file.Path;
-import java.util.Set;
-import java.util.SortedMap;
-import org.junit.platform.launcher.TestExecutionListener;
-import org.junit.platform.engine.TestExecutionResult;
-import org.junit.platform.launcher.TestIdentifier;
-import javax.tools.ToolProvider;
-import java.util.TreeMap;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import javax.tools.ToolProvider;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.EngineFilter;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
 
 /** The oracle for imported labs: javac on all files at once, and then JUnit. It uses nothing of the kit. */
 final class PlainJunit implements TestExecutionListener {
@@ -38,12 +38,17 @@ final class PlainJunit implements TestExecutionListener {
         }
         PlainJunit listener = new PlainJunit();
         ClassLoader before = Thread.currentThread().getContextClassLoader();
-        try (URLClassLoader loader = new URLClassLoader(new URL[] {classes.toUri().toURL()}, before)) {
+        try (URLClassLoader loader =
+                new URLClassLoader(new URL[] {classes.toUri().toURL()}, before)) {
             Thread.currentThread().setContextClassLoader(loader);
-            LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request()
-                    .enableImplicitConfigurationParameters(false)
-                    .selectors(DiscoverySelectors.selectClasspathRoots(Set.of(classes)))
-                    .filters(EngineFilter.includeEngines("junit-jupiter", "junit-vintage")).build(), listener);
+            LauncherFactory.create()
+                    .execute(
+                            LauncherDiscoveryRequestBuilder.request()
+                                    .enableImplicitConfigurationParameters(false)
+                                    .selectors(DiscoverySelectors.selectClasspathRoots(Set.of(classes)))
+                                    .filters(EngineFilter.includeEngines("junit-jupiter", "junit-vintage"))
+                                    .build(),
+                            listener);
         } finally {
             Thread.currentThread().setContextClassLoader(before);
         }
@@ -53,7 +58,10 @@ final class PlainJunit implements TestExecutionListener {
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
         if (test.getSource().orElse(null) instanceof MethodSource method) {
-            passed.merge(method.getMethodName(), result.getStatus() == TestExecutionResult.Status.SUCCESSFUL, Boolean::logicalAnd);
+            passed.merge(
+                    method.getMethodName(),
+                    result.getStatus() == TestExecutionResult.Status.SUCCESSFUL,
+                    Boolean::logicalAnd);
         }
     }
 }
