@@ -1,12 +1,12 @@
 package gossipkit.grading.core.result;
 
-import java.util.function.Consumer;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Legible;
 import gossipkit.grading.core.base.ShortHashes;
 import gossipkit.tests.RuleBroken;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -40,7 +40,8 @@ public record Failure(
         Optional<String> clause,
         List<String> awkward,
         Optional<String> exception,
-        int rows, Optional<String> compileError) {
+        int rows,
+        Optional<String> compileError) {
 
     /** A line of the subject. */
     public record Place(String file, int line) {
@@ -66,7 +67,7 @@ public record Failure(
         // Grades that earlier releases kept have no such part.
         exception = exception == null ? Optional.empty() : exception.map(Harmless::block);
         compileError = compileError == null ? Optional.empty() : compileError.map(Harmless::block);
-awkward = awkward == null
+        awkward = awkward == null
                 ? List.of()
                 : awkward.stream().map(Legible::line).map(Harmless::block).toList();
     }
@@ -102,7 +103,8 @@ awkward = awkward == null
                 clause,
                 List.of(),
                 Optional.empty(),
-                0, Optional.empty());
+                0,
+                Optional.empty());
     }
 
     /** That clause is broken, or that rule. */
@@ -150,24 +152,40 @@ awkward = awkward == null
         return with(copy -> copy.rows = count);
     }
 
-/** This, caused by that compile error. */
-public Failure notCompiled(String error) { return with(copy -> copy.compileError = Optional.of(error)); }
+    /** This, caused by that compile error. */
+    public Failure notCompiled(String error) {
+        return with(copy -> copy.compileError = Optional.of(error));
+    }
 
-private Failure with(Consumer<Copy> change) {
-Copy copy = new Copy();
-change.accept(copy);
-return new Failure(rule, expected, copy.found, about, todo, place, copy.calls, copy.state, copy.symptom, clause, copy.awkward, copy.exception, copy.rows, copy.compileError);
-}
+    private Failure with(Consumer<Copy> change) {
+        Copy copy = new Copy();
+        change.accept(copy);
+        return new Failure(
+                rule,
+                expected,
+                copy.found,
+                about,
+                todo,
+                place,
+                copy.calls,
+                copy.state,
+                copy.symptom,
+                clause,
+                copy.awkward,
+                copy.exception,
+                copy.rows,
+                copy.compileError);
+    }
 
-/** The parts of a failure that are added after it was found. */
-private final class Copy {
-private boolean symptom = symptom();
-private String found = found();
-private Optional<String> exception = exception();
-private int calls = calls();
-private List<String> awkward = awkward();
-private Optional<StateTable> state = state();
-private int rows = rows();
-private Optional<String> compileError = compileError();
-}
+    /** The parts of a failure that are added after it was found. */
+    private final class Copy {
+        private boolean symptom = symptom();
+        private String found = found();
+        private Optional<String> exception = exception();
+        private int calls = calls();
+        private List<String> awkward = awkward();
+        private Optional<StateTable> state = state();
+        private int rows = rows();
+        private Optional<String> compileError = compileError();
+    }
 }
