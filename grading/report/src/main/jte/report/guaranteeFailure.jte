@@ -11,7 +11,7 @@
 @if(check.diagram().isPresent())
 !{var diagram = check.diagram().get();}
 @if(diagram.beliefs().isPresent())
-@template.report.beliefs(chart = diagram.beliefs().get(), unit = diagram.unit())
+@template.report.beliefs(chart = diagram.beliefs().get(), diagram = diagram)
 @endif
 @template.piece.fold(id = check.id(), open = diagram.beliefs().isEmpty() && check.breaksGuarantee(), summary = @`The run, step by step`, content = @`
 @template.report.drawing(drawing = new Drawing(diagram), name = check.inWords())

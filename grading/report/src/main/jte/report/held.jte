@@ -3,7 +3,7 @@
 @param DiagramCall call
 
 <div class="held" data-after="${call.number()}" hidden>
-<p><strong>After call ${call.number()}, <span class="quoted">${call.member()}</span> holds${call.held().get().isEmpty() ? " nothing" : ""}</strong>${call.changesState() ? "" : " (no change)"}</p>
+<p><strong>After call ${call.number()}, <span class="quoted">${call.member()}</span> holds${call.held().get().isEmpty() ? " nothing" : ""}</strong>${call.changesState() ? "" : " (its queries show no change)"}</p>
 <dl>
 @for(var entry : call.held().get())
 <dt class="quoted">${entry.name()}</dt>

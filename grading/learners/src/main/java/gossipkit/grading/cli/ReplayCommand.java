@@ -155,7 +155,7 @@ final class ReplayCommand extends Subcommand {
         }
         Suite suite = equipment.suite(subject.lab());
         SuiteResult result = suite.run(loaded, seed, List.of(check), Progress.NONE);
-        return List.of(new Told(suite.minimised(loaded, result.checks()).get(0), result.printed()));
+        return List.of(told(loaded, suite.minimised(loaded, result.checks()).get(0), result.printed()));
     }
 
     private List<Told> repeat(LoadedSubject loaded, List<Token> tokens) {
@@ -163,10 +163,15 @@ final class ReplayCommand extends Subcommand {
         List<Told> runs = new ArrayList<>();
         for (Token token : tokens) {
             try (PrintedOutput printed = new PrintedOutput()) {
-                runs.add(new Told(replay.run(loaded, token), printed.text()));
+                runs.add(told(loaded, replay.run(loaded, token), printed.text()));
             }
         }
         return runs;
+    }
+
+    /** Only a page shows the state after each call. */
+    private Told told(LoadedSubject loaded, CheckResult result, String printed) {
+        return new Told(html == null ? result : equipment.replay(subject.lab()).withStates(loaded, result), printed);
     }
 
     private void show(Told told, List<Told> runs, boolean seedIsHidden, int hintSteps) {

@@ -56,11 +56,6 @@ public record BeliefChart(
         };
     }
 
-    /** {@code 700 ms}, or {@code step 7}. */
-    public static String time(long at, String unit) {
-        return unit.equals("ms") ? at + " ms" : unit + " " + at;
-    }
-
     /** Where an instant is between start and end, in percent. */
     public double percent(long at) {
         return Math.round(1_000.0 * (at - start) / Math.max(1, end - start)) / 10.0;

@@ -46,16 +46,25 @@ final class BeliefReader {
         List<String> told = story.events().stream()
                 .flatMap(event -> event instanceof Event.Changed changed ? Stream.of(changed.about()) : Stream.empty())
                 .toList();
-        // A story that lacks its beginning cannot tell all that was delivered.
-        boolean delivers =
-                story.earlier() == 0 && !told.isEmpty() && told.stream().noneMatch(members::contains);
+        // Changes of members or of a replica's keys are no deliveries. A story that lacks its beginning misses some.
+        boolean delivers = story.unit().equals("ms")
+                && story.earlier() == 0
+                && !told.isEmpty()
+                && told.stream().noneMatch(members::contains);
+        readEvents(calls, delivers);
+    }
+
+    private void readEvents(Map<Integer, StoryCalls.Call> calls, boolean delivers) {
         for (int index = 0; index < story.events().size(); index++) {
             Event event = story.events().get(index);
             StoryCalls.Call call = calls.get(index);
             if (call != null && delivers && !last.containsKey(call.member())) {
                 believe(event.at(), call.member(), Map.of());
             } else if (call != null && !delivers) {
-                call.state().ifPresent(state -> believe(event.at(), call.member(), state.after()));
+                call.state()
+                        .ifPresentOrElse(
+                                state -> believe(event.at(), call.member(), state.after()),
+                                () -> forget(event.at(), call.member(), false));
             }
             if (delivers && event instanceof Event.Changed changed) {
                 Map<String, String> all = new HashMap<>(last.getOrDefault(changed.member(), Map.of()));

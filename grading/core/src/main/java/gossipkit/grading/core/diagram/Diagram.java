@@ -72,6 +72,11 @@ public record Diagram(
         return new Diagram(header, unit, members, notes, rows, rowsInAll, printed, chart);
     }
 
+    /** {@code 700 ms}, or {@code step 7}. */
+    public String time(long at) {
+        return unit.equals("ms") ? at + " ms" : unit + " " + at;
+    }
+
     /** Puts the number of a call before a text, unless the column of the time shows it. */
     static String numbered(String unit, Optional<Integer> call, String text) {
         return call.filter(number -> !unit.equals(CALLS))

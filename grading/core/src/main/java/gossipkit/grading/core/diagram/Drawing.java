@@ -179,7 +179,9 @@ public final class Drawing {
 
     int textX() {
         // A lone member's messages reach nobody, at its right.
-        return x(columns - 1) + MARGIN + (columns == 1 ? pitch : 0);
+        boolean sendsAlone =
+                columns == 1 && rows.stream().anyMatch(row -> row.arrow().isPresent());
+        return x(columns - 1) + MARGIN + (sendsAlone ? pitch : 0);
     }
 
     public int width() {

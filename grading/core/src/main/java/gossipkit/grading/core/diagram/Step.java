@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * @param textX where its text begins
  * @param text what is said at the right
  * @param timers what is said below that
- * @param call the number of the call that begins here, or nothing
+ * @param call the number of the call that it belongs to, or nothing
  * @param mark what stands in a column, if anything does
  * @param shafts its message, to each receiver
  * @param label of the message, if there is one
@@ -74,22 +74,33 @@ public record Step(
                 .flatMap(sent -> Shaft.of(sent, drawing, number).stream())
                 .map(shaft -> input ? shaft.endingBeforeMark() : shaft)
                 .toList();
+        String call = callOf(diagram.rows(), number);
         return new Step(
                 drawing.y(number),
                 sameTime ? "" : Long.toString(row.at()),
                 title(diagram, row),
-                row.arrow().isPresent()
-                        || row.call().isPresent()
-                        || !drawing.text(row).equals(row.text()),
+                row.arrow().isPresent() || !call.isEmpty() || !drawing.text(row).equals(row.text()),
                 drawing.textX(),
                 drawing.text(row),
                 Drawing.timers(row),
-                row.call().map(call -> Integer.toString(call.number())).orElse(""),
+                call,
                 row.column()
                         .filter(column -> row.mark() != DiagramRow.LIFE)
                         .map(column -> new Mark(drawing.x(column), row.mark())),
                 shafts,
                 arrow.map(sent -> label(sent, shafts.get(0), drawing)));
+    }
+
+    /** What a call leads to may take further rows, of the same member and instant. */
+    private static String callOf(List<DiagramRow> rows, int number) {
+        DiagramRow row = rows.get(number);
+        boolean continues = number > 0
+                && (row.mark() == DiagramRow.LIFE || row.mark() == DiagramRow.BELIEF)
+                && rows.get(number - 1).at() == row.at()
+                && rows.get(number - 1).column().equals(row.column());
+        return row.call()
+                .map(call -> Integer.toString(call.number()))
+                .orElseGet(() -> continues ? callOf(rows, number - 1) : "");
     }
 
     /** On the first piece of the arrow, above the line. */
@@ -111,7 +122,7 @@ public record Step(
                 .orElse("");
         String text = row.textWithTimers();
         String actor = who.isEmpty() ? "" : ", " + who + sent;
-        return Harmless.line(row.at() + " " + diagram.unit() + actor + (text.isEmpty() ? "" : ": " + text), 2_000);
+        return Harmless.line(diagram.time(row.at()) + actor + (text.isEmpty() ? "" : ": " + text), 2_000);
     }
 
     private static String receivers(Diagram diagram, DiagramArrow arrow) {

@@ -84,7 +84,7 @@ final class StoryCalls {
         long now = events.get(index).at();
         Optional<Pending> fired = call.fired().flatMap(name -> takeDue(pending(call, name), now));
         List<String> timers = new ArrayList<>();
-        fired.ifPresent(timer -> timers.add("was set at " + timer.setAt() + " for " + timer.delay()));
+        fired.ifPresent(timer -> timers.add("this timer was set at " + timer.setAt() + " for " + timer.delay()));
         for (RecordedCall.Timer timer : call.timers()) {
             pending(call, timer.name()).add(new Pending(call.number(), now, timer.delay()));
             timers.add("sets timer \"" + timer.name() + "\" for " + timer.delay());

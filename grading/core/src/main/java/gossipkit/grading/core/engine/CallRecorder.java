@@ -13,7 +13,9 @@ import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -29,12 +31,12 @@ final class CallRecorder {
     private static final int TIMERS_OF_CALL_MAX = 100;
 
     private final Deque<Taken> taken = new ArrayDeque<>();
-    private Run run;
+    private final Map<Run, Integer> numbers = new IdentityHashMap<>();
     private int ordinal;
-    private int number;
 
     /** @param traced how many events the trace had, if the run has one */
     private record Taken(
+            Run run,
             int number,
             int ordinal,
             Supplier<Moment> moment,
@@ -54,20 +56,16 @@ final class CallRecorder {
         ordinal++;
     }
 
-    /** A call has ended in that run. Only the last run of a check is kept. */
+    /** A call has ended in that run. A check may play several runs, and then show an earlier one. */
     void add(
-            Run current,
+            Run run,
             MemberProbe member,
             Method method,
             Object[] arguments,
             Object result,
             Optional<RecordedCall.State> state) {
         ordinal++;
-        if (current != run) {
-            run = current;
-            number = 0;
-            taken.clear();
-        }
+
         boolean query = member.isQuery(method);
         if (query && run instanceof TracedRun) {
             return;
@@ -80,7 +78,8 @@ final class CallRecorder {
                 ? Optional.of(String.valueOf(arguments[0]))
                 : Optional.empty();
         taken.add(new Taken(
-                query ? 0 : ++number,
+                run,
+                query ? 0 : numbers.merge(run, 1, Integer::sum),
                 ordinal,
                 run.bookmark(),
                 traced,
@@ -101,17 +100,14 @@ final class CallRecorder {
     }
 
     /** The calls of that run, which is over. */
-    List<RecordedCall> of(Run shown) {
-        if (shown != run) {
-            return List.of();
-        }
+    List<RecordedCall> of(Run run) {
         Function<Taken, Moment> moments = run instanceof TracedRun traced
                 ? momentsIn(traced)
                 : call -> call.moment().get();
         boolean countsCalls = !(run instanceof TracedRun) && run.story().unit().equals(Diagram.CALLS);
         List<RecordedCall> calls = new ArrayList<>();
         for (Taken call : taken) {
-            if (countsCalls || call.number() > 0) {
+            if (call.run() == run && (countsCalls || call.number() > 0)) {
                 Moment moment = moments.apply(call);
                 calls.add(new RecordedCall(
                         countsCalls ? (int) moment.at() : call.number(),

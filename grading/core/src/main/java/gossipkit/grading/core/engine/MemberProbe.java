@@ -8,7 +8,6 @@ import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.remote.host.Footprint;
 import gossipkit.net.Address;
 import gossipkit.tests.protocol.Nodes;
-import gossipkit.tests.story.Names;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
@@ -156,9 +155,7 @@ final class MemberProbe {
                     .collect(Collectors.joining(", ", "{", "}"));
         } else if (value instanceof Collection<?> elements) {
             Stream<String> texts = elements.stream().map(MemberProbe::text);
-            return (value instanceof Set ? texts.sorted(Names.BY_NAME) : texts)
-                    .toList()
-                    .toString();
+            return (value instanceof Set ? texts.sorted() : texts).toList().toString();
         } else if (value instanceof Optional<?> optional) {
             return optional.map(MemberProbe::text).orElse("none");
         } else if (value instanceof Address address) {

@@ -57,10 +57,10 @@ public final class Replay {
         List<RecordedCall> calls = shown.calls();
         boolean hasQueries = subject.lab().parts().stream()
                 .anyMatch(part -> !part.queries().isEmpty() || part.view().isPresent());
-        if (calls.isEmpty() || !hasQueries || shown.outcome() == Outcome.TIMED_OUT) {
+        if (calls.isEmpty() || !hasQueries || shown.outcome() == Outcome.TIMED_OUT || killSwitch.hasHadEnough()) {
             return shown;
         }
-        subject.budget().renew();
+
         int first = calls.size() <= STATES_MAX
                 ? 0
                 : calls.get(calls.size() - STATES_MAX).ordinal();

@@ -90,8 +90,15 @@ final class RunRecorder implements AutoCloseable {
         calls.add(object, method, arguments, result);
         takePrinted(object, CallName.of(method, arguments));
         MemberProbe probe = probes.get(target);
-        boolean unread = probe.isQuery(method) || result instanceof Throwable;
-        numbered.add(run(), probe, method, arguments, result, unread ? Optional.empty() : readState(probe));
+        Optional<RecordedCall.State> state = Optional.empty();
+        if (probe.isQuery(method)) {
+            state = Optional.ofNullable(held.get(probe)).map(same -> new RecordedCall.State(same, same));
+        } else if (result instanceof Throwable) {
+            held.remove(probe);
+        } else {
+            state = readState(probe);
+        }
+        numbered.add(run(), probe, method, arguments, result, state);
     }
 
     /** One try of an ordinary test is over, and the next has a story of its own. */

@@ -18,6 +18,11 @@ final class ShownStates {
 
     /** @param results those that the report was made from */
     static GradeReport addTo(GradeReport report, LoadedSubject subject, List<CheckResult> results, Replay replay) {
+        if (results.stream().allMatch(result -> result.calls().isEmpty())) {
+            return report;
+        }
+        // The points are decided, so these runs share a budget of their own.
+        subject.budget().renew();
         Optional<CheckReport> first = report.diagnosis().firstFailure().map(FailureGroup::first);
         return report.withEachCheck(check -> results.stream()
                 .filter(result -> check.isViolated()

@@ -36,6 +36,10 @@ for (const kind of ["pointerover", "focusin"]) {
     if (kind === "pointerover" && figure.querySelector(".step:focus")) return;
     figure.querySelector(".told").textContent = shape.querySelector("title").textContent;
     for (const held of figure.querySelectorAll(".held")) held.hidden = held.dataset.after !== shape.dataset.call;
+    // The details stick to the bottom of the window, where they must not cover the step.
+    const bottom = shape.querySelector("rect").getBoundingClientRect().bottom;
+    const covered = bottom > figure.querySelector(".chosen").getBoundingClientRect().top;
+    if (kind === "focusin" && covered) scrollBy(0, bottom - innerHeight / 2);
   });
 }
 
