@@ -91,7 +91,9 @@ public class DeliveryChecks {
             Gossip news = new Gossip(id, HELLO);
             Actions found = member.hear(2, news);
             boolean isNew = id.equals(first) || !found.delivered().isEmpty();
-            member.demand("B2.unknown-id-is-new", isNew, "a Deliver of " + id + ", which is not " + first, found);
+            String expected = "a Deliver of " + member.words().withId(id) + ", which is not "
+                    + member.words().withId(first);
+            member.demand("B2.unknown-id-is-new", isNew, expected, found);
             member.demandSpread(2, news, found, 3);
         }
     }
@@ -133,7 +135,11 @@ public class DeliveryChecks {
                 demand("B3.delivered", !delivered.isEmpty(), "a Deliver of the new message", "none");
                 demand("B3.nothing-else", delivered.size() == 1, "one Deliver", delivered.size());
                 MessageId id = delivered.get(0).id();
-                demand("B1.new-number", used.add(id), "a new id for each message", id + " for the second time");
+                demand(
+                        "B1.new-number",
+                        used.add(id),
+                        "a new id for each message",
+                        member.words().withId(id) + " for the second time");
             }
             member.restart();
         }

@@ -87,6 +87,11 @@ public final class BroadcastWords implements TracedRun.Words {
         return names.computeIfAbsent(id, first -> "m" + (names.size() + 1));
     }
 
+    /** {@code m1 (10.0.0.1:7946#7)}, where the id itself matters. */
+    public String withId(MessageId id) {
+        return of(id) + " (" + id + ")";
+    }
+
     /** Names all messages of the run, in its order. */
     private void meetMessages() {
         for (TraceEvent event : trace.events()) {

@@ -156,13 +156,10 @@ public final class History {
         }
         ownLast = new Gossip(delivered.get(0).id(), payload);
         if (!ownLast.id().origin().equals(Member.address(Member.SELF))) {
-            broken(
-                    "B1.own-address",
-                    "an id with the address of node1",
-                    ownLast.id().toString());
+            broken("B1.own-address", "an id with the address of node1", words.withId(ownLast.id()));
         }
         if (!own.add(ownLast.id())) {
-            broken("B1.new-number", "a new id", ownLast.id() + ", as in an earlier broadcast");
+            broken("B1.new-number", "a new id", words.withId(ownLast.id()) + ", as in an earlier broadcast");
         }
         compare(expected.broadcast(ownLast, member.now()), found);
     }
@@ -230,7 +227,7 @@ public final class History {
         List<Input> control = Input.withoutOccasionFor(RuleBroken.ruleOf(clause), inputs);
         if (referee.endsRuns() && !control.equals(inputs)) {
             trial(given, control).run().accept(referee);
-            Subject.began(words.run());
+            Subject.began(words.run().withAlone("node" + Member.SELF));
         }
         Holdings.offer(this::holdings);
         String where =

@@ -126,7 +126,7 @@ public final class Wording {
         return series(actions, Wording::of);
     }
 
-    /** Some messages with all their fields but the updates: {@code Ack(seq 7, from node1) to node2}; or {@code nothing}. */
+    /** Some messages with all their fields but the updates: {@code Ack 7 of node1 to node2}; or {@code nothing}. */
     public static String withSenders(List<Send> sends) {
         return series(sends, send -> fieldsOf(send.message()) + " to " + receiver(send.to()));
     }
@@ -138,11 +138,11 @@ public final class Wording {
 
     private static String fieldsOf(GossipMessage message) {
         if (message instanceof Ping ping) {
-            return "Ping(seq " + ping.seq() + ", from " + ping.from() + ")";
+            return "Ping " + ping.seq() + " (from " + ping.from() + ")";
         } else if (message instanceof Ack ack) {
-            return "Ack(seq " + ack.seq() + ", from " + ack.from() + ")";
+            return "Ack " + ack.seq() + " of " + ack.from();
         } else if (message instanceof PingReq request) {
-            return "PingReq(seq " + request.seq() + ", from " + request.from() + ", target " + request.target() + ")";
+            return "PingReq " + request.seq() + " " + request.target() + " (from " + request.from() + ")";
         }
         return nameOf(message);
     }

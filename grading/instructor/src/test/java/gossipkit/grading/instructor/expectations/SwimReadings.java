@@ -46,10 +46,10 @@ final class SwimReadings {
                     "PingReqs for \\S+ at probeTimeout, to (\\d+) of",
                     (said, twin) -> count(twin, "PingReq") == Long.parseLong(said.group(1))),
             of(
-                    "Ack\\(seq (-?\\d+, from node\\d+)\\)",
+                    "Ack (-?\\d+ of node\\d+)",
                     (said, twin) -> sent(twin)
                             .anyMatch(message -> message instanceof Ack ack
-                                    && said.group(1).equals(ack.seq() + ", from " + ack.from()))),
+                                    && said.group(1).equals(ack.seq() + " of " + ack.from()))),
             of(
                     "a timer of (\\d+) ms",
                     (said, twin) -> twin.actions(ScheduleTimer.class)
