@@ -20,10 +20,10 @@ class ScreenTest {
             Reports.graded(Reports.failing(Swim.item("ping_ack"), "a", "b"), Reports.failing(Swim.item("leave"), "c"));
 
     @Test
-    void aBrokenGuaranteeIsTheFirstFailureAndPreventsThePass() {
+    void aBrokenGuaranteePreventsThePassButTheFirstFailureOfTheReportIsShown() {
         assertThat(text(TWO_FAIL.after(new Event.Graded(Reports.guarantees(Outcome.FAILED))), 100))
                 .contains("pass mark 70: not passed (guarantees: ")
-                .containsPattern("failure 1 of \\d+\n  guarantee\\.");
+                .containsPattern("failure 1 of \\d+\n  ping_ack\\.a");
     }
 
     @Test

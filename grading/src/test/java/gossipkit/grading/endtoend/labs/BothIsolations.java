@@ -53,6 +53,7 @@ final class BothIsolations implements AutoCloseable {
             GradeReport isolated = grader.grade(there, SEED, item).withIsolation(Isolation.NONE);
             assertThat(JsonReport.of(isolated)).isEqualTo(JsonReport.of(report));
             assertThat(isolated.allFailures()).isEqualTo(report.allFailures());
+            assertThat(isolated.guarantees()).isEqualTo(report.guarantees());
             return report;
         }
     }

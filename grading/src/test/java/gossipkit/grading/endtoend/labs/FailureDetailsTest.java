@@ -2,10 +2,13 @@ package gossipkit.grading.endtoend.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.diagram.DiagramCall;
+import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.report.text.Paint;
 import gossipkit.grading.report.text.TextReport;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,10 +51,60 @@ class FailureDetailsTest {
                 .containsPattern("add\\((\\w+)\\).*\n +\\d+  > add\\(\\.\\.\\.\\) of \\w printed: adding \\1\n");
     }
 
-    private static String textOf(String lab, String item, String text, String instead) throws Ungradable {
+    @Test
+    void aWrongDelayIsShownWhereTheTimerIsSetAndWhereItFires() throws Ungradable {
+        GradeReport report =
+                grade("broadcast", "repair", "settings.graftTimeout()", "settings.graftTimeout().dividedBy(4)");
+
+        assertThat(calls(report))
+                .map(DiagramCall::timers)
+                .anyMatch(text -> text.endsWith("\" for 125 ms"))
+                .anyMatch(text -> text.startsWith("this timer was set at 0 for 125 ms"));
+        assertThat(calls(report).get(1).held().orElseThrow())
+                .containsExactly(
+                        new DiagramCall.Entry("eagerPeers()", "[node2, node3]", Optional.of("[node2]")),
+                        new DiagramCall.Entry("lazyPeers()", "[]", Optional.empty()));
+        assertThat(report.diagnosis().firstFailure().orElseThrow().first().state())
+                .isEmpty();
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void aRunKeepsItsNumbersAfterTheCheckHasPlayedAControlRun() throws Ungradable {
         try (BothIsolations both = new BothIsolations()) {
-            GradeReport report = both.grade(both.referenceBut(lab, text, instead), Optional.of(item));
-            return TextReport.of(report, Paint.PLAIN, lab, 1);
+            assertThat(both.grade(both.find("mutant:asks-the-dead"), Optional.of("peers"))
+                            .allFailures())
+                    .anyMatch(CheckReport::history)
+                    .allSatisfy(check ->
+                            assertThat(check.diagram().orElseThrow().text()).contains("[1] "));
+        }
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void statesAreLeftOutIfAskingForThemChangesTheRun() throws Ungradable {
+        GradeReport report = grade(
+                "broadcast",
+                "tree",
+                "return Collections.unmodifiableSet(new LinkedHashSet<>(eager));",
+                "Set<Address> all = new LinkedHashSet<>(eager); eager.clear(); return all;");
+
+        assertThat(calls(report)).isNotEmpty().allMatch(call -> call.held().isEmpty());
+    }
+
+    private static List<DiagramCall> calls(GradeReport report) {
+        return report.diagnosis().firstFailure().orElseThrow().first().diagram().orElseThrow().rows().stream()
+                .flatMap(row -> row.call().stream())
+                .toList();
+    }
+
+    private static String textOf(String lab, String item, String text, String instead) throws Ungradable {
+        return TextReport.of(grade(lab, item, text, instead), Paint.PLAIN, lab, 1);
+    }
+
+    private static GradeReport grade(String lab, String item, String text, String instead) throws Ungradable {
+        try (BothIsolations both = new BothIsolations()) {
+            return both.grade(both.referenceBut(lab, text, instead), Optional.of(item));
         }
     }
 }

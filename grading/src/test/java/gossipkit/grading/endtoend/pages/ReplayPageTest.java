@@ -66,7 +66,7 @@ class ReplayPageTest {
 
         try (Browser browser = Browser.start()) {
             browser.open(page);
-            assertThat(browser.find(".verdict").getText()).contains("rule ", "should hold");
+            assertThat(browser.find(".verdict").getText()).contains("rule ", "expected");
             assertThat(browser.run("return film.time === film.run.end && film.time > 0"))
                     .isEqualTo(true);
             assertThat(browser.find(".about").getText()).doesNotContain("has news after one second");

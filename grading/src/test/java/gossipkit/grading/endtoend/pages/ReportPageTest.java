@@ -62,8 +62,50 @@ class ReportPageTest {
                 .contains("90.0 of 100", "not passed", "mistake A (no indirect probe)");
         assertThat(browser.find(".first").getText()).contains("What broke first", "rule P4", "expected", "found");
         assertThat((Long) browser.run(
-                        "return Math.round(document.querySelector('.first').getBoundingClientRect().bottom)"))
+                        "return Math.round(document.querySelector('.first svg').getBoundingClientRect().bottom)"))
                 .isLessThan(900);
+    }
+
+    @Test
+    void onAPhoneTheFirstFailureStandsOnceAndItsDiagramBeginsOnTheFirstScreen() {
+        browser.open(report, 390, "light");
+
+        assertThat((Long) browser.run(
+                        "return Math.round(document.querySelector('.first svg').getBoundingClientRect().top)"))
+                .isLessThan(800);
+        browser.unfold();
+        assertThat(browser.find("main").getText()).containsOnlyOnce("replay indirect_probe.silence-asks-the-relays");
+    }
+
+    @Test
+    void aRulesNumberOpensItsTextByKeyboard() {
+        browser.open(report);
+        assertThat(browser.find(".first .rule p").isDisplayed()).isFalse();
+
+        browser.press(Keys.TAB);
+        browser.press(Keys.ENTER);
+
+        assertThat(browser.find(".first .rule p").getText()).contains("PingReq");
+    }
+
+    @Test
+    void theArrowKeysChooseAStepAndShowWhatItChanged() {
+        browser.open(report);
+        browser.run("arguments[0].focus()", browser.find(".first .step"));
+
+        browser.all(".first .step").forEach(step -> browser.press(Keys.ARROW_DOWN));
+
+        assertThat(browser.find(".first .chosen").getText())
+                .containsOnlyOnce("After call")
+                .containsPattern("node4\\s+state=SUSPECT.*\\s+before: state=ALIVE");
+    }
+
+    @Test
+    void aBrokenGuaranteeHasAChartAndThoseThatHoldShareALine() {
+        browser.open(report);
+
+        assertThat(browser.find(".beliefs").getText()).contains("node1", "SUSPECT", "found broken at");
+        assertThat(browser.find("#guarantees-that-hold").getText()).matches("\\d of 6 holds?");
     }
 
     @Test
@@ -71,7 +113,7 @@ class ReportPageTest {
         browser.open(report);
         browser.all(".items > li > details:not([open]) > summary").forEach(WebElement::click);
         browser.all(".folded > details:not([open]) > summary").forEach(WebElement::click);
-        List<WebElement> checks = browser.all(".folded > details");
+        List<WebElement> checks = browser.all(".items .folded > details, .answer > .first");
 
         assertThat(checks).hasSize(8);
         for (WebElement check : checks) {
@@ -79,19 +121,13 @@ class ReportPageTest {
                     .containsPattern(
                             "(?s)(FAILED|CRASHED).*rule [A-Z]\\d.*found.*Hint.*Run it again\ngrading/kit replay \\S+ mutant:");
         }
-        assertThat(browser.all("svg .step")).isNotEmpty().allMatch(WebElement::isDisplayed);
-        assertThat(browser.find("#item-indirect_probe").getText())
-                .contains("essential", "Essential: the task scores 0");
+        assertThat(browser.all(".items svg .step")).isNotEmpty().allMatch(WebElement::isDisplayed);
+        assertThat(browser.find(".first").getText()).contains("Essential: the task scores 0");
     }
 
     @Test
     void eachFailedCheckOpensByKeyboard() {
         browser.open(report);
-        browser.press(Keys.TAB);
-        assertThat(focused("href")).endsWith("#indirect_probe.silence-asks-the-relays");
-        browser.run("document.querySelectorAll('details').forEach(details => details.open = false)");
-        browser.press(Keys.ENTER);
-        assertThat(browser.all("details[open]")).hasSize(2);
 
         WebElement summary = browser.find("#item-suspicion_timeout > summary");
         browser.run("arguments[0].focus()", summary);
@@ -106,23 +142,23 @@ class ReportPageTest {
     @Test
     void aMessageIsToldInFullToThosePointingAndToThoseTabbing() {
         browser.open(report);
-        WebElement scroll = browser.find("details[open] details[open] .scroll");
-        WebElement told = browser.find("details[open] details[open] .told");
+        WebElement scroll = browser.find(".first .scroll");
+        WebElement told = browser.find(".first .told");
         browser.run("arguments[0].focus()", scroll);
         browser.press(Keys.TAB);
 
         assertThat(told.getText()).isEqualTo("0 ms, node2 to node1, Sync: node2..node6 ALIVE@0");
-        browser.point("details[open] details[open] .step:nth-of-type(4) .label");
+        browser.run("document.activeElement.blur()");
+        browser.point(".first .step:nth-of-type(4) .label");
         assertThat(told.getText()).startsWith("0 ms, node1 to node6, node5, Gossip: ");
     }
 
     @Test
     void theReplayCommandIsCopied() {
         browser.open(report);
-        browser.find("details[open] details[open] [data-copy]").click();
+        browser.find(".first [data-copy]").click();
 
-        assertThat(browser.find("details[open] details[open] [data-copy]").getText())
-                .isEqualTo("Copied");
+        assertThat(browser.find(".first [data-copy]").getText()).isEqualTo("Copied");
         assertThat((String) browser.run("return getSelection().toString()"))
                 .startsWith("grading/kit replay indirect_probe.")
                 .endsWith(" mutant:no-indirect-probe");
@@ -199,9 +235,5 @@ class ReportPageTest {
 
     private static Path page(GradeReport grade) throws IOException {
         return Files.writeString(folder.resolve("page.html"), new ReportPage(grade, HOSTILE, 3, List.of()).html());
-    }
-
-    private static String focused(String attribute) {
-        return (String) browser.run("return document.activeElement." + attribute);
     }
 }

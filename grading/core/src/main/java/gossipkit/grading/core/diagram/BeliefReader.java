@@ -55,11 +55,13 @@ final class BeliefReader {
     }
 
     private void readEvents(Map<Integer, StoryCalls.Call> calls, boolean delivers) {
+        // A restart does not undo what the application has got.
+        Map<String, Map<String, String>> delivered = new HashMap<>();
         for (int index = 0; index < story.events().size(); index++) {
             Event event = story.events().get(index);
             StoryCalls.Call call = calls.get(index);
             if (call != null && delivers && !last.containsKey(call.member())) {
-                believe(event.at(), call.member(), Map.of());
+                believe(event.at(), call.member(), delivered.getOrDefault(call.member(), Map.of()));
             } else if (call != null && !delivers) {
                 call.state()
                         .ifPresentOrElse(
@@ -67,11 +69,12 @@ final class BeliefReader {
                                 () -> forget(event.at(), call.member(), false));
             }
             if (delivers && event instanceof Event.Changed changed) {
-                Map<String, String> all = new HashMap<>(last.getOrDefault(changed.member(), Map.of()));
+                Map<String, String> all = new HashMap<>(delivered.getOrDefault(changed.member(), Map.of()));
                 all.merge(
                         changed.about(),
                         changed.change(),
                         (one, other) -> Harmless.part(one + ", " + other, CHARS_MAX));
+                delivered.put(changed.member(), all);
                 believe(event.at(), changed.member(), all);
             }
             readFault(event);

@@ -96,7 +96,7 @@ final class RowReader {
     /** Whether the row of the call that has just returned names its timers anyway. */
     private boolean showsTimersOfCall() {
         return pending != null
-                ? hasTimers(pendingNumber)
+                ? hasTimers(pendingNumber) && calls.get(pendingNumber).setsTimer()
                 : !rows.isEmpty() && !rows.get(rows.size() - 1).timers().isEmpty();
     }
 

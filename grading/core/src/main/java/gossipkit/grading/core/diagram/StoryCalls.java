@@ -22,7 +22,12 @@ final class StoryCalls {
 
     /** A {@link DiagramCall} before its texts are made safe, which is worth it only for the few that are drawn. */
     record Call(
-            int number, String member, String timers, Optional<Integer> setBy, Optional<RecordedCall.State> state) {}
+            int number,
+            String member,
+            String timers,
+            boolean setsTimer,
+            Optional<Integer> setBy,
+            Optional<RecordedCall.State> state) {}
 
     private record TimerKey(int object, String name) {}
 
@@ -92,7 +97,15 @@ final class StoryCalls {
         Optional<RecordedCall.State> last = calls.get(calls.size() - 1).state();
         Optional<RecordedCall.State> state =
                 call.state().flatMap(first -> last.map(end -> new RecordedCall.State(first.before(), end.after())));
-        byEvent.put(index, new Call(call.number(), member, String.join("; ", timers), fired.map(Pending::call), state));
+        byEvent.put(
+                index,
+                new Call(
+                        call.number(),
+                        member,
+                        String.join("; ", timers),
+                        !call.timers().isEmpty(),
+                        fired.map(Pending::call),
+                        state));
     }
 
     private List<Pending> pending(RecordedCall call, String name) {

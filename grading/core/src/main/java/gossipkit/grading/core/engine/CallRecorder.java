@@ -31,12 +31,12 @@ final class CallRecorder {
     private static final int TIMERS_OF_CALL_MAX = 100;
 
     private final Deque<Taken> taken = new ArrayDeque<>();
-    private final Map<Run, Integer> numbers = new IdentityHashMap<>();
+    private final Map<Object, Integer> numbers = new IdentityHashMap<>();
     private int ordinal;
 
     /** @param traced how many events the trace had, if the run has one */
     private record Taken(
-            Run run,
+            Object run,
             int number,
             int ordinal,
             Supplier<Moment> moment,
@@ -78,8 +78,8 @@ final class CallRecorder {
                 ? Optional.of(String.valueOf(arguments[0]))
                 : Optional.empty();
         taken.add(new Taken(
-                run,
-                query ? 0 : numbers.merge(run, 1, Integer::sum),
+                identity(run),
+                query ? 0 : numbers.merge(identity(run), 1, Integer::sum),
                 ordinal,
                 run.bookmark(),
                 traced,
@@ -88,6 +88,11 @@ final class CallRecorder {
                 timers(result),
                 fired,
                 state));
+    }
+
+    /** A check may wrap the same trace in a new run. */
+    private static Object identity(Run run) {
+        return run instanceof TracedRun traced ? traced.trace() : run;
     }
 
     private static List<RecordedCall.Timer> timers(Object result) {
@@ -107,7 +112,7 @@ final class CallRecorder {
         boolean countsCalls = !(run instanceof TracedRun) && run.story().unit().equals(Diagram.CALLS);
         List<RecordedCall> calls = new ArrayList<>();
         for (Taken call : taken) {
-            if (call.run() == run && (countsCalls || call.number() > 0)) {
+            if (call.run() == identity(run) && (countsCalls || call.number() > 0)) {
                 Moment moment = moments.apply(call);
                 calls.add(new RecordedCall(
                         countsCalls ? (int) moment.at() : call.number(),

@@ -1,0 +1,116 @@
+package gossipkit.grading.core.diagram;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.diagram.BeliefChart.Span;
+import gossipkit.tests.story.Event;
+import gossipkit.tests.story.Moment;
+import gossipkit.tests.story.Story;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What diagrams and charts make of the recorded calls of a run. */
+class RecordedCallsTest {
+
+    private final List<Event> events = new ArrayList<>();
+    private final List<RecordedCall> calls = new ArrayList<>();
+
+    @Test
+    void timersOfOneNameFireInTheOrderInWhichTheyAreDue() {
+        sets(0, "a", 900);
+        sets(100, "a", 200);
+        fires(300, "a");
+        fires(900, "a");
+
+        assertThat(diagram().rows())
+                .map(row -> row.call().orElseThrow().setBy().orElse(0))
+                .containsExactly(0, 0, 2, 1);
+        assertThat(new Drawing(diagram()).timerPaths()).hasSize(2);
+    }
+
+    @Test
+    void aTimerThatIsNotDueOrIsAnotherMembersIsNotSaidToFire() {
+        sets(0, "a", 900);
+        fires(899, "a");
+        fires(900, "b");
+
+        assertThat(diagram().text()).contains("sets timer \"t\" for 900 ms").doesNotContain("was set");
+    }
+
+    @Test
+    void aChartFollowsWhatTheRunningMembersDisagreeOn() {
+        holds(0, "a", Map.of("x", "1", "y", "1"));
+        holds(0, "b", Map.of("x", "1", "y", "1"));
+        holds(0, "c", Map.of("y", "1"));
+        events.add(new Event.Crashed(5, "c"));
+        holds(9, "a", Map.of("x", "1", "y", "2"));
+
+        assertThat(chart().legend()).containsExactly("y: 2", "y: 1");
+        assertThat(chart().lanes().get(0).spans()).containsExactly(new Span(0, 1), new Span(9, 0));
+        assertThat(chart().lanes().get(2).spans()).endsWith(new Span(5, Span.DOWN));
+        assertThat(chart().faults()).containsExactly(new BeliefChart.Fault(5, "c", "crashed"));
+    }
+
+    @Test
+    void aBeliefEndsWithACallAfterWhichTheStateIsUnknown() {
+        holds(0, "a", Map.of("x", "1"));
+        holds(0, "b", Map.of("x", "1"));
+        fires(7, "a");
+
+        assertThat(chart().lanes().get(0).spans()).endsWith(new Span(7, Span.OTHER));
+    }
+
+    @Test
+    void deliveriesAddUpAcrossARestart() {
+        events.add(new Event.Changed(1, "a", "m1", "delivered"));
+        events.add(new Event.Noted(2, Optional.of("a"), "restart", true));
+        events.add(new Event.Changed(3, "a", "m1", "delivered"));
+
+        assertThat(chart().legend()).containsExactly("m1: delivered, delivered", "m1: delivered");
+    }
+
+    private void sets(long at, String member, long millis) {
+        call(
+                at,
+                member,
+                List.of(new RecordedCall.Timer("t", Duration.ofMillis(millis))),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    private void fires(long at, String member) {
+        call(at, member, List.of(), Optional.of("t"), Optional.empty());
+    }
+
+    private void holds(long at, String member, Map<String, String> held) {
+        call(at, member, List.of(), Optional.empty(), Optional.of(new RecordedCall.State(Map.of(), held)));
+    }
+
+    private void call(
+            long at,
+            String member,
+            List<RecordedCall.Timer> timers,
+            Optional<String> fired,
+            Optional<RecordedCall.State> state) {
+        events.add(new Event.Called(at, member, "act()", false));
+        int number = calls.size() + 1;
+        calls.add(new RecordedCall(
+                number, number, new Moment(events.size(), at), member.charAt(0), "act", timers, fired, state));
+    }
+
+    private Story story() {
+        return new Story("", "ms", events, 0, 0, Story.Prelude.NONE);
+    }
+
+    private Diagram diagram() {
+        return Diagram.of(story(), Optional.empty(), List.of(), calls).orElseThrow();
+    }
+
+    private BeliefChart chart() {
+        return BeliefChart.of(story(), calls, Optional.empty()).orElseThrow();
+    }
+}
