@@ -37,7 +37,7 @@ public final class Grader {
     private final GuaranteeRun guaranteeRun;
     private final BonusRun bonusRun;
     private final SuspectSearch suspects;
-    private final SuiteSettings settings;
+    private final ShownStates states;
 
     /** By check. An item alone has too few passing runs to compare with, and those of older sources can be tried. */
     private final Map<String, List<Sample>> passedInSteps = new TreeMap<>();
@@ -50,7 +50,7 @@ public final class Grader {
      */
     public Grader(CheckCatalogue catalogue, SuiteSettings settings) {
         this.catalogue = catalogue;
-        this.settings = settings;
+        this.states = new ShownStates(catalogue, settings);
         this.suite = new Suite(catalogue, settings);
         this.guaranteeRun = new GuaranteeRun(catalogue, suite);
         this.bonusRun = new BonusRun(catalogue, suite);
@@ -201,8 +201,7 @@ public final class Grader {
                     bonus.problem(),
                     all.printed(),
                     Optional.empty());
-            Replay replay = new Replay(catalogue, new KillSwitch(settings.tryLimit()));
-            GradeReport shown = ShownStates.addTo(report, subject, both(checks, ofBonus), replay);
+            GradeReport shown = states.addTo(report, subject, both(checks, ofBonus));
             return suspects.addTo(shown, subject, both(checks, ofBonus), all.passed());
         } catch (GraderFault fault) {
             String reason = told(fault);

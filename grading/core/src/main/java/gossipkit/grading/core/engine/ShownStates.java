@@ -1,5 +1,6 @@
 package gossipkit.grading.core.engine;
 
+import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.FailureGroup;
@@ -14,15 +15,22 @@ final class ShownStates {
     /** A longer run is repeated only for the first failure and for a guarantee. */
     private static final int SHORT_RUN_CALLS_MAX = 100;
 
-    private ShownStates() {}
+    private final KillSwitch killSwitch;
+    private final Replay replay;
+
+    ShownStates(CheckCatalogue catalogue, SuiteSettings settings) {
+        killSwitch = new KillSwitch(settings.tryLimit());
+        replay = new Replay(catalogue, killSwitch);
+    }
 
     /** @param results those that the report was made from */
-    static GradeReport addTo(GradeReport report, LoadedSubject subject, List<CheckResult> results, Replay replay) {
+    GradeReport addTo(GradeReport report, LoadedSubject subject, List<CheckResult> results) {
         if (results.stream().allMatch(result -> result.calls().isEmpty())) {
             return report;
         }
         // The points are decided, so these runs share a budget of their own.
         subject.budget().renew();
+        killSwitch.newSubject();
         Optional<CheckReport> first = report.diagnosis().firstFailure().map(FailureGroup::first);
         return report.withEachCheck(check -> results.stream()
                 .filter(result -> check.isViolated()
