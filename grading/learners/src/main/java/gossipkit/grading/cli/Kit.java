@@ -9,6 +9,7 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.ProjectPlace;
 import java.io.PrintWriter;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** The program {@code grading/kit}. */
 @Command(
         name = "kit",
-        description = "Grades Java labs on distributed systems.",
+        description = "Grades Java labs.",
         commandListHeading = "",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -94,6 +95,11 @@ public final class Kit implements Runnable {
                 () -> Labs.all().stream()
                         .allMatch(lab -> new Debrief(lab).experiments().isEmpty()));
         hide(kit, "node", () -> !Labs.has(Labs.FLAGSHIP));
+        Stream.of("quiz", "simulate", "survivors", "upgrade")
+                .forEach(command -> hide(
+                        kit,
+                        command,
+                        () -> ProjectPlace.in(folder.root()).keySet().containsAll(Labs.names())));
         return kit.setExecutionStrategy(parsed -> execute(parsed, folder));
     }
 

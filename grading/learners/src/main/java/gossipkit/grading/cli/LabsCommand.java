@@ -3,6 +3,8 @@ package gossipkit.grading.cli;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.ProjectPlace;
 import gossipkit.grading.report.text.Columns;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,15 +40,17 @@ final class LabsCommand extends Subcommand {
                                     .deadline()
                                     .map(time -> " (due " + time + ")")
                                     .orElse(""),
-                    ActiveCourse.owns(lab.id())
-                            ? equipment
-                                    .kit()
-                                    .instructions(lab)
-                                    .resolve("README.md")
-                                    .toString()
-                            : "exercise/" + lab + "/README.md"));
+                    instructions(lab)));
         }
         terminal.print(new Columns(Set.of()).text(rows));
         return ExitStatus.OK;
+    }
+
+    private String instructions(Lab lab) {
+        KitFolder kit = equipment.kit();
+        if (ActiveCourse.owns(lab.id())) {
+            return (lab.isProject() ? kit.rootOf(lab) : kit.instructions(lab).resolve("README.md")).toString();
+        }
+        return kit.project(lab).map(ProjectPlace::folder).orElse("exercise/" + lab + "/README.md");
     }
 }

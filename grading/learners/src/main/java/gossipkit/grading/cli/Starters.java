@@ -4,16 +4,21 @@ import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.ProjectPlace;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -28,11 +33,16 @@ public record Starters(KitFolder kit) {
 
     private static final String FIRST_STUB = "Exception(\"TODO1:";
 
-    /** The content of {@link #FILE} for the sources as they are now. */
-    public String checksums(Collection<Lab> labs) throws IOException {
+    /**
+     * The content of {@link #FILE} for the sources as they are now.
+     *
+     * @param projects the sources of the starter of each lab that is handed out as a project
+     */
+    public String checksums(Collection<Lab> labs, Map<Lab, List<String>> projects) throws IOException {
         StringBuilder text = new StringBuilder("# Checksums of the starters. They tell which labs you have begun.\n");
         for (Lab lab : labs) {
-            text.append(lab.id()).append('=').append(checksum(code(lab))).append('\n');
+            String code = projects.containsKey(lab) ? code(projects.get(lab)) : code(lab);
+            text.append(lab.id()).append('=').append(checksum(code)).append('\n');
         }
         return text.toString();
     }
@@ -70,8 +80,20 @@ public record Starters(KitFolder kit) {
         return Optional.ofNullable(checksums.getProperty(lab.id()));
     }
 
+    private static String code(List<String> sources) {
+        return sources.stream().map(text -> text.replaceAll("\\s", "")).sorted().collect(Collectors.joining());
+    }
+
     /** Without white space, which git and editors change on their own. */
     private String code(Lab lab) throws IOException {
+        Optional<ProjectPlace> project = kit.project(lab);
+        if (project.isPresent()) {
+            return code(CourseFolder.files(kit.exercise(lab)).stream()
+                    .filter(file ->
+                            isSource(file) && !project.get().given().contains(PathOrder.nameIn(kit.root(), file)))
+                    .map(TextFile::read)
+                    .toList());
+        }
         StringBuilder code = new StringBuilder();
         for (Path file : PathOrder.list(kit.exercise(lab), Starters::isSource)) {
             code.append(TextFile.contentOf(file));

@@ -35,6 +35,11 @@ final class SurvivorsCommand extends Subcommand {
     @Override
     protected ExitStatus execute() {
         List<Lab> asked = named == null ? Labs.all() : List.of(Labs.of(named));
+        if (asked.stream().allMatch(lab -> equipment.kit().project(lab).isPresent())) {
+            throw new UsageError(
+                    "this command does not work in your instructor's own project. To check your tests, run "
+                            + KitCommand.of("grade-tests", asked.get(0)));
+        }
         Path file = equipment.kit().root().resolve(REPORTS + "mutations.xml");
         if (Files.notExists(file)) {
             throw noResults(asked);

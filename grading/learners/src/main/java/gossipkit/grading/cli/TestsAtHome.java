@@ -1,6 +1,7 @@
 package gossipkit.grading.cli;
 
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
@@ -39,7 +40,8 @@ record TestsAtHome(TestResults results) {
             throw new Ungradable(
                     Verdict.NOT_FOUND,
                     lab.id(),
-                    "no tests: put them into exercise/src/test/java/gossipkit/exercise/" + lab);
+                    "no tests: put them into "
+                            + PathOrder.nameIn(equipment.kit().rootOf(lab), folder));
         }
         SubjectSources tests = OwnTests.find(folder.toString(), Optional.of(lab));
         TestBench bench = bench(equipment.subjects(), lab);

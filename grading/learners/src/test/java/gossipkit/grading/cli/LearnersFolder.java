@@ -15,6 +15,7 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** A learner's repository with the starters of all labs, and the kit's commands in it. */
 final class LearnersFolder {
@@ -30,7 +31,7 @@ final class LearnersFolder {
             Files.copy(Checkout.KIT.exercise(lab).resolve(lab.exercise().file()), source(lab));
         }
         Files.createDirectories(root.resolve("grading"));
-        Files.writeString(root.resolve(Starters.FILE), new Starters(kit).checksums(Labs.all()));
+        Files.writeString(root.resolve(Starters.FILE), new Starters(kit).checksums(Labs.all(), Map.of()));
     }
 
     KitFolder kit() {

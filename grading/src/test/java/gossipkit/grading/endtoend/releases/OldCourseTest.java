@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.fixtures.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -98,6 +99,40 @@ class OldCourseTest {
         assertThat(learner.git("ls-files")).as("the hidden check").doesNotContain("VoucherTest");
         assertThat(learner.run(0, List.of("grading/kit", "grade", "till")))
                 .contains("passed: 75.0 of 100", "What do three packets of tea cost together?");
+    }
+
+    @Test
+    @Tag("weekly")
+    void theHandoutKeepsItsLayoutAfterTheLabWasImportedAnew() throws Exception {
+        Programs.require("git");
+        unpack("imported.zip");
+        Files.copy(RELEASE.file("handout.bundle"), folder.resolve("handout.bundle"));
+        instructor.git("clone --branch learner handout.bundle ada");
+        Path old = Files.move(folder.resolve("course/labs/till"), folder.resolve("old"));
+        Path project = Files.createDirectories(folder.resolve("till/resources")).getParent();
+        Files.copy(
+                old.resolve("tests/src/main/resources/gossipkit/tests/till/resources/prices.txt"),
+                project.resolve("resources/prices.txt"));
+        for (String module : List.of("tests", "solution")) {
+            for (Path file : CourseFolder.files(old.resolve(module + "/src/main/java"))) {
+                Files.writeString(
+                        project.resolve(file.getFileName()),
+                        Files.readString(file)
+                                .replaceAll("package .*;", "package shop;")
+                                .replaceAll("@gossipkit\\S+", ""));
+            }
+        }
+        instructor.kit(0, "lab import till till --course course");
+        WorkingFolder learner = new WorkingFolder(folder.resolve("ada"));
+
+        instructor.kit(0, "handout ada --update --course course");
+
+        assertThat(learner.git("diff --name-only origin/learner -- exercise/src/main/java/gossipkit/exercise"))
+                .isEmpty();
+        assertThat(learner.git("ls-files"))
+                .contains("exercise/till/README.md", "tests/till/BasketTest.java")
+                .doesNotContain("VoucherTest", "projects.json");
+        assertThat(learner.run(0, List.of("grading/kit", "grade", "till"))).contains("passed: 75.0 of 100");
     }
 
     /** The learners are on time, within the grace, two days late, too late, and within an extension. */

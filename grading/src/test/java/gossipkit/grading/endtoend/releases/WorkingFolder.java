@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Runs command lines in a folder, and returns their output. A course changes the class path, so each is a process. */
-record WorkingFolder(Path path) {
+public record WorkingFolder(Path path) {
 
     /** The cards in the folder {@code cards} take the place of the kit's own. */
-    String kit(int exitCode, String line) throws Exception {
+    public String kit(int exitCode, String line) throws Exception {
         List<String> command = KitProcess.command(List.of(), List.of(line.split(" ")));
         int classPath = command.indexOf("-cp") + 1;
         command.set(
@@ -20,11 +20,11 @@ record WorkingFolder(Path path) {
         return run(exitCode, command);
     }
 
-    String git(String line) throws Exception {
+    public String git(String line) throws Exception {
         return run(0, List.of(("git -c user.name=Ada -c user.email=ada@example.org " + line).split(" ")));
     }
 
-    String run(int exitCode, List<String> command) throws Exception {
+    public String run(int exitCode, List<String> command) throws Exception {
         ProcessBuilder builder = new ProcessBuilder(command).directory(path.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
         builder.environment().put("GIT_CONFIG_GLOBAL", "/dev/null");

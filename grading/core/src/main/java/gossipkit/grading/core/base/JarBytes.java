@@ -19,9 +19,14 @@ public final class JarBytes {
 
     /** The jar is not compressed, because another JDK may compress to other bytes. */
     public static byte[] of(SortedMap<String, byte[]> entries) throws IOException {
+        return of(entries, Deflater.NO_COMPRESSION);
+    }
+
+    /** With that level of {@link Deflater}. The bytes then depend on the JDK. */
+    public static byte[] of(SortedMap<String, byte[]> entries, int level) throws IOException {
         ByteArrayOutputStream jar = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(jar)) {
-            zip.setLevel(Deflater.NO_COMPRESSION);
+            zip.setLevel(level);
             for (Map.Entry<String, byte[]> file : withFolders(entries).entrySet()) {
                 ZipEntry entry = new ZipEntry(file.getKey());
                 entry.setTimeLocal(TIME);

@@ -59,7 +59,7 @@ final class BonusRun {
             before += essential.checks().size();
             SuiteResult others = suite.run(subject, seed, checks(false), after(before, progress));
             Optional<String> impure =
-                    Grader.findForbidden(subject.bonus().usable().get());
+                    Grader.findForbidden(subject.bonus().usable().get(), subject.lab());
             SuiteResult both = SuiteResult.of(List.of(essential, others));
             return impure.isPresent() ? Result.without(impure) : new Result(both, Optional.empty());
         } catch (GraderFault fault) {
@@ -73,7 +73,9 @@ final class BonusRun {
         return item.bonus() && bonus.usable().isEmpty()
                 ? Result.without(bonus.problem()
                         .or(() -> subject.lab().bonus().map(part -> "there is no " + part.className())))
-                : Result.without(bonus.usable().filter(any -> item.bonus()).flatMap(Grader::findForbidden));
+                : Result.without(bonus.usable()
+                        .filter(any -> item.bonus())
+                        .flatMap(usable -> Grader.findForbidden(usable, subject.lab())));
     }
 
     private List<CheckInfo> checks(boolean essential) {

@@ -28,9 +28,10 @@ public final class Fingerprint {
 
     private static final int DIGITS = 12;
 
-    /** The values of a card that are only read by people. */
+    /** The values of a card that are only read by people, or that the hash of the sources covers. */
     static final Pattern PROSE = Pattern.compile("/(title|place|hours)\\b|/(exercise|bonus)/rules/"
             + "|/((exercise|bonus)/(clauses|items)|guarantees)/[^/=]+/(hints|says|category|dependsOn)\\b"
+            + "|/exercise/imported/(files|hidden|resources|workingDirectory)\\b"
             + "|/classicMistakes/[^/=]+/name=");
     /** The values of a card that a batch applies anew to the results that it has kept. */
     static final Pattern MARKING =

@@ -14,6 +14,7 @@ import gossipkit.grading.core.result.GradeHeader;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.submission.Instances;
+import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.List;
@@ -182,7 +183,7 @@ public final class Grader {
         subject.budget().renew();
         try {
             SuiteResult result = run.get();
-            Optional<String> impure = findForbidden(subject.instances());
+            Optional<String> impure = findForbidden(subject.instances(), lab());
             if (impure.isPresent()) {
                 return withoutGrade(subject.name(), subject.isolation(), seed, item, Verdict.FORBIDDEN, impure.get());
             }
@@ -233,12 +234,12 @@ public final class Grader {
     }
 
     /** The forbidden code that was reached, or else an input that the members must not have. */
-    static Optional<String> findForbidden(Instances instances) {
+    static Optional<String> findForbidden(Instances instances, Lab lab) {
         return instances
                 .observations()
                 .forbiddenCall()
-                .map(call -> Harmless.line(call, Harmless.CHARS_MAX)
-                        + "\nexercise/docs/ALLOWED.md lists what your class may use.")
+                .map(call -> Harmless.line(call, Harmless.CHARS_MAX) + "\n" + KitFolder.page(lab, "ALLOWED.md")
+                        + " lists what your class may use.")
                 .or(() -> findNondeterminism(instances));
     }
 

@@ -1,6 +1,12 @@
 package gossipkit.grading.core.lab;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.base.NearestNames;
 import gossipkit.grading.core.base.UsageError;
 import java.math.BigDecimal;
@@ -9,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -61,6 +68,35 @@ public final class CardNode {
         } else {
             values.add(path + "=" + ((ScalarNode) node).getValue());
         }
+    }
+
+    /** As JSON, which is YAML too, with only the wanted keys and values. They are written as in {@link #values}. */
+    public String json(Predicate<String> wanted) {
+        return JsonText.of((ObjectNode) json("", wanted).orElseThrow());
+    }
+
+    private Optional<JsonNode> json(String path, Predicate<String> wanted) {
+        if (!wanted.test(path)) {
+            return Optional.empty();
+        }
+        if (node instanceof ScalarNode scalar) {
+            return Optional.of(scalar.getValue())
+                    .filter(text -> wanted.test(path + "=" + text))
+                    .map(TextNode::new);
+        }
+        if (node instanceof SequenceNode list) {
+            ArrayNode array = JsonNodeFactory.instance.arrayNode();
+            list.getValue()
+                    .forEach(one -> new CardNode(file, name, key, one)
+                            .json(path, wanted)
+                            .ifPresent(array::add));
+            return Optional.of(array);
+        }
+        ObjectNode object = JsonNodeFactory.instance.objectNode();
+        entries()
+                .forEach((word, value) ->
+                        value.json(path + "/" + word, wanted).ifPresent(kept -> object.set(word, kept)));
+        return Optional.of(object);
     }
 
     /** The value of that key. */

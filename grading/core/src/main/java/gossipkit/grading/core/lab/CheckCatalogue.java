@@ -88,7 +88,7 @@ public final class CheckCatalogue {
     public static CheckCatalogue of(Lab lab) {
         CheckCatalogue catalogue = new CheckCatalogue(lab, shownClasses(lab), hiddenClasses(lab));
         for (Item item : lab.items()) {
-            if (catalogue.of(item).isEmpty()) {
+            if (catalogue.of(item).isEmpty() && !lab.withholds(item)) {
                 throw new GraderFault("the kit is damaged: no check for task " + item.id() + " of the lab " + lab);
             }
         }

@@ -125,6 +125,25 @@ public record Lab(
         return exercise.imported().isPresent();
     }
 
+    /** Whether it is an imported lab that keeps the teacher's files as they are. */
+    public boolean isProject() {
+        return isImported() && !project().isConverted();
+    }
+
+    /** Whether this grader lacks the checks that earn the points of that task, because they are hidden. */
+    public boolean withholds(Item task) {
+        return isImported()
+                && project()
+                        .index(Project.HIDDEN_TASKS, false)
+                        .orElse(List.of())
+                        .contains(task.id());
+    }
+
+    /** The same with no points for the tasks that this grader cannot grade. */
+    Lab withVisiblePoints() {
+        return with(passMark, task -> withholds(task) ? 0 : task.points(), classicMistakes, terms, java);
+    }
+
     /** The teacher's project, if the lab is an imported one. */
     public Project project() {
         return exercise.imported().orElseThrow().project();

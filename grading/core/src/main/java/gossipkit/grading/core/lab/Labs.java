@@ -61,7 +61,7 @@ public final class Labs {
         Lab card = whole(id);
         return Boolean.getBoolean(WHOLE)
                 ? card
-                : SET.computeIfAbsent(id, name -> settings().applyTo(card));
+                : SET.computeIfAbsent(id, name -> settings().applyTo(card).withVisiblePoints());
     }
 
     /**

@@ -9,6 +9,7 @@ import gossipkit.grading.core.lab.ProjectJar.Folder;
 import gossipkit.grading.remote.files.CheckFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -27,6 +28,9 @@ public final class Project {
 
     /** The file of the index that has the {@link ProjectOutline}. */
     public static final String OUTLINE = "outline.json";
+
+    /** The list in the index of a learner's grader with the tasks whose checks are all hidden. */
+    public static final String HIDDEN_TASKS = "hidden-tasks.txt";
 
     private final String lab;
     private final ProjectJar jar;
@@ -159,8 +163,19 @@ public final class Project {
         return texts;
     }
 
+    /** The path in a handout's folder of jars for one of the {@link #entries}. Maven needs a library as a file. */
+    public static String besideJars(String entry) {
+        return entry.replaceFirst(ProjectJar.rootOf("(\\w+)") + "project/", "labs/$1/");
+    }
+
     private List<Path> jarsIn(Folder folder) {
-        return CourseFolder.entries(unpack(folder.path(false), () -> read(folder, false)));
+
+        // That folder is a Maven repository: group, artifact, version, jar.
+        Path handedOut = CodeSources.of(Project.class)
+                .resolveSibling("../../../" + besideJars(ProjectJar.rootOf(lab) + folder.path(false)))
+                .normalize();
+        return CourseFolder.entries(
+                Files.isDirectory(handedOut) ? handedOut : unpack(folder.path(false), () -> read(folder, false)));
     }
 
     private synchronized Path unpack(String name, Supplier<SortedMap<String, byte[]>> files) {

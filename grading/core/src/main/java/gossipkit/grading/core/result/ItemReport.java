@@ -57,7 +57,8 @@ public record ItemReport(Item item, Points points, List<CheckReport> checks) {
 
     /** How many checks failed, in words; empty if none did. */
     public String remark() {
-        return checks.isEmpty() ? "no checks" : remark(checks);
+        String none = item.points() == 0 ? "only your instructor has its checks" : "no checks";
+        return checks.isEmpty() ? none : remark(checks);
     }
 
     /** The same of any checks. Those that stop at a TODO have not failed: they wait. */

@@ -202,6 +202,9 @@ final class Inventory {
                 .filter(path -> ("/" + path).contains("/" + KIT_SOURCES))
                 .map(path -> path.substring(0, ("/" + path).indexOf("/" + KIT_SOURCES)))
                 .forEach(root -> KIT_FOLDERS.forEach(folder -> folders.add(root + folder)));
+        paths.stream()
+                .filter(path -> ("/" + path).endsWith("/" + ProjectPlace.FILE))
+                .forEach(path -> folders.add(path.substring(0, path.lastIndexOf('/') + 1)));
         return paths.stream().filter(path -> !isInAny(path, folders)).toList();
     }
 

@@ -25,6 +25,9 @@ public record KitFolder(Path root) {
     /** The system property by which the launcher script names the root. */
     public static final String HOME = "gossipkit.home";
 
+    /** The page of a handout that explains how a teacher's project is graded. */
+    public static final String GRADING_PAGE = "grading/README.md";
+
     /**
      * The folder that the launcher names, or else the nearest one around the working directory, or around the
      * kit's own jars.
@@ -61,7 +64,8 @@ public record KitFolder(Path root) {
     }
 
     private static boolean isKit(Path folder) {
-        return Files.isDirectory(folder.resolve("exercise")) && Files.isDirectory(folder.resolve("grading"));
+        return Files.isDirectory(folder.resolve("exercise")) && Files.isDirectory(folder.resolve("grading"))
+                || Files.exists(folder.resolve(ProjectPlace.FILE));
     }
 
     /** The folder with the four modules that have that lab: the root, unless the lab is a course's own. */
@@ -80,7 +84,18 @@ public record KitFolder(Path root) {
 
     /** Where the learner's class of that lab lives. */
     public Path exercise(Lab lab) {
-        return rootOf(lab).resolve(ActiveCourse.reference(lab.id()).isPresent() ? "starter" : placeOf(lab));
+        String usual = ActiveCourse.reference(lab.id()).isPresent() ? "starter" : placeOf(lab);
+        return rootOf(lab).resolve(project(lab).map(ProjectPlace::sources).orElse(usual));
+    }
+
+    /** Where this handout has that lab, if it has it as the teacher's project. */
+    public Optional<ProjectPlace> project(Lab lab) {
+        return Optional.ofNullable(ProjectPlace.in(root).get(lab.id()));
+    }
+
+    /** The path in a handout of one of the kit's pages for learners, or of the page that replaces it in that lab. */
+    public static String page(Lab lab, String name) {
+        return lab.isProject() ? GRADING_PAGE : "exercise/docs/" + name;
     }
 
     /** The folder of what is written for learners of that lab. */
@@ -96,7 +111,7 @@ public record KitFolder(Path root) {
 
     /** Whether it was handed out to learners: there is no reference in it. */
     public boolean isLearners() {
-        return !Files.isDirectory(root.resolve("solution"));
+        return !Files.isDirectory(root.resolve("solution")) || Files.exists(root.resolve(ProjectPlace.FILE));
     }
 
     /** Whether it is the unpacked package, which nothing is written to. */
@@ -142,7 +157,10 @@ public record KitFolder(Path root) {
 
     /** Where learners keep their own tests of that lab. */
     public Path ownTests(Lab lab) {
-        return rootOf(lab).resolve("exercise/src/test/java/gossipkit/exercise/" + lab);
+        return rootOf(lab)
+                .resolve(project(lab)
+                        .map(ProjectPlace::tests)
+                        .orElse("exercise/src/test/java/gossipkit/exercise/" + lab));
     }
 
     /** Right implementations unlike the reference, a folder each; a learners' kit has none. */

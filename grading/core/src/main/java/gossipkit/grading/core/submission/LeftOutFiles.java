@@ -2,7 +2,9 @@ package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.FileSelection.PassedOver;
+import gossipkit.grading.core.lab.Project;
 import gossipkit.grading.remote.host.SubmissionLoader;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,8 +25,10 @@ record LeftOutFiles(Inventory inventory, WantedClass wanted, SourceFile main) {
         Relocation relocation = Relocation.of(wanted.lab());
         Set<String> mentioned = new HashSet<>();
         used.texts().values().forEach(text -> mentioned.addAll(new References(text).simple()));
+        Set<String> handedOut = handedOutWithProject();
         inventory.sources().stream()
                 .filter(file -> !cameWithTheKit(file))
+                .filter(file -> Collections.disjoint(file.outline().qualifiedTypes(), handedOut))
                 .forEach(file -> reasons.putIfAbsent(file.path(), reason(file, mentioned, relocation)));
         inventory.closed().forEach(path -> reasons.put(path, "not opened, since the class was found outside of it"));
         used.paths().forEach(reasons::remove);
@@ -41,6 +45,19 @@ record LeftOutFiles(Inventory inventory, WantedClass wanted, SourceFile main) {
         String path = "/" + file.path();
         return file.name().equals("package-info.java")
                 || path.contains("/exercise/src/") && !path.contains("/" + KitFolder.placeOf(wanted.lab()) + "/");
+    }
+
+    /** The given types and the visible tests. A changed copy of a given type gets a remark instead. */
+    private Set<String> handedOutWithProject() {
+        Set<String> types = new HashSet<>();
+        if (wanted.lab().isProject()) {
+            Project project = wanted.lab().project();
+            types.addAll(project.outline().given());
+            project.tests(false)
+                    .values()
+                    .forEach(text -> types.addAll(Outline.of(text).qualifiedTypes()));
+        }
+        return types;
     }
 
     private String reason(SourceFile file, Set<String> mentioned, Relocation relocation) {

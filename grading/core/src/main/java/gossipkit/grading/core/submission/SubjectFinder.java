@@ -78,7 +78,11 @@ public final class SubjectFinder {
             return folder;
         }
         Path beside = here.resolve(name).toAbsolutePath().normalize();
-        if (Files.exists(beside) && !folder.toAbsolutePath().normalize().startsWith(beside)) {
+        Path own = folder.toAbsolutePath().normalize();
+        // A teacher's project may have a folder that is named like the lab.
+        boolean inProject =
+                beside.startsWith(kit.root()) && !ProjectPlace.in(kit.root()).isEmpty();
+        if (Files.exists(beside) && !own.startsWith(beside) && !inProject) {
             throw new UsageError("\"" + name + "\" may be " + beside + " or the kit's own " + folder + ": write ./"
                     + name + " for the first, or call the kit from another folder for the second");
         }

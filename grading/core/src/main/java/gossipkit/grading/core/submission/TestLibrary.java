@@ -45,8 +45,11 @@ public enum TestLibrary {
             "com.google.common.base.Optional",
             "com.google.common.util.concurrent.internal.InternalFutures");
 
-    /** What learners write their own tests with. */
-    public static final List<TestLibrary> OF_LEARNERS = List.of(PLATFORM, ASSERTJ);
+    /** What learners write their own tests with. The handout of a project has AssertJ only if its tests use it. */
+    public static final List<TestLibrary> OF_LEARNERS =
+            TestLibrary.class.getResource("/org/assertj/core/api/Assertions.class") == null
+                    ? List.of(PLATFORM)
+                    : List.of(PLATFORM, ASSERTJ);
 
     /** The name of the list, in the index of a project, of the libraries that its tests use. */
     public static final String INDEX = "test-libraries.txt";

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
         name = "handout",
         description = {
             "Write the repository for learners: exercise, checks and the built grader, without the solution.",
-            "It is a git repository with one commit. The same kit always gives the same commit.",
+            "It is a git repository with one commit. The same kit and JDK always give the same commit.",
             "With --update, add a commit to an earlier handout, which learners get with git pull."
         },
         exitCodeList = {
@@ -74,6 +74,7 @@ final class HandoutCommand extends Subcommand {
         Handout handout = handout(labs);
         labs.forEach(this::requireStarter);
         Handout.Written written = handout.write(folder);
+        handout.notes().forEach(terminal::println);
         terminal.println("handout: " + folder + ", " + written.files() + " files");
         terminal.println(written.commit()
                 .map(commit -> "commit: " + commit)
@@ -93,6 +94,7 @@ final class HandoutCommand extends Subcommand {
         Handout handout = handout(labs);
         added.forEach(this::requireStarter);
         HandoutRepository.Update done = handout.update(earlier);
+        handout.notes().forEach(terminal::println);
         String changed = done.changed() + (done.changed() == 1 ? " file changed" : " files changed");
         terminal.println("handout: " + folder + ", " + (done.commit().isPresent() ? changed : "already up to date"));
         terminal.println("labs: "
@@ -133,14 +135,28 @@ final class HandoutCommand extends Subcommand {
                         .loader()
                         .load(equipment.subjects().starter(lab).sources())) {
             GradeReport report = equipment.outcomes(lab).grade(exercise, 1, Optional.empty(), progress);
-            if (report.verdict() != Verdict.GRADED || !report.score().equals(Points.ZERO)) {
+            if (lab.isProject()) {
+                requireUnsolved(report);
+            } else if (report.verdict() != Verdict.GRADED || !report.score().equals(Points.ZERO)) {
                 throw noStarter(lab, "it gets " + report.score() + " points");
             }
             if (!report.bonusItems().isEmpty() || report.bonusProblem().isPresent()) {
                 throw noStarter(lab, "its bonus has been begun");
             }
         } catch (Ungradable why) {
-            throw noStarter(lab, why.reason());
+            // A teacher's starter may lack a class, or not compile.
+            if (!lab.isProject() || !why.verdict().hasScore()) {
+                throw noStarter(lab, why.reason());
+            }
+        }
+    }
+
+    private void requireUnsolved(GradeReport starter) {
+        if (starter.isPerfect()) {
+            throw noStarter(starter.lab(), "it gets all points");
+        }
+        if (!starter.score().equals(Points.ZERO)) {
+            terminal.println("note on " + starter.lab() + ": the starter already gets " + starter.score() + " points");
         }
     }
 

@@ -5,6 +5,7 @@ import gossipkit.grading.cli.HiddenSeedOption;
 import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.instructor.publish.GradedLabs;
@@ -59,6 +60,12 @@ final class PackageCommand extends Subcommand {
             terminal.notice("next, commit this file in your handout, and push it");
         } else {
             chosen.coverage(graded).omissions().forEach(terminal::notice);
+        }
+        if (chosen == Platform.CLASSROOM50
+                && equipment.checks().apply(graded).checks().stream().anyMatch(CheckInfo::hidden)
+                && graded.isImported()) {
+            terminal.notice("learners can read this package, so it has no hidden tests: they count only in kit batch."
+                    + " A task that has no others earns nothing on the platform");
         }
         if (chosen == Platform.GRADESCOPE) {
             explainGradescope(chosen.coverage(graded));

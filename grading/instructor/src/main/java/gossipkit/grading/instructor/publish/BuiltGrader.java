@@ -11,6 +11,8 @@ import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.lab.ProjectJar;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.TestLibrary;
 import gossipkit.grading.remote.host.Host;
@@ -34,6 +36,7 @@ import java.util.jar.Attributes;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
@@ -67,10 +70,13 @@ final class BuiltGrader {
     private final SortedMap<String, byte[]> testLibraries = new TreeMap<>();
 
     private final String version;
+    private final int compression;
 
     /** Where it goes. Only a private package has the hidden checks. A handout has all that learners' own tests run with. */
     enum Use {
         HANDOUT,
+        /** A handout that has only teachers' projects. */
+        PROJECTS,
         PUBLIC_PACKAGE,
         PRIVATE_PACKAGE,
         /** A private package that also grades learners' tests. */
@@ -105,6 +111,11 @@ final class BuiltGrader {
         if (!runsOwnTests && !usesAssertj) {
             testLibraries.keySet().removeIf(path -> path.matches("(org/assertj|net/bytebuddy)/.*"));
         }
+        if (use == Use.PROJECTS) {
+            trimForProjects();
+        }
+        // This JDK has compiled a project's tests, so the bytes depend on it anyway.
+        compression = use == Use.PROJECTS ? Deflater.BEST_COMPRESSION : Deflater.NO_COMPRESSION;
         // Maven keeps what it has once fetched: other classes need another version.
         version = KitVersion.text() + "-" + hash().substring(0, 8);
     }
@@ -114,11 +125,26 @@ final class BuiltGrader {
         for (Path jar : TestLibrary.jars(TestLibrary.of(lab).stream()
                 .filter(one -> !TestLibrary.OF_LEARNERS.contains(one))
                 .toList())) {
-            String[] name = jar.getFileName().toString().replace(".jar", "").split("-(?=\\d)", 2);
+            String[] name = artifactAndVersion(jar);
             libraries.put(pathOf(name[0], name[1]) + ".jar", Files.readAllBytes(jar));
             testLibraries.put(
                     pathOf(name[0], name[1]) + ".pom", pom(name[0], name[1]).getBytes(StandardCharsets.UTF_8));
         }
+    }
+
+    static String[] artifactAndVersion(Path jar) {
+        return jar.getFileName().toString().replace(".jar", "").split("-(?=\\d)", 2);
+    }
+
+    /** A handout has the libraries of its projects as files, and they need nothing of the built-in labs. */
+    private void trimForProjects() {
+        String builtIn = ProjectJar.rootOf("(" + String.join("|", Labs.namesOfKit()) + ")") + ".*";
+        modules.get("gossipkit-tests")
+                .keySet()
+                .removeIf(path -> path.matches(builtIn) || PublicProject.isLibrary(path));
+        libraries
+                .keySet()
+                .removeIf(path -> path.matches("(io/prometheus|org/msgpack|org/apache/commons/commons-csv)/.*"));
     }
 
     /** Whether a check of the lab names a class of JUnit Jupiter or AssertJ, or may do so in code that it calls. */
@@ -151,7 +177,7 @@ final class BuiltGrader {
         files.putAll(testLibraries);
         for (Map.Entry<String, SortedMap<String, byte[]>> module : modules.entrySet()) {
             String path = pathOf(module.getKey(), version);
-            files.put(path + ".jar", JarBytes.of(module.getValue()));
+            files.put(path + ".jar", JarBytes.of(module.getValue(), compression));
             files.put(path + ".pom", pom(module.getKey(), version).getBytes(StandardCharsets.UTF_8));
         }
         files.put(LAUNCHER, launcher(files.keySet()));
@@ -175,7 +201,7 @@ final class BuiltGrader {
         return jars;
     }
 
-    private static SortedMap<String, byte[]> unpacked(byte[] jar) throws IOException {
+    static SortedMap<String, byte[]> unpacked(byte[] jar) throws IOException {
         SortedMap<String, byte[]> entries = new TreeMap<>();
         try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(jar))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {

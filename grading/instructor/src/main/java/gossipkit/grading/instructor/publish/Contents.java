@@ -3,21 +3,28 @@ package gossipkit.grading.instructor.publish;
 import gossipkit.grading.cli.Starters;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.PathOrder;
+import gossipkit.grading.core.base.Resource;
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.lab.ProjectJar;
+import gossipkit.grading.core.project.ProjectFolder;
+import gossipkit.grading.core.project.Role;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.report.text.MarkdownText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What goes to learners: the files that are named here, and no others. Of the grader they get the source of the checks,
@@ -41,7 +48,16 @@ final class Contents {
     /** What lies here is laid over the rest. */
     private static final String OVERLAY = "grading/src/handout";
 
-    private static final String JARS = "grading/jars/";
+    static final String JARS = "grading/jars/";
+
+    static final String POM_BESIDE_PROJECT = "labs.xml";
+
+    private static final String README = "README.md";
+    private static final String CONTAINER = ".devcontainer/devcontainer.json";
+
+    /** What a handout of projects alone does not need of those files. */
+    private static final Pattern OF_MODULES =
+            Pattern.compile("\\.gitattributes|\\.mvn/.*|(.*/)?pom\\.xml|(exercise|grading/src)/.*");
 
     /** Only a handout of a course has this file. */
     static final String COURSE_MARK = JARS + "course.txt";
@@ -52,20 +68,54 @@ final class Contents {
 
     private final SortedMap<String, byte[]> files = new TreeMap<>();
     private final BuiltGrader grader;
-    private final SourceJars attached;
+    private final Optional<SourceJars> attached;
+
+    /** What teachers have written. It is laid over the rest, as it is. */
+    private final SortedMap<String, byte[]> ofTeachers;
 
     /**
      * Those of a kit.
      *
      * @param kit its root
-     * @param labs what is handed out
+     * @param named what is handed out
+     * @param projects those of them that are not in the kit's modules
      */
-    Contents(Path kit, Collection<Lab> labs) throws IOException {
-        grader = new BuiltGrader(new KitFolder(kit), labs, BuiltGrader.Use.HANDOUT);
-        attached = new SourceJars(kit, labs, grader.version());
+    Contents(Path kit, List<Lab> named, Projects projects) throws IOException {
+        List<Lab> inModules =
+                named.stream().filter(lab -> !projects.byLab().containsKey(lab)).toList();
+        // The order in which an update finds them again.
+        List<Lab> labs = Stream.concat(inModules.stream(), projects.byLab().keySet().stream())
+                .toList();
+        grader = new BuiltGrader(
+                new KitFolder(kit), labs, inModules.isEmpty() ? BuiltGrader.Use.PROJECTS : BuiltGrader.Use.HANDOUT);
+        ofTeachers = projects.files();
         for (String file : FILES) {
             add(kit, kit.resolve(file));
         }
+        addAll(kit.resolve(OVERLAY), kit.resolve(OVERLAY));
+        if (inModules.isEmpty()) {
+            attached = Optional.empty();
+            files.keySet().removeIf(OF_MODULES.asMatchPredicate());
+            add(README, "# " + MarkdownText.escape(projects.title()) + "\n\n" + projects.overview());
+            add(CONTAINER, text(CONTAINER).replace("Gossip Kit", "Java"));
+        } else {
+            attached = Optional.of(new SourceJars(kit, inModules, grader.version()));
+            addModules(kit, inModules);
+            makeRoomFor(projects);
+        }
+        List<Lab> imported = labs.stream().filter(Lab::isProject).toList();
+        if (!imported.isEmpty()) {
+            add(KitFolder.GRADING_PAGE, Projects.gradingPage(imported));
+            files.put("grading/LICENSE", files.remove("LICENSE"));
+        }
+        add(Starters.FILE, new Starters(new KitFolder(kit)).checksums(labs, projects.starters()));
+        ActiveCourse.folder()
+                .ifPresent(course ->
+                        add(COURSE_MARK, "These jars have the settings of a course. An update needs --course.\n"));
+        askForJdk(labs.stream().mapToInt(lab -> lab.java().number()).max().orElseThrow());
+    }
+
+    private void addModules(Path kit, List<Lab> labs) throws IOException {
         for (String folder : SHARED) {
             addAll(kit, kit.resolve(folder));
         }
@@ -73,22 +123,57 @@ final class Contents {
             addLab(new KitFolder(kit).rootOf(lab), lab);
         }
         files.keySet().removeIf(Contents::isHidden);
-        add(Starters.FILE, new Starters(new KitFolder(kit)).checksums(labs));
-        ActiveCourse.folder()
-                .ifPresent(course ->
-                        add(COURSE_MARK, "These jars have the settings of a course. An update needs --course.\n"));
-        Path overlay = kit.resolve(OVERLAY);
-        addAll(overlay, overlay);
         // In the kit's own build, its modules have its own version; here, that of the jars.
         add("pom.xml", text("pom.xml").replace("${project.version}", grader.version()));
-        add("README.md", Overview.fill(text("README.md"), labs, files));
-        askForJdk(labs.stream().mapToInt(lab -> lab.java().number()).max().orElseThrow());
+        add(README, Overview.fill(text(README), labs, files));
+        if (!ofTeachers.isEmpty()) {
+            add(
+                    README,
+                    text(README)
+                            .replace(
+                                    "[MIT](LICENSE)",
+                                    "[MIT](grading/LICENSE), except for your instructor's own labs."));
+        }
+    }
+
+    /** If a project is the root of the handout, the kit's first page and pom get other names. */
+    private void makeRoomFor(Projects projects) {
+        if (!projects.byLab().isEmpty()) {
+            add(
+                    README,
+                    text(README)
+                            .replace(
+                                    "\n## Start\n",
+                                    "\nThese labs are projects of their own:\n\n" + projects.overview()
+                                            + "\n## Start\n"));
+        }
+        if (ofTeachers.containsKey("pom.xml")) {
+            files.put(POM_BESIDE_PROJECT, files.remove("pom.xml"));
+            for (String module : List.of("exercise/pom.xml", "grading/pom.xml")) {
+                add(
+                        module,
+                        text(module)
+                                .replace(
+                                        "</parent>",
+                                        "  <relativePath>../" + POM_BESIDE_PROJECT + "</relativePath>\n  </parent>"));
+            }
+            files.keySet().removeIf(path -> path.equals(".gitattributes") || path.equals(".mvn/maven.config"));
+            add(
+                    ofTeachers.containsKey(README) ? "LABS.md" : README,
+                    text(README)
+                            .replace(
+                                    "`mvn test",
+                                    "`mvn -f " + POM_BESIDE_PROJECT + " -Dsurefire.failIfNoSpecifiedTests=false test"));
+        }
     }
 
     /** All labs of a handout are one Maven module, so they share one JDK. */
     private void askForJdk(int version) {
         for (String path : List.copyOf(files.keySet())) {
-            if (path.endsWith(".md") || path.startsWith(".devcontainer/") || FILES.contains(path)) {
+            if (path.endsWith(".md")
+                    || path.startsWith(".devcontainer/")
+                    || FILES.contains(path)
+                    || path.endsWith(".xml")) {
                 add(path, JDK.matcher(text(path)).replaceAll(Integer.toString(version)));
             }
         }
@@ -111,7 +196,11 @@ final class Contents {
     SortedMap<String, byte[]> files() throws IOException {
         SortedMap<String, byte[]> all = new TreeMap<>(files);
         grader.files().forEach((path, content) -> all.put(JARS + path, content));
-        attached.files().forEach((path, content) -> all.put(JARS + path, content));
+        if (attached.isPresent()) {
+            attached.get().files().forEach((path, content) -> all.put(JARS + path, content));
+        }
+        ofTeachers.keySet().forEach(path -> all.keySet().removeIf(path::equalsIgnoreCase));
+        all.putAll(ofTeachers);
         return all;
     }
 
@@ -119,12 +208,18 @@ final class Contents {
     SortedMap<String, byte[]> readable() {
         SortedMap<String, byte[]> all = new TreeMap<>(files);
         grader.classes().forEach((path, content) -> all.put(JARS + path, content));
-        attached.sources().forEach((path, content) -> all.put(JARS + path, content));
+        attached.ifPresent(jars -> jars.sources().forEach((path, content) -> all.put(JARS + path, content)));
+        // A teacher may well have a class that is named like one of a reference.
+        Labs.all().stream()
+                .filter(Lab::isProject)
+                .forEach(lab -> all.keySet().removeIf(path -> path.contains(ProjectJar.rootOf(lab.id()))));
         return all;
     }
 
     private void addLab(Path root, Lab lab) throws IOException {
-        if (ActiveCourse.owns(lab.id())) {
+        if (lab.isProject()) {
+            addImportedAnew(new ProjectFolder(root), lab);
+        } else if (ActiveCourse.owns(lab.id())) {
             for (String folder : OF_OWN_LAB) {
                 for (Path file : CourseFolder.files(root.resolve(folder.formatted(lab)))) {
                     add(root, file);
@@ -144,6 +239,23 @@ final class Contents {
                         instructions.page(path.substring(path.lastIndexOf('/') + 1), MovedPages.redirect(text(path))));
             }
         }
+    }
+
+    /** Learners keep their classes in the kit's package. They get the given files and the tests to read. */
+    private void addImportedAnew(ProjectFolder project, Lab lab) throws IOException {
+        SortedMap<String, byte[]> given = ProjectFiles.read(project, Role.GIVEN);
+        given.putAll(ProjectFiles.read(project, Role.TESTS));
+        new PrivateTypes(project).requireNoneIn(given);
+        String instructions = given.containsKey(README)
+                ? TextFile.decode(given.remove(README))
+                : "# " + MarkdownText.escape(lab.title());
+        given.forEach((path, content) -> ofTeachers.put(
+                path.endsWith(".java") ? "tests/" + lab + "/" + path : "exercise/" + lab + "/" + path, content));
+        add(
+                "exercise/" + lab + "/" + README,
+                instructions.strip()
+                        + Resource.text(Contents.class, "project/imported-anew.txt")
+                                .replace("{lab}", lab.id()));
     }
 
     private void addAll(Path root, Path folder) throws IOException {

@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.CourseSettings;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.project.ProjectFolder;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,13 +30,23 @@ record CourseClasses(KitFolder kit, Collection<Lab> labs) {
         modules.get("gossipkit-exercise").putAll(entries(ActiveCourse.vocabularies(), "exercise"));
         SortedMap<String, byte[]> checks = modules.get("gossipkit-tests");
         checks.putAll(entries(ActiveCourse.checks(), "tests"));
-        labs.stream()
-                .filter(Lab::isImported)
-                .forEach(lab -> checks.putAll(lab.project().entries()));
+        for (Lab lab : labs) {
+            if (lab.isImported()) {
+                checks.putAll(withHidden ? lab.project().entries() : publicEntries(lab));
+            }
+        }
         checks.keySet().removeIf(path -> !withHidden && Contents.isHidden(path));
         if (ActiveCourse.settings().isPresent()) {
             checks.put(ActiveCourse.SETTINGS, CourseSettings.textFor(labs).getBytes(StandardCharsets.UTF_8));
         }
+    }
+
+    private SortedMap<String, byte[]> publicEntries(Lab lab) {
+        SortedMap<String, byte[]> entries = new PublicProject(lab).entries();
+        if (lab.isProject()) {
+            new PrivateTypes(new ProjectFolder(kit.rootOf(lab))).requireNoneIn(entries);
+        }
+        return entries;
     }
 
     private SortedMap<String, byte[]> entries(Optional<Path> jar, String module) throws IOException {

@@ -84,6 +84,12 @@ final class CourseInstructions {
         return name.equals("GUIDE.md") && changesMarking() ? addBelow(TITLE, text, Words.SAMPLES) : text;
     }
 
+    /** What the course sets, as a paragraph; empty if it sets nothing. */
+    String terms() {
+        String summary = summary(Words.ENGLISH);
+        return summary.isEmpty() ? "" : "> " + summary + "\n\n";
+    }
+
     /** Rewrites or removes the sentences which say that a waived mistake counts. */
     private String withoutWaivedMistakes(String page, Words words) {
         String counted = letters(lab.classicMistakes());

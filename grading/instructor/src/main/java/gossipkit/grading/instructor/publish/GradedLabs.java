@@ -4,12 +4,15 @@ import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.ProjectPlace;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The labs that a package grades, and the Java release that they need. */
 public record GradedLabs(List<String> names, int java) {
@@ -25,11 +28,18 @@ public record GradedLabs(List<String> names, int java) {
         if (!Files.exists(folder.resolve("grading/jars/kit.jar"))) {
             return Optional.empty();
         }
-        List<String> names = CourseFolder.labsIn(folder.resolve("exercise")).stream()
-                .filter(name -> !name.equals("docs") && Files.exists(folder.resolve("exercise/" + name + "/README.md")))
-                .toList();
-        Matcher release = RELEASE.matcher(TextFile.read(folder.resolve("pom.xml")));
+        Map<String, ProjectPlace> projects = ProjectPlace.in(folder);
+        Stream<String> inModules = CourseFolder.labsIn(folder.resolve("exercise")).stream()
+                .filter(name ->
+                        !name.equals("docs") && Files.exists(folder.resolve("exercise/" + name + "/README.md")));
+        IntStream ofPoms = Stream.of("pom.xml", Contents.POM_BESIDE_PROJECT)
+                .map(folder::resolve)
+                .filter(Files::exists)
+                .flatMap(pom -> RELEASE.matcher(TextFile.read(pom)).results())
+                .mapToInt(release -> Integer.parseInt(release.group(1)));
         return Optional.of(new GradedLabs(
-                names, release.find() ? Integer.parseInt(release.group(1)) : JavaRelease.DEFAULT.number()));
+                Stream.concat(inModules, projects.keySet().stream()).toList(),
+                IntStream.concat(ofPoms, projects.values().stream().mapToInt(ProjectPlace::java))
+                        .reduce(JavaRelease.DEFAULT.number(), Math::max)));
     }
 }

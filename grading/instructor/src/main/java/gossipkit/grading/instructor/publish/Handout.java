@@ -6,10 +6,13 @@ import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -18,11 +21,12 @@ import java.util.function.Supplier;
 /** Writes the learners' repository. */
 public final class Handout {
 
-    static final List<String> EXECUTABLES = List.of(KitCommand.SCRIPT, KitCommand.SCRIPT + ".cmd");
+    private static final List<String> EXECUTABLES = List.of(KitCommand.SCRIPT, KitCommand.SCRIPT + ".cmd");
 
     private final Path kit;
     private final List<Lab> labs;
     private final Supplier<Secrets.Search> secrets;
+    private final List<String> notes = new ArrayList<>();
 
     /**
      * What was written.
@@ -55,10 +59,11 @@ public final class Handout {
         requireEmpty(folder);
         Path target = folder.toAbsolutePath().normalize();
         try (TemporaryFolder unfinished = beside(target)) {
-            SortedMap<String, byte[]> files = filesWithoutSecrets();
+            SortedMap<String, byte[]> files =
+                    filesWithoutSecrets(new Projects(new KitFolder(kit), labs, Optional.empty()));
             write(files, unfinished.path());
             Optional<String> commit =
-                    Git.isInstalled() ? Optional.of(commitFirst(unfinished.path())) : Optional.empty();
+                    Git.isInstalled() ? Optional.of(commitFirst(unfinished.path(), files)) : Optional.empty();
             Files.deleteIfExists(target);
             BusyFile.retry(() -> Files.move(unfinished.path(), target));
             return new Written(files.size(), commit);
@@ -74,23 +79,31 @@ public final class Handout {
      */
     public HandoutRepository.Update update(HandoutRepository earlier) {
         try {
-            return earlier.update(filesWithoutSecrets(), labs);
+            Projects projects = new Projects(new KitFolder(kit), labs, Optional.of(earlier));
+            return earlier.update(filesWithoutSecrets(projects), projects.edited(), labs);
         } catch (IOException e) {
             throw new UsageError("cannot update the handout: " + e.getMessage(), e);
         }
     }
 
-    private SortedMap<String, byte[]> filesWithoutSecrets() throws IOException {
-        Contents contents = new Contents(kit, labs);
+    /** What the teacher should know about what was written, a line each. */
+    public List<String> notes() {
+        return notes;
+    }
+
+    private SortedMap<String, byte[]> filesWithoutSecrets(Projects projects) throws IOException {
+        projects.byLab()
+                .forEach((lab, project) -> project.notes().forEach(note -> notes.add("note on " + lab + ": " + note)));
+        Contents contents = new Contents(kit, labs, projects);
         Secrets.Search search = secrets.get();
         contents.readable().forEach((path, content) -> requireNoSecret(search, path, content));
         return contents.files();
     }
 
-    private static String commitFirst(Path folder) {
+    private static String commitFirst(Path folder, SortedMap<String, byte[]> files) {
         Git git = new Git(folder);
         git.run("init", "--quiet", "--template=");
-        git.addAll(EXECUTABLES);
+        git.addAll(executables(files));
         git.run("commit", "--quiet", "--message", "The exercise, as it was handed out");
         return git.run("rev-parse", "HEAD");
     }
@@ -117,9 +130,17 @@ public final class Handout {
                 });
     }
 
+    /** The launchers, and a teacher's scripts, such as {@code gradlew}. */
+    static List<String> executables(SortedMap<String, byte[]> files) {
+        return files.keySet().stream()
+                .filter(path -> EXECUTABLES.contains(path)
+                        || Placed.isScript(new String(Arrays.copyOf(files.get(path), 2), StandardCharsets.UTF_8)))
+                .toList();
+    }
+
     static void write(SortedMap<String, byte[]> files, Path folder) throws IOException {
         CodeSources.write(files, folder);
-        for (String program : EXECUTABLES) {
+        for (String program : executables(files)) {
             folder.resolve(program).toFile().setExecutable(true, false);
         }
     }

@@ -5,15 +5,16 @@ import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.TemporaryFolder;
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.process.Program;
+import gossipkit.grading.core.submission.ProjectPlace;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A handout that was written earlier, and may have commits of the instructor's by now. An update is a commit on top of
@@ -36,7 +38,10 @@ public final class HandoutRepository {
     private static final Pattern EDITED = Pattern.compile(
             "\\.gitignore|\\.(run|vscode)/.*|exercise/(src/test/.*|(.*/)?quiz\\.txt|(.*/)?scenarios/.*)");
     /** Files elsewhere may be the instructor's, in a history that was squashed. */
-    private static final Pattern REMOVABLE = Pattern.compile("(exercise|grading|tests)/.*");
+    private static final Pattern REMOVABLE = Pattern.compile("(exercise|tests)/.*|LICENSE");
+
+    /** Matches the folders of a path; its group is that of a project. */
+    private static final String BELOW_PROJECT = "^(labs/[a-z]+/)?(?:.*/)?";
 
     private final Path folder;
     private final Git git;
@@ -44,6 +49,7 @@ public final class HandoutRepository {
     private final String base;
 
     private final List<String> baseFiles;
+    private final Map<String, ProjectPlace> places;
     private final List<Lab> labs;
 
     /**
@@ -62,8 +68,11 @@ public final class HandoutRepository {
         requireRepository();
         base = findBase();
         baseFiles = git.filesOf(base);
+        places = baseFiles.contains(ProjectPlace.FILE)
+                ? ProjectPlace.parse(git.run("show", base + ":" + ProjectPlace.FILE))
+                : Map.of();
         if (!baseFiles.contains(KitCommand.SCRIPT)
-                || baseFiles.stream().anyMatch(path -> path.startsWith("solution/"))) {
+                || places.isEmpty() && baseFiles.stream().anyMatch(path -> path.startsWith("solution/"))) {
             throw refusal("it is not a handout. Name the folder that kit handout wrote, or a clone of it");
         }
         if (!git.attempt("symbolic-ref", "--quiet", "HEAD").succeeded()) {
@@ -85,8 +94,17 @@ public final class HandoutRepository {
         return labs;
     }
 
-    /** Commits those files of a new handout that are not the learners', or changes nothing. */
-    Update update(SortedMap<String, byte[]> files, List<Lab> allLabs) throws IOException {
+    /** Where it has teachers' projects, by lab. */
+    Map<String, ProjectPlace> places() {
+        return places;
+    }
+
+    /**
+     * Commits those files of a new handout that are not the learners', or changes nothing.
+     *
+     * @param starters the paths of the files that learners edit in teachers' projects
+     */
+    Update update(SortedMap<String, byte[]> files, List<String> starters, List<Lab> allLabs) throws IOException {
         try (TemporaryFolder scratch = TemporaryFolder.create("handout")) {
             Path tree = Files.createDirectory(scratch.path().resolve("tree"));
             Git staging = new Git(
@@ -97,8 +115,12 @@ public final class HandoutRepository {
                             "GIT_INDEX_FILE", scratch.path().resolve("index").toString()));
             staging.run("read-tree", base);
             staging.run("checkout-index", "--all");
-            List<String> kept = replaceKitFiles(tree, files);
-            staging.addAll(Handout.EXECUTABLES);
+            SortedMap<String, byte[]> ofKit = new TreeMap<>(files);
+            ofKit.keySet().removeIf(path -> isLearners(path) || starters.contains(path) && hasStarterLike(path));
+            replaceKitFiles(tree, ofKit);
+            ofKit.keySet().forEach(files::remove);
+            List<String> kept = differing(tree, files);
+            staging.addAll(Handout.executables(ofKit));
             String treeId = staging.run("write-tree");
             int changed = git.paths("diff-tree", "-r", "--name-only", "-z", base, treeId)
                     .size();
@@ -110,21 +132,50 @@ public final class HandoutRepository {
         }
     }
 
-    /** Returns the learners' files that were left as they are, although the kit has another version. */
-    private List<String> replaceKitFiles(Path tree, SortedMap<String, byte[]> files) throws IOException {
+    private void replaceKitFiles(Path tree, SortedMap<String, byte[]> files) throws IOException {
         keepStarterChecksums(tree.resolve(Starters.FILE), files);
         for (String path : baseFiles) {
-            if (!isLearners(path) && REMOVABLE.matcher(path).matches()) {
+            if (!isLearners(path) && isRemovable(path)) {
                 Files.delete(tree.resolve(path));
             }
         }
-        SortedMap<String, byte[]> ofKit = new TreeMap<>(files);
-        ofKit.keySet().removeIf(this::isLearners);
-        Handout.write(ofKit, tree);
+        Handout.write(files, tree);
+    }
+
+    private boolean isRemovable(String path) {
+        boolean hasModules = places.size() < labs.size()
+                && places.values().stream()
+                        .noneMatch(place -> !place.sources().isEmpty() && path.startsWith(place.sources()));
+        // Learners' classes need the given types of a lab of release 1.2.0, even if it was imported anew.
+        boolean isNeeded = labs.stream()
+                .anyMatch(lab ->
+                        lab.isProject() && path.matches("exercise/src/main/(resources|java/gossipkit/" + lab + ")/.*"));
+        return path.startsWith("grading/")
+                || isGiven(path)
+                || hasModules && !isNeeded && REMOVABLE.matcher(path).matches();
+    }
+
+    private boolean isGiven(String path) {
+        return places.values().stream().anyMatch(place -> place.given().contains(path));
+    }
+
+    /** By the file's name: if the teacher has moved it, learners must not get the class twice. */
+    private boolean hasStarterLike(String path) {
+        return baseFiles.stream()
+                .anyMatch(old -> !isGiven(old)
+                        && old.replaceFirst(BELOW_PROJECT, "$1").equals(path.replaceFirst(BELOW_PROJECT, "$1")));
+    }
+
+    /** The learners' files that were left as they are, although the kit has another version. */
+    private static List<String> differing(Path tree, SortedMap<String, byte[]> files) throws IOException {
         SortedMap<String, byte[]> differing = new TreeMap<>(files);
         for (Map.Entry<String, byte[]> file : files.entrySet()) {
             Path old = tree.resolve(file.getKey());
-            if (Files.exists(old) && Arrays.equals(Files.readAllBytes(old), file.getValue())) {
+            if (Files.exists(old)
+                    && TextFile.contentOf(old)
+                            .lines()
+                            .toList()
+                            .equals(TextFile.decode(file.getValue()).lines().toList())) {
                 differing.remove(file.getKey());
             }
         }
@@ -145,17 +196,18 @@ public final class HandoutRepository {
         Matcher starter = STARTER.matcher(path);
         return starter.matches()
                 ? labs.stream().anyMatch(lab -> lab.id().equals(starter.group(1)))
-                : EDITED.matcher(path).matches() && baseFiles.contains(path);
+                : EDITED.matcher(path).matches() && baseFiles.contains(path) && !isGiven(path);
     }
 
     private String message(List<Lab> allLabs) {
         String added =
                 allLabs.stream().filter(lab -> !labs.contains(lab)).map(Lab::id).collect(Collectors.joining(", "));
-        return "Update to Gossip Kit " + KitVersion.text() + (added.isEmpty() ? "" : " and add " + added);
+        return (places.isEmpty() ? "Update to Gossip Kit " + KitVersion.text() : "Update the handout")
+                + (added.isEmpty() ? "" : " and add " + added);
     }
 
     private void merge(String commit) {
-        String message = "Merge Gossip Kit " + KitVersion.text();
+        String message = places.isEmpty() ? "Merge Gossip Kit " + KitVersion.text() : "Merge the updated handout";
         Program.Result merge = git.attempt("merge", "--ff", "--no-overwrite-ignore", "--quiet", "-m", message, commit);
         if (merge.succeeded()) {
             return;
@@ -195,20 +247,22 @@ public final class HandoutRepository {
 
     private List<Lab> findLabs() {
         String firstPage = git.attempt("show", base + ":README.md").output();
-        return baseFiles.stream()
+        Stream<String> inModules = baseFiles.stream()
                 .map(STARTER::matcher)
                 .filter(Matcher::matches)
                 .map(starter -> starter.group(1))
                 .distinct()
-                .sorted(Comparator.comparingInt(name -> firstPage.indexOf("| `" + name + "` |")))
-                .map(this::lab)
-                .toList();
+                .sorted(Comparator.comparingInt(name -> firstPage.indexOf("| `" + name + "` |")));
+        return Stream.concat(inModules, places.keySet().stream()).map(this::lab).toList();
     }
 
     private Lab lab(String name) {
         if (!Labs.has(name)) {
             throw refusal("it has the lab " + name + ", which this kit does not have. Use a kit with that lab"
                     + (hasCourse() ? ", or add the --course that has it" : ""));
+        }
+        if (places.containsKey(name) && !Labs.of(name).isProject()) {
+            throw refusal("it has the lab " + name + " as a project, and this course has another lab of that name");
         }
         return Labs.of(name);
     }

@@ -36,7 +36,8 @@ public final class KitSecrets {
             SortedMap<String, String> everybodys = texts(kit.root(), kit.root().resolve("tests/src/main/java"));
             everybodys.keySet().removeIf(Contents::isHidden);
             List<CheckInfo> hidden = new ArrayList<>();
-            for (Lab lab : Labs.all()) {
+            // Roles decide what is secret in a project, whose names and lines may well be in the kit too.
+            for (Lab lab : Labs.all().stream().filter(one -> !one.isProject()).toList()) {
                 texts(kit.solution(lab), kit.solution(lab))
                         .forEach((file, text) -> references.merge(file, text + "\n", String::concat));
                 everybodys.putAll(whatEveryClassHas(kit, lab));

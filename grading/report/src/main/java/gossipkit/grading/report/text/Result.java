@@ -33,6 +33,11 @@ public final class Result {
     }
 
     private static String word(GradeReport report) {
+        if (report.maxScore() == 0
+                && isSuccess(report)
+                && report.items().stream().anyMatch(task -> report.lab().withholds(task.item()))) {
+            return "compiles";
+        }
         return (isSuccess(report) ? "" : "not ") + (isOfOneTask(report) ? "done" : "passed");
     }
 

@@ -1,0 +1,40 @@
+package gossipkit.grading.core.submission;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.UsageError;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Where a handout has the teacher's project. Paths start at the handout's root; a folder is empty or ends with a slash.
+ *
+ * @param sources the folder of the code that learners write
+ * @param tests the folder of the visible tests and of the learners' own
+ * @param java the lab's Java release
+ * @param given the files that an update replaces or removes
+ */
+public record ProjectPlace(String folder, String sources, String tests, int java, List<String> given) {
+
+    /** The file of a handout that has the places, by lab. */
+    public static final String FILE = "grading/projects.json";
+
+    /** The places in that handout; none if it has no project, or is no handout. */
+    public static Map<String, ProjectPlace> in(Path root) {
+        return Files.exists(root.resolve(FILE)) ? parse(TextFile.read(root.resolve(FILE))) : Map.of();
+    }
+
+    /** @throws UsageError if the text is not that of a {@link #FILE} */
+    public static Map<String, ProjectPlace> parse(String json) {
+        try {
+            return new ObjectMapper().readValue(json, new TypeReference<LinkedHashMap<String, ProjectPlace>>() {});
+        } catch (JsonProcessingException e) {
+            throw new UsageError(FILE + " is damaged: restore it as it was handed out", e);
+        }
+    }
+}

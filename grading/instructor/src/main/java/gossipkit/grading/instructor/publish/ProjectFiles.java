@@ -1,0 +1,126 @@
+package gossipkit.grading.instructor.publish;
+
+import gossipkit.grading.core.base.PathOrder;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.project.ProjectFolder;
+import gossipkit.grading.core.project.ProjectSources;
+import gossipkit.grading.core.project.Role;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.ProjectPlace;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The teacher's project as learners get it: the starter, the given files, the visible tests, and a pom that runs them. */
+final class ProjectFiles {
+
+    private static final String POM = "pom.xml";
+
+    private final SortedMap<String, byte[]> files = new TreeMap<>();
+    private final SortedMap<String, byte[]> starter = new TreeMap<>();
+    private final List<String> notes = new ArrayList<>();
+    private final ProjectPlace place;
+
+    /**
+     * @param alone whether the handout has no other lab, so that the project can be its root
+     * @param earlier its place in the handout that is updated
+     */
+    ProjectFiles(KitFolder kit, Lab lab, boolean alone, Optional<ProjectPlace> earlier) throws IOException {
+        ProjectFolder project = new ProjectFolder(kit.rootOf(lab));
+        SortedMap<String, byte[]> given = read(project, Role.GIVEN);
+        SortedMap<String, byte[]> tests = read(project, Role.TESTS);
+        given.putAll(tests);
+        SortedMap<String, byte[]> all = new TreeMap<>(given);
+        for (Path file : CourseFolder.files(kit.exercise(lab))) {
+            all.putIfAbsent(PathOrder.nameIn(kit.exercise(lab), file), Files.readAllBytes(file));
+        }
+        new PrivateTypes(project).requireNoneIn(all);
+        ProjectLayout layout = new ProjectLayout(all, tests.keySet(), earlier);
+        all.forEach((path, content) -> {
+            String target = layout.pathOf(path);
+            (given.containsKey(path) ? files : starter).put(target, all.getOrDefault(target, content));
+        });
+        starter.keySet().removeAll(files.keySet());
+        files.putAll(starter);
+        boolean fitsRoot = alone && files.keySet().stream().noneMatch(path -> path.matches("(?i)grading/.*"));
+        String folder = earlier.map(ProjectPlace::folder).orElse(fitsRoot ? "" : "labs/" + lab + "/");
+        addPom(new ProjectPom(lab, layout, folder));
+        PublicProject.hiddenTasks(lab)
+                .forEach(task -> notes.add("only hidden tests earn the points of the task " + task
+                        + ", so the score that learners see leaves it out"));
+        place = new ProjectPlace(
+                folder,
+                folder + layout.sources(),
+                folder + layout.tests(),
+                lab.java().number(),
+                files.keySet().stream()
+                        .filter(path -> !starter.containsKey(path))
+                        .map(folder::concat)
+                        .toList());
+    }
+
+    /** The files with that role, without the parts that are private. */
+    static SortedMap<String, byte[]> read(ProjectFolder project, Role role) throws IOException {
+        SortedMap<String, byte[]> found = new TreeMap<>();
+        for (String path : project.roles().keySet()) {
+            if (project.roles().get(path) == role) {
+                found.put(path, visibleContent(project, path));
+            }
+        }
+        return found;
+    }
+
+    private static byte[] visibleContent(ProjectFolder project, String path) throws IOException {
+        Path file = project.project().resolve(path);
+        if (!path.endsWith(".java") && !path.endsWith(".md")) {
+            return Files.readAllBytes(file);
+        }
+        String text = ProjectSources.text(file);
+        String visible = path.endsWith(".md") ? Cuts.cut(path, text) : project.visibleText(path);
+        return visible.equals(text) ? Files.readAllBytes(file) : visible.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private void addPom(ProjectPom generated) {
+        if (files.containsKey(POM)) {
+            Optional<String> missing = ProjectPom.missingPath(TextFile.decode(files.get(POM)), files.keySet());
+            if (missing.isEmpty()) {
+                return;
+            }
+            notes.add("your pom.xml needs " + missing.get() + ", which learners do not get. They get a generated one");
+        }
+        files.put(POM, generated.text().getBytes(StandardCharsets.UTF_8));
+        // The generated pom compiles UTF-8.
+        files.replaceAll((path, content) ->
+                path.endsWith(".java") ? TextFile.decode(content).getBytes(StandardCharsets.UTF_8) : content);
+    }
+
+    /** By path from the folder of its {@link #place}. */
+    SortedMap<String, byte[]> files() {
+        return files;
+    }
+
+    /** The sources that learners edit. */
+    List<String> starter() {
+        return starter.keySet().stream()
+                .filter(path -> path.endsWith(".java"))
+                .map(path -> TextFile.decode(starter.get(path)))
+                .toList();
+    }
+
+    ProjectPlace place() {
+        return place;
+    }
+
+    /** What the teacher should know. */
+    List<String> notes() {
+        return notes;
+    }
+}

@@ -1,0 +1,99 @@
+package gossipkit.grading.instructor.publish;
+
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.submission.Outline;
+import gossipkit.grading.core.submission.ProjectPlace;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.commons.io.FilenameUtils;
+import org.apache.commons.lang3.StringUtils;
+
+/**
+ * Decides where learners get the files of a teacher's project. A project with a build file keeps its paths. Any other
+ * gets one folder for code and one for tests, which Maven and editors need.
+ */
+final class ProjectLayout {
+
+    private static final String MAVEN_SOURCES = "src/main/java/";
+    private static final String MAVEN_TESTS = "src/test/java/";
+    private static final List<String> BUILD_FILES = List.of("pom.xml", "build.gradle", "build.gradle.kts", "build.xml");
+
+    /** A top folder with one version of a project that has starter and solution side by side. */
+    private static final Pattern VERSION = Pattern.compile(
+            "(?i)^([^/]*[-_.])?(sol(n|utions?|ved)?|ref(erence)?|answers?|\\w*l(oe|ö)sung|corrig.|starter|skeleton|template|student)([-_][^/]*)?/");
+
+    private final Map<String, String> packages = new TreeMap<>();
+    private final Set<String> testFiles;
+    private final boolean sideBySide;
+    private final boolean keepsPaths;
+    private String sources;
+    private String tests;
+
+    /**
+     * @param files all that learners get, by the teacher's paths
+     * @param earlier the place in the handout that is updated, where learners already have their files
+     */
+    ProjectLayout(Map<String, byte[]> files, Set<String> testFiles, Optional<ProjectPlace> earlier) {
+        this.testFiles = testFiles;
+        files.forEach((path, content) -> {
+            if (path.endsWith(".java")) {
+                packages.put(
+                        path, Outline.of(TextFile.decode(content)).qualified("").replace('.', '/'));
+            }
+        });
+        sideBySide = packages.keySet().stream().map(this::rootOf).anyMatch(VERSION.asPredicate());
+        sources = commonFolder(roots(false)).orElse(MAVEN_SOURCES);
+        tests = commonFolder(roots(true).filter(root -> !root.startsWith(sources)))
+                .orElse(sources.equals(MAVEN_SOURCES) ? MAVEN_TESTS : sources);
+        Optional<String> earlierSources =
+                earlier.map(place -> place.sources().substring(place.folder().length()));
+        keepsPaths = !sideBySide
+                && BUILD_FILES.stream().anyMatch(files::containsKey)
+                && earlierSources.orElse(sources).equals(sources);
+        if (!keepsPaths && earlier.isPresent()) {
+            sources = earlierSources.orElseThrow();
+            tests = earlier.get().tests().substring(earlier.get().folder().length());
+        } else if (!keepsPaths && (sources.startsWith(tests) || sources.equals(MAVEN_SOURCES))) {
+            sources = MAVEN_SOURCES;
+            tests = MAVEN_TESTS;
+        }
+    }
+
+    String sources() {
+        return sources;
+    }
+
+    String tests() {
+        return tests;
+    }
+
+    /** The learners' path for one of the teacher's. A folder ends with a slash. */
+    String pathOf(String path) {
+        if (packages.containsKey(path) && !keepsPaths) {
+            return (testFiles.contains(path) ? tests : sources) + packages.get(path) + FilenameUtils.getName(path);
+        }
+        return sideBySide ? VERSION.matcher(path).replaceFirst("") : path;
+    }
+
+    private Stream<String> roots(boolean ofTests) {
+        return packages.keySet().stream()
+                .filter(path -> testFiles.contains(path) == ofTests)
+                .map(path -> pathOf(rootOf(path)));
+    }
+
+    /** The folder in which the folders of a source's package begin. */
+    private String rootOf(String source) {
+        String folder = source.substring(0, source.lastIndexOf('/') + 1);
+        return folder.replaceFirst("(?<=^|/)" + Pattern.quote(packages.get(source)) + "$", "");
+    }
+
+    private static Optional<String> commonFolder(Stream<String> folders) {
+        return folders.reduce(
+                (one, other) -> StringUtils.getCommonPrefix(one, other).replaceFirst("[^/]*$", ""));
+    }
+}

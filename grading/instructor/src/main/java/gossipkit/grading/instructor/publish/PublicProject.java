@@ -1,0 +1,86 @@
+package gossipkit.grading.instructor.publish;
+
+import gossipkit.grading.core.lab.CardNode;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.LabCard;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.lab.Project;
+import gossipkit.grading.core.lab.ProjectJar;
+import gossipkit.grading.core.lab.ProjectJar.Folder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** What a grader that learners can read has of an imported lab. Its card names nothing private and has no comments. */
+final class PublicProject {
+
+    private static final Pattern OF_FILES =
+            Pattern.compile("/exercise/imported/(files|hidden|resources|workingDirectory)");
+    private static final Pattern OF_CHECK = Pattern.compile("/exercise/items/([^/]+)/(?:\\w+/|essential=)([^=]+)");
+    private static final Pattern OF_CLASS = Pattern.compile("/exercise/items/[^/]+/class=(.*)");
+    private static final String LEFT_OUT = "/exercise/imported/leftOut=";
+
+    private final Lab lab;
+    private final SortedMap<String, byte[]> files = new TreeMap<>();
+    private final CheckCatalogue visible;
+
+    PublicProject(Lab lab) {
+        this.lab = lab;
+        lab.project().entries().forEach((path, content) -> {
+            if (!Contents.isHidden(path)) {
+                files.put(path.substring(ProjectJar.rootOf(lab.id()).length()), content);
+            }
+        });
+        String card = Labs.card(lab.id()).json(value -> !value.startsWith(LEFT_OUT));
+        Lab withAllTests = LabCard.read(CardNode.read("lab.yaml", card), ProjectJar.of(files));
+        visible = new CheckCatalogue(withAllTests, CheckCatalogue.shownClasses(withAllTests), List.of());
+    }
+
+    /** Whether that entry is a jar of the lab's {@code lib} folder. */
+    static boolean isLibrary(String path) {
+        return Stream.of(Folder.LIBRARIES, Folder.TEST_LIBRARIES)
+                .anyMatch(folder -> path.matches(ProjectJar.rootOf("[a-z]+") + folder.path(false) + ".+"));
+    }
+
+    /** The ids of the tasks whose checks are all hidden. */
+    static List<String> hiddenTasks(Lab lab) {
+        CheckCatalogue all = CheckCatalogue.of(lab);
+        return lab.items().stream()
+                .filter(task -> all.of(task).stream().allMatch(CheckInfo::hidden))
+                .map(Item::id)
+                .toList();
+    }
+
+    /** Its files, by their paths on the class path. */
+    SortedMap<String, byte[]> entries() {
+        String root = ProjectJar.rootOf(lab.id());
+        SortedMap<String, byte[]> entries = new TreeMap<>();
+        files.forEach((path, content) -> entries.put(root + path, content));
+        entries.put(root + "lab.yaml", Labs.card(lab.id()).json(this::isPublic).getBytes(StandardCharsets.UTF_8));
+        entries.put(
+                root + Folder.INDEX.path(false) + Project.HIDDEN_TASKS,
+                String.join("\n", hiddenTasks(Labs.whole(lab.id()))).getBytes(StandardCharsets.UTF_8));
+        return entries;
+    }
+
+    private boolean isPublic(String value) {
+        Matcher check = OF_CHECK.matcher(value);
+        if (check.matches()) {
+            return visible.check(check.group(1) + "." + check.group(2)).isPresent();
+        }
+        Matcher type = OF_CLASS.matcher(value);
+        if (type.matches()) {
+            return files.containsKey(Folder.CLASSES.path(false) + type.group(1));
+        }
+        return value.startsWith(LEFT_OUT)
+                ? visible.check(value.substring(LEFT_OUT.length())).isPresent()
+                : !OF_FILES.matcher(value).matches();
+    }
+}

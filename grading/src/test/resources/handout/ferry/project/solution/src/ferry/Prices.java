@@ -1,0 +1,5 @@
+package ferry;
+
+class Prices {
+    static final int FULL = 10;
+}
