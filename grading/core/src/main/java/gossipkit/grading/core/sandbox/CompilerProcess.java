@@ -30,8 +30,12 @@ final class CompilerProcess implements AutoCloseable {
     /** As many submissions as there are; a single one is stopped by the limit. */
     private static final Duration LIFE = Duration.ofDays(1);
 
+    /** The tests of an imported lab are compiled too, several times if parts of them must be cut. */
+    private static final int IMPORT_FACTOR = 4;
+
     private final List<String> command;
     private ChildProcess child;
+    private Duration timeLimit;
 
     /** @param command starts a {@link CompilerHost} */
     CompilerProcess(List<String> command) {
@@ -111,8 +115,11 @@ final class CompilerProcess implements AutoCloseable {
 
     private <T> T exchangeOnce(int kind, SubjectSources sources, Decoder.Reader<T> compiled)
             throws IOException, Ungradable {
-        if (child == null) {
-            child = new ChildProcess(command, Limits.COMPILING, LIFE);
+        Duration wanted = Limits.COMPILING.multipliedBy(sources.lab().isImported() ? IMPORT_FACTOR : 1);
+        if (child == null || !wanted.equals(timeLimit)) {
+            close();
+            timeLimit = wanted;
+            child = new ChildProcess(command, timeLimit, LIFE);
         }
         try {
             Decoder answer = child.exchange(request(kind, sources));
@@ -142,8 +149,8 @@ final class CompilerProcess implements AutoCloseable {
     private Optional<String> endDeadCompiler() {
         Optional<String> limit = Optional.empty();
         if (child.wasTooSlow() && !child.wasIdle()) {
-            limit = Optional.of("javac did not finish within " + Limits.COMPILING.toSeconds()
-                    + " s: is a type or constant endless?");
+            limit = Optional.of(
+                    "javac did not finish within " + timeLimit.toSeconds() + " s: is a type or constant endless?");
         } else if (child.ranOutOfMemory()) {
             limit = Optional.of("javac ran out of memory: a constant or a type grows without bound");
         }

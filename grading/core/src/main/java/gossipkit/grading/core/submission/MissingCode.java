@@ -27,6 +27,8 @@ final class MissingCode {
     private static final Pattern NOT_APPLICABLE = Pattern.compile(
             "(?<kind>method|constructor) (?<name>\\S+) in \\w+ (?<owner>[^\\s<]+).* cannot be applied to given types;"
                     + "\\s+required:\\s+(?<declared>.*)\\s+found:\\s+(?<passed>.*)");
+    private static final Pattern NO_ACCESS = Pattern.compile(
+            "(?<member>\\S+) (has|is) (?<access>private|protected|not public)( access)? in (?<owner>\\w+)");
     private static final Pattern PACKAGE = Pattern.compile("\\b([a-z]\\w*\\.)+(?=[A-Z])");
 
     private final Lab lab;
@@ -44,7 +46,14 @@ final class MissingCode {
     String explain(CompilerMessages.Located error, String user) {
         String message = PACKAGE.matcher(error.message()).replaceAll("").replace("<nulltype>", "null");
         Matcher call = NOT_APPLICABLE.matcher(message);
-        if (call.lookingAt() && isOfLearner(call.group("owner"))) {
+        Matcher access = NO_ACCESS.matcher(message);
+        if (access.lookingAt()) {
+            return access.group("member") + " is " + access.group("access") + " in " + access.group("owner") + ", so "
+                    + user + " cannot use it";
+        } else if (call.lookingAt() && !isOfLearner(call.group("owner"))) {
+            return user + " cannot call " + call.group("name")
+                    + "(...) with the types that your code declares: compare your return types with the starter's";
+        } else if (call.lookingAt()) {
             return "the %s %s takes (%s), but %s passes (%s)"
                     .formatted(
                             call.group("kind"), call.group("name"), call.group("declared"), user, call.group("passed"))

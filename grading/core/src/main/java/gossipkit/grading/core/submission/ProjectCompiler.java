@@ -1,5 +1,6 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
@@ -12,12 +13,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Compiles a submission for an imported lab together with the given files. It sees no test and no test library. */
 final class ProjectCompiler {
 
     /** Stands before the name of each given file. No package has a space in its name. */
     static final String GIVEN = "given files/";
+
+    /** Editors add such imports by mistake, and a project with one class path compiles with them. */
+    private static final Pattern TEST_IMPORT = Pattern.compile(
+            "(?m)^\\h*import\\h+(static\\h+)?(junit|org\\.(junit|assertj|hamcrest|mockito)|net\\.jqwik)\\.[\\w.*]+;");
 
     private final Javac javac;
     private final SubjectSources sources;
@@ -43,11 +49,12 @@ final class ProjectCompiler {
         CompilerMessages latest = messages;
         while (true) {
             try {
-                return compile(own, given.files(), latest);
+                return requireOwnPackages(compile(own, given.files(), latest));
             } catch (Ungradable why) {
                 boolean inOwn = latest.located().stream()
                         .anyMatch(error -> own.containsKey(error.source().fileName()));
-                if (inOwn || !given.cut(latest.located())) {
+                boolean mended = inOwn ? removeTestImports(own) : given.cut(latest.located());
+                if (!mended) {
                     sources.files().values().stream()
                             .flatMap(text -> copies.changedIn(text).stream())
                             .forEach(
@@ -59,6 +66,25 @@ final class ProjectCompiler {
             }
             latest = new CompilerMessages(SubjectCompiler.AVAILABLE, lab);
         }
+    }
+
+    /** Returns whether there was any. */
+    private static boolean removeTestImports(Map<String, String> files) {
+        boolean found = files.values().stream().anyMatch(TEST_IMPORT.asPredicate());
+        files.replaceAll((name, text) -> TEST_IMPORT.matcher(text).replaceAll(""));
+        return found;
+    }
+
+    /** The search skips such files, but only javac knows the package of one that is written with Unicode escapes. */
+    private SortedMap<String, byte[]> requireOwnPackages(SortedMap<String, byte[]> classes) throws Ungradable {
+        for (String name : classes.keySet()) {
+            if (SubjectPackage.isProvided(ClassFiles.packageName(name))
+                    && !lab.project().outline().given().contains(ClassFiles.topLevel(name))) {
+                throw new Ungradable(
+                        Verdict.NOT_FOUND, sources.name(), name + " is in a package of the grader: move it");
+            }
+        }
+        return classes;
     }
 
     /** Compiles the reference or one of its mutants, which must fit all given files. */

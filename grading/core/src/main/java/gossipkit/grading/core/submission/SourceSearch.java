@@ -156,7 +156,12 @@ final class SourceSearch {
         inventory.sources().stream()
                 .filter(file -> !relocation.isCopy(file.outline()))
                 .filter(file -> !file.declares(wanted.name())
-                        || file.outline().packageName().startsWith(below))
+                        || file.outline().packageName().startsWith(below)
+                        || wanted.lab().isImported()
+                                && !relocation
+                                        .typesOf(file.outline())
+                                        .contains(
+                                                wanted.lab().project().outline().mainClass()))
                 .filter(file -> !SubjectPackage.isProvided(file.outline().packageName()))
                 .forEach(file -> helpers.add(file, file.outline()));
         return helpers;

@@ -111,6 +111,7 @@ class JunitAgreementTest {
             List.of("public int seconds", "static double seconds"),
             List.of("seconds(int floors) {", "seconds(Integer floors, String... more) {"),
             List.of("List<Integer> stops", "Collection<? extends Number> stops"),
+            List.of("package house;", "package house;\nimport org.junit.Assert;"),
             List.of("TOP = 9", "TOP = 8"),
             List.of("final int TOP", "short TOP"),
             List.of("3 * floors", "2 * floors"),
@@ -229,6 +230,23 @@ class JunitAgreementTest {
 
         assertThat(failures).containsOnlyKeys("named", "rises");
         assertThat(failures.values()).allMatch(found -> found.startsWith("your code does not declare Way"));
+    }
+
+    @Test
+    void aPrivateMethodIsNamed() throws Exception {
+        assertThat(failures(grade(LIFT.replace("public int go", "private int go")))
+                        .get("moves"))
+                .startsWith("go(int) is private in Lift, so the test cannot use it");
+    }
+
+    @Test
+    void aClassInAPackageOfTheGraderIsRefused() {
+        SubjectSources sources = new SubjectSources(
+                "ada",
+                lab,
+                new TreeMap<>(Map.of("Lift.java", LIFT, "Rule.java", "package gossipkit.tests; class Rule {}")));
+
+        assertThatThrownBy(() -> new Subjects().compile(sources)).hasMessageContaining("is in a package of the grader");
     }
 
     @Test
