@@ -11,6 +11,7 @@ import gossipkit.tests.story.Story;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,16 +42,17 @@ final class BeliefReader {
     BeliefReader(Story story, List<RecordedCall> recorded) {
         this.story = story;
         Map<Integer, StoryCalls.Call> calls = StoryCalls.of(story, recorded);
-        Set<String> members =
-                calls.values().stream().map(StoryCalls.Call::member).collect(Collectors.toSet());
+        Set<String> membersAndKeys = new HashSet<>();
+        for (StoryCalls.Call call : calls.values()) {
+            membersAndKeys.add(call.member());
+            call.state().ifPresent(state -> membersAndKeys.addAll(state.after().keySet()));
+        }
         List<String> told = story.events().stream()
                 .flatMap(event -> event instanceof Event.Changed changed ? Stream.of(changed.about()) : Stream.empty())
                 .toList();
         // Changes of members or of a replica's keys are no deliveries. A story that lacks its beginning misses some.
-        boolean delivers = story.unit().equals("ms")
-                && story.earlier() == 0
-                && !told.isEmpty()
-                && told.stream().noneMatch(members::contains);
+        boolean delivers =
+                story.earlier() == 0 && !told.isEmpty() && told.stream().noneMatch(membersAndKeys::contains);
         readEvents(calls, delivers);
     }
 

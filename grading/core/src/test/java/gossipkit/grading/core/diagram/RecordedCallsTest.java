@@ -48,6 +48,7 @@ class RecordedCallsTest {
         holds(0, "c", Map.of("y", "1"));
         events.add(new Event.Crashed(5, "c"));
         holds(9, "a", Map.of("x", "1", "y", "2"));
+        events.add(new Event.Changed(9, "a", "y", "1 -> 2"));
 
         assertThat(chart().legend()).containsExactly("y: 2", "y: 1");
         assertThat(chart().lanes().get(0).spans()).containsExactly(new Span(0, 1), new Span(9, 0));
@@ -103,7 +104,7 @@ class RecordedCallsTest {
     }
 
     private Story story() {
-        return new Story("", "ms", events, 0, 0, Story.Prelude.NONE);
+        return new Story("", "step", events, 0, 0, Story.Prelude.NONE);
     }
 
     private Diagram diagram() {
