@@ -91,8 +91,11 @@ public final class DebugSession {
 
     private void show(String line, PrintWriter out) {
         if (line.contains(LISTENING)) {
+            // The agent listens again when the debugger detaches, but then the run goes on.
+            if (!listened) {
+                out.println("  Waiting for a debugger on " + LOOPBACK + ":" + line.replaceAll(".*[ :]", ""));
+            }
             listened = true;
-            out.println("  Waiting for a debugger on " + LOOPBACK + ":" + line.replaceAll(".*[ :]", ""));
         } else if (!line.startsWith("Listening for transport")) {
             out.println(line);
         }

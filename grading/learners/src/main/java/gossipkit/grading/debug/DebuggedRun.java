@@ -27,10 +27,10 @@ public final class DebuggedRun {
     private final CompiledSubject compiled;
     private final Replay replay;
 
-    DebuggedRun(Origin.Loader loader, CompiledSubject plain) {
+    DebuggedRun(Origin.Loader loader, CompiledSubject plain, CheckCatalogue checks) {
         this.loader = loader;
         compiled = StopPoints.in(plain);
-        replay = new Replay(CheckCatalogue.of(plain.lab()), new KillSwitch(KillSwitch.limit()));
+        replay = new Replay(checks, new KillSwitch(KillSwitch.limit()));
     }
 
     /**
@@ -40,7 +40,8 @@ public final class DebuggedRun {
      */
     public static void main(String[] arguments) throws Ungradable {
         Subjects subjects = new Subjects(KitFolder.find());
-        new DebuggedRun(subjects::load, subjects.compile(subjects.find(arguments[1])))
+        CompiledSubject plain = subjects.compile(subjects.find(arguments[1]));
+        new DebuggedRun(subjects::load, plain, CheckCatalogue.of(plain.lab()))
                 .stopIn(Token.parse(arguments[0]), Integer.parseInt(arguments[2]));
     }
 

@@ -2,6 +2,7 @@ package gossipkit.grading.debug;
 
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.engine.PrintedOutput;
+import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.Failure.Place;
 import gossipkit.grading.core.result.Outcome;
@@ -21,7 +22,8 @@ public final class FailureFrame {
     private FailureFrame() {}
 
     /** The line that threw, or else the start of the failing call. If that is unknown, the first code of the class. */
-    public static Optional<StackTraceElement> of(CheckReport check, Origin subject) throws Ungradable {
+    public static Optional<StackTraceElement> of(CheckReport check, Origin subject, CheckCatalogue checks)
+            throws Ungradable {
         CompiledSubject compiled = subject.compiled();
         Optional<Place> threw =
                 check.message().flatMap(message -> message.failure().place());
@@ -29,12 +31,13 @@ public final class FailureFrame {
                 ? linesIn(compiled, threw.get().file())
                         .filter(line -> line.getLineNumber() == threw.get().line())
                         .findFirst()
-                : failingCall(check, subject);
+                : failingCall(check, subject, checks);
         return found.or(() -> linesIn(compiled, compiled.lab().exercise().file())
                 .min(Comparator.comparing(StackTraceElement::getLineNumber)));
     }
 
-    private static Optional<StackTraceElement> failingCall(CheckReport check, Origin subject) throws Ungradable {
+    private static Optional<StackTraceElement> failingCall(CheckReport check, Origin subject, CheckCatalogue checks)
+            throws Ungradable {
         boolean mayHang =
                 check.outcome() == Outcome.TIMED_OUT && check.diagram().isEmpty();
         if (check.replay().isEmpty() || mayHang) {
@@ -42,7 +45,7 @@ public final class FailureFrame {
         }
         PrintedOutput discarded = new PrintedOutput();
         try (discarded) {
-            return new DebuggedRun(subject.loader(), subject.compiled())
+            return new DebuggedRun(subject.loader(), subject.compiled(), checks)
                     .stopIn(Token.parse(check.replay().get()), DebuggedRun.FAILING_CALL);
         }
     }

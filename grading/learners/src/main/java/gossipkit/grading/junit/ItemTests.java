@@ -144,7 +144,7 @@ public final class ItemTests {
             red.put(check, result);
             lastGrades.rememberTests(starter, List.copyOf(red.values()));
             Optional<StackTraceElement> frame =
-                    FailureFrame.of(result, subject.origin().orElseThrow());
+                    FailureFrame.of(result, subject.origin().orElseThrow(), grader.catalogue());
             throw failure(text(result), frame.stream().toArray(StackTraceElement[]::new));
         }
     }

@@ -72,7 +72,10 @@ class DebugPortTest {
     @Test
     @Timeout(300)
     void aStepFromAChosenCallStaysInTheLearnersCode() throws Exception {
-        folder.edit(RUMOUR, "publish\\(Rumour rumour\\) \\{", "$0\nfor (int i = 0; i < 9; i++) {\nrumour = null;\n}");
+        folder.edit(
+                RUMOUR,
+                "publish\\(Rumour rumour\\) \\{",
+                "$0\nreturn publish(rumour);\n}\nObject unused(Rumour rumour) {");
         CompletableFuture<KitRun> replay =
                 CompletableFuture.supplyAsync(() -> folder.run(REPLAY + "--debug-port 0 --call 1", out));
         replay.whenComplete((run, fault) -> port.completeExceptionally(new AssertionError("ended: " + run, fault)));
@@ -84,12 +87,18 @@ class DebugPortTest {
                     .enable();
             for (int step = 0; step < 6; step++) {
                 jvm.resume();
-                assertThat(nextStop(jvm).location().method().name()).isEqualTo("publish");
+                StackFrame top = nextStop(jvm).thread().frame(0);
+                assertThat(top.location().method().name()).isEqualTo("publish");
+                assertThat(top.visibleVariables())
+                        .extracting(LocalVariable::name)
+                        .containsExactly("rumour");
             }
         } finally {
             jvm.dispose();
         }
-        assertThat(replay.get().ending(1)).contains("will stop in call 1: publish(");
+        assertThat(replay.get().ending(1))
+                .contains("will stop in call 1: publish(")
+                .containsOnlyOnce("Waiting for a debugger");
     }
 
     @Test

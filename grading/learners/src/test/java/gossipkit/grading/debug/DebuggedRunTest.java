@@ -2,6 +2,8 @@ package gossipkit.grading.debug;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.SampleJson;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.submission.Subjects;
@@ -19,7 +21,8 @@ class DebuggedRunTest {
     })
     void itStopsInTheCallThatTheDiagramNumbers(String lab, String check, int number, String method) throws Exception {
         Subjects subjects = new Subjects();
-        DebuggedRun run = new DebuggedRun(subjects::load, subjects.compile(subjects.find("solution:" + lab)));
+        DebuggedRun run = new DebuggedRun(
+                subjects::load, subjects.compile(subjects.find("solution:" + lab)), CheckCatalogue.of(Labs.of(lab)));
 
         assertThat(run.stopIn(new Token(check, 1, SampleJson.write(List.of())), number))
                 .map(StackTraceElement::getMethodName)

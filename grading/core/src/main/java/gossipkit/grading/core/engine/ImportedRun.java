@@ -32,6 +32,8 @@ public final class ImportedRun {
             "This test passes when it runs alone. Probably an earlier test of its class"
                     + " leaves something behind: does your code keep it in a static field?";
 
+    private static long callsOfLastRun;
+
     private ImportedRun() {}
 
     /** Runs one check, and returns why it did not pass. */
@@ -53,7 +55,8 @@ public final class ImportedRun {
         }
         loaded.budget()
                 .spendSteps(answer.usage().steps() / factor, answer.usage().stepsOfCallMax() / factor);
-        GuardedObject.addCalls(answer.usage().calls());
+        callsOfLastRun = answer.usage().calls();
+        GuardedObject.addCalls(callsOfLastRun);
         Coverage.add(BitSet.valueOf(answer.probes()));
         // A submission could print the arguments of a hidden check into its report.
         if (!check.hidden()) {
@@ -77,10 +80,10 @@ public final class ImportedRun {
         }
     }
 
-    /** Makes a debugger stop in the last call when the only run of this process is repeated. Returns whether that made a call. */
+    /** Makes a debugger stop in the last call when the last run is repeated. Returns whether that made a call. */
     public static boolean debugLastCall(CheckInfo check) {
-        CheckRunner.debug(check.testName(), GuardedObject.calls() - 1);
-        return GuardedObject.calls() > 0;
+        CheckRunner.debug(check.testName(), callsOfLastRun - 1);
+        return callsOfLastRun > 0;
     }
 
     /** What an ending means for its check; empty if it has passed. */

@@ -197,4 +197,10 @@ class ImportedLabTest {
                 .contains("2")
                 .doesNotContain("4711");
     }
+
+    @Test
+    void aWrongAnswerLinksToTheMethodThatGaveIt() throws Ungradable {
+        assertThat(exercise.frameOfFailure(JAR.replace("tips", "taps")).getMethodName())
+                .isEqualTo("labels");
+    }
 }

@@ -15,6 +15,7 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.debug.FailureFrame;
 import gossipkit.grading.instructor.fixtures.Schemas;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -100,11 +101,8 @@ final class SampleExercise {
     }
 
     GradeReport grade(String code, Optional<LinkedSubject.Sandbox> sandbox) throws Ungradable {
-        SubjectSources sources = new SubjectSources(
-                "ada",
-                lab(),
-                new TreeMap<>(Map.of(lab().exercise().file(), "package gossipkit.exercise.own; " + IMPORTS + code)));
-        LoadedSubject subject = new LoadedSubject("ada", lab(), new LinkedSubject(subjects.compile(sources), sandbox));
+        LoadedSubject subject =
+                new LoadedSubject("ada", lab(), new LinkedSubject(subjects.compile(sourcesOf(code)), sandbox));
         return new Grader(checks, SuiteSettings.outcomesOnly()).grade(subject, 1, Optional.empty());
     }
 
@@ -117,5 +115,21 @@ final class SampleExercise {
                         .map(check -> check.id() + " " + check.outcome() + " "
                                 + check.message().orElseThrow().failure().found())
                         .collect(Collectors.joining("\n")));
+    }
+
+    /** The line that an editor links the first failure of that code to. */
+    StackTraceElement frameOfFailure(String code) throws Ungradable {
+        try (LoadedSubject subject = subjects.load(sourcesOf(code))) {
+            GradeReport report = new Grader(checks, SuiteSettings.explaining()).grade(subject, 1, Optional.empty());
+            return FailureFrame.of(report.failures().get(0), subject.origin().orElseThrow(), checks)
+                    .orElseThrow();
+        }
+    }
+
+    private SubjectSources sourcesOf(String code) {
+        return new SubjectSources(
+                "ada",
+                lab(),
+                new TreeMap<>(Map.of(lab().exercise().file(), "package gossipkit.exercise.own; " + IMPORTS + code)));
     }
 }

@@ -16,6 +16,7 @@ import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
+import org.objectweb.asm.tree.LocalVariableNode;
 import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -60,11 +61,27 @@ public final class CountedClass {
             MethodNode method = type.methods.get(number);
             if (method.instructions.size() > 0) {
                 addCounting(method.instructions, StepSite.ofMethod(type.name, method.name, number));
+                showArgumentsFromStart(method);
                 method.maxStack++;
             }
         }
         type.accept(writer);
         return writer.toByteArray();
+    }
+
+    /** A step into a method stops before the inserted code, where a debugger would see no variables. */
+    private static void showArgumentsFromStart(MethodNode method) {
+        AbstractInsnNode body = method.instructions.getFirst();
+        while (body != null && !(body instanceof LabelNode)) {
+            body = body.getNext();
+        }
+        LabelNode start = new LabelNode();
+        method.instructions.insert(start);
+        for (LocalVariableNode variable : method.localVariables) {
+            if (variable.start == body) {
+                variable.start = start;
+            }
+        }
     }
 
     private static void addCounting(InsnList code, int entry) {
