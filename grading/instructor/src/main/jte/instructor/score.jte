@@ -3,5 +3,5 @@
 
 @param Score score
 
-<span class="number"><strong>${score.percent()} %</strong> <span class="soft">${score.killed()} / ${score.of()}</span></span>
+<span class="number">@if(score.of() > 0)<strong>${score.percent()} %</strong>@endif <span class="soft">${score.killed()} / ${score.of()}</span></span>
 @template.piece.bar(part = score.killed(), whole = Math.max(1, score.of()), tone = score.killed() == score.of() ? Tone.GOOD : Tone.WARN)

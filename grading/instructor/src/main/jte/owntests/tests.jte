@@ -15,7 +15,7 @@
 <main class="stack">
 <section class="card stack" aria-labelledby="result">
 @if(graded)
-<h2 id="result">${report.score().toString()} of 100 points</h2>
+<h2 id="result">@if(report.lacksMutants())No score@else${report.score().toString()} of 100 points@endif</h2>
 <p>A mutant is a solution with one deliberate bug. A test kills it by failing on it, and must pass on every correct solution.
 Your tests kill ${report.killed()} of ${report.mutants().size()} mutants.</p>
 @for(String sentence : OwnTestsText.advice(report))

@@ -156,6 +156,14 @@ final class DeniedMembers {
                     Category.WALL_CLOCK),
             // A parser of XML reads the files that a text names.
             rule("org.assertj.core.api.*", "(?i).*(contentOf|linesOf|xml).*", ANY, Category.FILES),
+            // A test may name a runner of JUnit 4, but not use it.
+            rule("org.junit.runner.Runner", ".*", ANY, Category.REFLECTION),
+            rule(
+                    "org.junit.runner.Description",
+                    allBut("get(Class|Display|Method)Name|toString"),
+                    ANY,
+                    Category.REFLECTION),
+            rule("org.hamcrest.Matchers", "hasProperty.*|samePropertyValuesAs|hasXPath", ANY, Category.REFLECTION),
             rule("net.jqwik.api.*", "forType|traverse|newInstance", ANY, Category.REFLECTION),
             rule("net.jqwik.api.*", "sample(Stream)?|setSeed", ANY, Category.RANDOMNESS));
 

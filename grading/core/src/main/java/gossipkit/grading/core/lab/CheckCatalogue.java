@@ -1,6 +1,7 @@
 package gossipkit.grading.core.lab;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.remote.testrunner.Junit4Tests;
 import gossipkit.grading.remote.testrunner.TestName;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
@@ -204,7 +205,7 @@ public final class CheckCatalogue {
 
     /** Whether a test engine would run the method. */
     public static boolean isTest(Method method) {
-        return AnnotationSupport.isAnnotated(method, Testable.class) || CheckInfo.isOfJunit4(method);
+        return AnnotationSupport.isAnnotated(method, Testable.class) || Junit4Tests.isTest(method);
     }
 
     private static boolean mayHoldChecks(Class<?> nested) {

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.lab;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.remote.testrunner.Junit4Tests;
 import gossipkit.grading.remote.testrunner.TestName;
 import gossipkit.tests.Check;
 import java.lang.reflect.Method;
@@ -9,7 +10,6 @@ import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -75,18 +75,6 @@ public record CheckInfo(
                 nested);
     }
 
-    /** Whether a method is a test of JUnit 4 or 3. It goes by names, since most graders lack that library. */
-    public static boolean isOfJunit4(Method method) {
-        return Stream.of(method.getAnnotations())
-                        .anyMatch(one -> one.annotationType().getName().matches("org\\.junit\\.(Test|.*\\.Theory)"))
-                || method.getName().startsWith("test")
-                        && Modifier.isPublic(method.getModifiers())
-                        && method.getParameterCount() == 0
-                        && method.getReturnType() == void.class
-                        && Stream.<Class<?>>iterate(method.getDeclaringClass(), Objects::nonNull, Class::getSuperclass)
-                                .anyMatch(type -> type.getName().equals("junit.framework.TestCase"));
-    }
-
     /** How an engine finds it. */
     public TestName testName() {
         List<String> classes = new ArrayList<>(List.of(type.getName()));
@@ -107,7 +95,7 @@ public record CheckInfo(
         if (isOfJqwik()) {
             return "jqwik";
         }
-        return isOfJunit4(method) ? "junit-vintage" : "junit-jupiter";
+        return Junit4Tests.isTest(method) ? "junit-vintage" : "junit-jupiter";
     }
 
     /** Whether it is a property or an example of jqwik. */

@@ -87,7 +87,8 @@ public final class Libraries {
         return used;
     }
 
-    private synchronized SortedMap<String, byte[]> gatedFor(Map<String, byte[]> users) {
+    /** The gated classes that those use. */
+    public synchronized SortedMap<String, byte[]> gatedFor(Map<String, byte[]> users) {
         SortedMap<String, byte[]> used = reachedFrom(users);
         if (!gated.keySet().containsAll(used.keySet())) {
             Simulated simulated = Effects.of(lab).ofSubmissions();

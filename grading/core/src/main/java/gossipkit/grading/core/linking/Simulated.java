@@ -9,6 +9,7 @@ import gossipkit.grading.remote.files.SeekableFile;
 import gossipkit.grading.remote.host.CallRewriter;
 import gossipkit.grading.remote.testrunner.ImportedJdk;
 import gossipkit.grading.remote.testrunner.RepeatableJdk;
+import gossipkit.grading.remote.testrunner.StandardStreams;
 import gossipkit.tests.purity.Gate;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,9 @@ public enum Simulated {
     /** Also standard input, and the rest of {@link ImportedJdk}. */
     INPUT(RepeatableJdk.class, ImportedJdk.class),
 
-    /** Also files and resources. */
+    /** As {@link #INPUT}, and a learner's test may replace the standard streams. */
+    STREAMS(RepeatableJdk.class, ImportedJdk.class, StandardStreams.class),
+    /** As {@link #INPUT}, with files and resources. */
     FILES(RepeatableJdk.class, ImportedJdk.class, PathCalls.class, FileStreams.class, ResourceCalls.class);
 
     private static final String CLOCK_TYPE = "Ljava/time/Clock;";
@@ -75,7 +78,7 @@ public enum Simulated {
     public Gate allowedBy(Gate gate) {
         return switch (this) {
             case CLOCK -> gate;
-            case INPUT -> gate.withValueClasses();
+            case INPUT, STREAMS -> gate.withValueClasses();
             case FILES -> gate.withValueClasses().withFiles();
         };
     }

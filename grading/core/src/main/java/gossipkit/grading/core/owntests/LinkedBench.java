@@ -1,16 +1,21 @@
 package gossipkit.grading.core.owntests;
 
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.linking.Instrumentation;
 import gossipkit.grading.core.linking.Linker;
 import gossipkit.grading.core.sandbox.TestProcess;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.CompiledTests;
+import gossipkit.grading.core.submission.TestLibrary;
 import gossipkit.grading.remote.testrunner.LinkedClasses;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.ClassNode;
 
 /** Links the implementations of an imported lab with the tests of one learner, each of them once. */
 final class LinkedBench {
@@ -22,11 +27,31 @@ final class LinkedBench {
     LinkedBench(Lab lab, CompiledTests tests, TestProcess process, long seed) {
 
         SortedMap<String, byte[]> metered = new TreeMap<>(tests.classes());
-        metered.replaceAll((name, bytes) -> Instrumentation.metered(bytes));
+        metered.replaceAll((name, bytes) -> Instrumentation.metered(Instrumentation.untimed(bytes)));
+        if (TestLibrary.of(lab).contains(TestLibrary.JUNIT_4)) {
+            for (String name : List.of("org.junit.rules.Timeout", "org.junit.rules.Timeout$Builder")) {
+                metered.put(
+                        name,
+                        ClassFiles.edited(
+                                ClassFiles.read(getClass().getClassLoader(), name), LinkedBench::disableRule));
+            }
+        }
         this.tests = metered;
         this.process = process;
         process.load(new CompiledTests(tests.name(), tests.leftOut(), metered), seed);
         process.use(Linker.link(lab, lab.project().declarations(), metered));
+    }
+
+    /** However a test declares the rule, it must not get a thread and the real clock from it. */
+    private static void disableRule(ClassNode rule) {
+        rule.methods.stream()
+                .filter(method -> method.name.equals("createFailOnTimeoutStatement"))
+                .forEach(method -> {
+                    method.instructions.clear();
+                    method.localVariables = null;
+                    method.visitVarInsn(Opcodes.ALOAD, 1);
+                    method.visitInsn(Opcodes.ARETURN);
+                });
     }
 
     /** The next tests run on that implementation. */

@@ -109,15 +109,22 @@ final class TestCode {
                 .collect(Collectors.joining(", "));
     }
 
-    /** A forbidden type among the annotations and parameters of a test. No trap can stand there. */
+    /** A forbidden type among the annotations and parameters of a test, or as its runner. No trap can stand there. */
     Optional<String> forbiddenTypeOf(TestMethod test) {
-        return method(test).stream()
-                .flatMap(TestCode::descriptorsOf)
+        return Stream.concat(method(test).stream().flatMap(TestCode::descriptorsOf), runnerOf(test))
                 .flatMap(descriptor -> TYPE.matcher(descriptor).results())
                 .map(type -> type.group(1))
                 .filter(Gate::namesForbiddenType)
                 .map(type -> type.substring(type.lastIndexOf('/') + 1))
                 .findFirst();
+    }
+
+    private Stream<String> runnerOf(TestMethod test) {
+        return Stream.ofNullable(classes.get(test.className()))
+                .flatMap(type -> Stream.ofNullable(type.visibleAnnotations))
+                .flatMap(List::stream)
+                .filter(annotation -> annotation.desc.equals("Lorg/junit/runner/RunWith;"))
+                .map(annotation -> annotation.values.toString());
     }
 
     private static Stream<String> descriptorsOf(MethodNode method) {

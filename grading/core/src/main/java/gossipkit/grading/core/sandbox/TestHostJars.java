@@ -34,7 +34,7 @@ final class TestHostJars {
 
     /** Writes the jars for learners' tests into an empty folder. */
     static void write(Path folder) throws IOException {
-        try (JarOutputStream jar = begin(folder, TestLibrary.OF_LEARNERS, SeedHook.class)) {
+        try (JarOutputStream jar = begin(folder, TestLibrary.ofLearners(Labs.all()), SeedHook.class)) {
             HostJar.add(jar, Simulation.class);
             for (Lab lab : Labs.all()) {
                 if (!lab.isImported()) {

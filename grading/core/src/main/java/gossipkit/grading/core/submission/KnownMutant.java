@@ -28,4 +28,9 @@ public record KnownMutant(
     public boolean bonus() {
         return Labs.whole(lab.id()).item(declared).map(Item::bonus).orElse(false);
     }
+
+    /** Whether an import has made it. That keeps only killed mutants, so their kills say nothing about the tests. */
+    public boolean isGenerated() {
+        return lab.isImported() && origin.equals("pit");
+    }
 }

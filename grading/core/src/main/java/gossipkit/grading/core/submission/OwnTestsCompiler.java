@@ -4,8 +4,8 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.linking.Libraries;
 import gossipkit.grading.core.linking.Simulated;
-import gossipkit.grading.remote.testrunner.RepeatableJdk;
 import gossipkit.grading.remote.testrunner.Trap;
 import gossipkit.net.Address;
 import gossipkit.sim.Cluster;
@@ -49,10 +49,14 @@ public final class OwnTestsCompiler {
     public CompiledTests compile(SubjectSources sources) throws Ungradable {
         CompiledTests compiled = compileAnything(sources);
         SortedMap<String, byte[]> classes = new TreeMap<>(compiled.classes());
-        classes.replaceAll((name, bytes) -> Simulated.CLOCK.in(bytes));
-        CompiledTests gated = new CompiledTests(
-                compiled.name(), compiled.leftOut(), gate(sources.lab()).rewrite(classes));
-        requireAllowed(gated, sources.lab());
+        Lab lab = sources.lab();
+        classes.replaceAll((name, bytes) -> simulated(lab).in(bytes));
+        SortedMap<String, byte[]> rewritten = gate(lab).rewrite(withLibraries(classes, lab));
+        rewritten
+                .keySet()
+                .removeIf(name -> lab.isImported() && Libraries.of(lab).has(name));
+        CompiledTests gated = new CompiledTests(compiled.name(), compiled.leftOut(), rewritten);
+        requireAllowed(gated, lab);
         return gated;
     }
 
@@ -94,7 +98,7 @@ public final class OwnTestsCompiler {
 
     /** @throws Ungradable if the tests have forbidden code that is not behind a trap */
     public static void requireAllowed(CompiledTests tests, Lab lab) throws Ungradable {
-        List<Violation> violations = gate(lab).violations(tests.classes());
+        List<Violation> violations = gate(lab).violations(withLibraries(tests.classes(), lab));
         if (!violations.isEmpty()) {
             throw new Ungradable(
                     Verdict.FORBIDDEN,
@@ -105,14 +109,27 @@ public final class OwnTestsCompiler {
     }
 
     private static Gate gate(Lab lab) {
-        List<String> types = new ArrayList<>(List.of(RepeatableJdk.class.getName()));
+        List<String> types = new ArrayList<>(simulated(lab).types());
         types.addAll(lab.isImported() ? lab.project().outline().types() : List.of(classUnderTest(lab)));
-        return Gate.forTests(lab.vocabulary(), types, Trap.class);
+        return simulated(lab).allowedBy(Gate.forTests(lab.vocabulary(), types, Trap.class));
+    }
+
+    private static Simulated simulated(Lab lab) {
+        return lab.isImported() ? Simulated.STREAMS : Simulated.CLOCK;
+    }
+
+    /** A library runs as it does for submissions. This gate needs its classes only to know what they inherit. */
+    private static SortedMap<String, byte[]> withLibraries(Map<String, byte[]> tests, Lab lab) {
+        SortedMap<String, byte[]> all = new TreeMap<>(
+                lab.isImported() ? gate(lab).rewrite(Libraries.of(lab).gatedFor(tests)) : Map.of());
+        all.putAll(tests);
+        return all;
     }
 
     private static MemoryFiles world(StandardJavaFileManager files, Lab lab) throws IOException {
-        List<Path> classPath = new ArrayList<>(TestLibrary.jars(TestLibrary.OF_LEARNERS));
+        List<Path> classPath = new ArrayList<>(TestLibrary.jars(TestLibrary.ofLearners(List.of(lab))));
         classPath.add(CodeSources.of(Address.class));
+        classPath.addAll(lab.isImported() ? lab.project().libraries() : List.of());
         ActiveCourse.vocabularies().ifPresent(classPath::add);
         return new MemoryFiles(files, classPath, name -> isVisible(name, lab))
                 .providing(Trap.class)

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The packages that a subject may lie in, and which one it does. */
 final class SubjectPackage {
@@ -20,6 +21,23 @@ final class SubjectPackage {
     /** The package of the learner's class. */
     static String ofLearners(Lab lab) {
         return OF_LEARNERS + lab;
+    }
+
+    /** The package that messages recommend for a learner's tests. */
+    static String ofTests(Lab lab) {
+        String main = lab.isImported() ? lab.project().outline().mainPackage() : "";
+        return main.isEmpty() ? ofLearners(lab) : main;
+    }
+
+    /** Whether the lab is a teacher's project with classes or visible tests in that package, or above it. */
+    static boolean isOfProject(Lab lab, String packageName) {
+        return lab.isImported()
+                && !isProvided(packageName)
+                && Stream.concat(
+                                lab.project().outline().types().stream().map(ClassFiles::packageName),
+                                lab.project().tests(false).values().stream()
+                                        .map(text -> Outline.of(text).packageName()))
+                        .anyMatch(own -> (packageName + ".").startsWith(own + "."));
     }
 
     /** The simple names of the classes that a learner's tests find in that package. */

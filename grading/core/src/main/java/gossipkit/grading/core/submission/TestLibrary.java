@@ -70,6 +70,15 @@ public enum TestLibrary {
                 .orElse(List.of(values()));
     }
 
+    /** What learners may write their own tests with in any of those labs. */
+    public static List<TestLibrary> ofLearners(List<Lab> labs) {
+        return Stream.concat(
+                        OF_LEARNERS.stream(),
+                        labs.stream().filter(Lab::isImported).flatMap(lab -> of(lab).stream()))
+                .distinct()
+                .toList();
+    }
+
     /** The names of the libraries that those sources or class files mention. */
     public static List<String> usedBy(List<byte[]> files) {
         return Stream.of(values())

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.base.JavaLexer;
+import gossipkit.grading.core.base.SourceCode;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
@@ -9,6 +10,7 @@ import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Finds a learner's own tests and their helpers in what was handed in. That may be a whole kit, with the learner's
@@ -41,7 +44,7 @@ final class TestSearch {
         inventory.openArchives(file -> false);
     }
 
-    /** The labs in whose packages there could be tests, or else those whose class a file without a package names. */
+    /** The labs in whose packages there could be tests, or else those whose class a file names in no package, or in a teacher's. */
     List<Lab> labs() throws IOException, Ungradable {
         List<Lab> byPackage = Labs.all().stream()
                 .filter(lab -> candidates(lab).stream().anyMatch(file -> isIn(file, lab)))
@@ -49,16 +52,21 @@ final class TestSearch {
         if (!byPackage.isEmpty()) {
             return byPackage;
         }
-        Set<String> words = new TreeSet<>();
+        Set<Lab> named = new HashSet<>();
         SourceReader reader = new SourceReader(name);
         for (SourceFile file : inventory.sources()) {
-            if (file.outline().packageName().isEmpty()) {
-                words.addAll(JavaLexer.tokens(TextFile.decode(reader.bytes(file.tree(), file.path()))));
+            String own = file.outline().packageName();
+            List<Lab> possible = Labs.all().stream()
+                    .filter(lab -> own.isEmpty() || SubjectPackage.isOfProject(lab, own))
+                    .toList();
+            if (!possible.isEmpty()) {
+                List<String> words = JavaLexer.tokens(TextFile.decode(reader.bytes(file.tree(), file.path())));
+                possible.stream()
+                        .filter(lab -> !Collections.disjoint(words, SubjectPackage.classesOf(lab)))
+                        .forEach(named::add);
             }
         }
-        return Labs.all().stream()
-                .filter(lab -> words.contains(lab.exercise().className()))
-                .toList();
+        return Labs.all().stream().filter(named::contains).toList();
     }
 
     /** @throws Ungradable if there are none or too many, or it is not clear which copy of a class is meant */
@@ -71,8 +79,7 @@ final class TestSearch {
             texts.put(pathOf(file), TextFile.decode(reader.bytes(file.tree(), file.path())));
         }
         texts.values().removeIf(text -> text.contains(OF_TASKS));
-        SortedMap<String, String> tests = testsAndHelpers(texts, lab);
-        return new SubjectSources(name, lab, tests);
+        return new SubjectSources(name, lab, testsAndHelpers(texts, lab));
     }
 
     private List<SourceFile> candidates(Lab lab) {
@@ -106,7 +113,7 @@ final class TestSearch {
                     inventory.sources().isEmpty()
                             ? "no Java file in " + name
                             : "no tests of the lab " + lab + " in " + name + ": they belong to the package "
-                                    + SubjectPackage.ofLearners(lab));
+                                    + SubjectPackage.ofTests(lab));
         }
         if (files.size() > Limits.SOURCE_FILES) {
             throw notFound(files.size() + " Java files in " + name + ": at most " + Limits.SOURCE_FILES + " are read");
@@ -169,9 +176,27 @@ final class TestSearch {
     /** If no file uses a library for tests, all are kept: the compiler or the search for tests will say why. */
     private static SortedMap<String, String> testsAndHelpers(SortedMap<String, String> texts, Lab lab) {
         TypeIndex<String> types = new TypeIndex<>(lab);
-        texts.forEach((path, text) -> types.add(path, Outline.of(text)));
-        SortedMap<String, String> needed = new TreeMap<>(texts);
-        needed.keySet().retainAll(types.reachedFrom(tests(texts, types), texts));
-        return needed.isEmpty() ? texts : needed;
+        SortedMap<String, String> given =
+                lab.isImported() && !lab.project().isConverted() ? lab.project().tests(false) : new TreeMap<>();
+        SortedMap<String, String> all = new TreeMap<>(given.isEmpty() ? texts : Relocation.intoLab(lab, texts));
+        all.forEach((path, text) -> types.add(path, Outline.of(text)));
+        // The teacher's tests may have helpers and base classes that the learner has not handed in.
+        given.forEach((path, text) -> {
+            Outline outline = Outline.of(text);
+            if (outline.qualifiedTypes().stream()
+                            .allMatch(type -> types.declaring(type).isEmpty())
+                    && all.putIfAbsent(path, text) == null) {
+                types.add(path, outline);
+            }
+        });
+        Set<String> tests = tests(all, types);
+        tests.retainAll(texts.keySet());
+        // Copies of the given tests earn nothing, and would use up the limit on the number of tests.
+        Set<String> copies = given.values().stream().map(SourceCode::ofJava).collect(Collectors.toSet());
+        List<String> own = tests.stream()
+                .filter(path -> !copies.contains(SourceCode.ofJava(texts.get(path))))
+                .toList();
+        all.keySet().retainAll(types.reachedFrom(own.isEmpty() ? tests : own, all));
+        return all.isEmpty() ? texts : all;
     }
 }

@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.submission.CompilerMessages.Located;
 import gossipkit.grading.core.submission.SourceMembers.Span;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -45,19 +46,33 @@ final class TestSources {
                 .map(ClassFiles::topLevel)
                 .filter(SubjectPackage.classesOf(sources.lab())::contains)
                 .findFirst();
-        if (junit4.find()) {
+        if (junit4.find() && !TestLibrary.ofLearners(List.of(sources.lab())).contains(TestLibrary.JUNIT_4)) {
             String reason = "this is JUnit 4, but the kit runs JUnit 5. Import org.junit.jupiter.api.Test and"
                     + " org.junit.jupiter.api.Assertions, and write @BeforeEach for @Before.";
             cuts.removeFile(
                     file, 1 + new Span(0, junit4.start()).lineEndsIn(text).length(), Verdict.NOT_COMPILED, reason);
-        } else if (!sources.lab().isImported() && !(outline.packageName() + ".").startsWith(PACKAGES + ".")) {
-            String wanted = SubjectPackage.ofLearners(sources.lab());
+        } else if (!isAccepted(outline.packageName())) {
+            String wanted = SubjectPackage.ofTests(sources.lab());
             String reason = "the file is not in the package " + wanted + ". Begin it with \"package " + wanted + ";\"";
             cuts.removeFile(file, 1, Verdict.NOT_FOUND, reason);
         } else if (underTest.isPresent()) {
             cuts.removeFile(
                     file, 1, Verdict.NOT_FOUND, "the file declares " + underTest.get() + ", the class under test.");
+        } else if (outline.qualifiedTypes().stream().anyMatch(this::isOfLibrary)) {
+            cuts.removeFile(
+                    file, 1, Verdict.NOT_FOUND, "the file declares a class with the name of a library's. Rename it.");
         }
+    }
+
+    /** In another package, a test could replace a class of the kit that the implementation calls. */
+    private boolean isAccepted(String packageName) {
+        return (packageName + ".").startsWith(PACKAGES + ".") || SubjectPackage.isOfProject(sources.lab(), packageName);
+    }
+
+    private boolean isOfLibrary(String type) {
+        String file = ClassFiles.topLevel(type).replace('.', '/') + ".class";
+        return sources.lab().isImported()
+                && sources.lab().project().libraryLoader().getResource(file) != null;
     }
 
     private String reason(Located error) {

@@ -20,6 +20,7 @@ import gossipkit.grading.instructor.exam.OwnTestsGrader;
 import gossipkit.grading.instructor.exam.OwnTestsJson;
 import gossipkit.grading.instructor.exam.OwnTestsReport;
 import gossipkit.grading.instructor.exam.OwnTestsText;
+import gossipkit.grading.instructor.mutation.GradedMutants;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,7 +35,7 @@ import picocli.CommandLine.Parameters;
         name = "grade-tests",
         description = "Grade tests that a learner wrote: how many mutants (deliberate bugs) do they find?",
         exitCodeList = {
-            "0:at least one test scores",
+            "0:at least one test scores, or is correct in a lab where no mutant counts",
             "1:no test scores",
             "2:wrong usage",
             "3:cannot be graded: there is no test that can run",
@@ -83,7 +84,11 @@ final class GradeTestsCommand extends Subcommand {
         OwnTestsReport report = hideMutants.isGiven() ? report().withoutMutantNames() : report();
         folder.ifPresent(files -> new OwnTestsFiles(report, List.of()).write(files));
         show(report);
-        return ExitStatus.of(report.verdict(), report.score().compareTo(Points.ZERO) > 0);
+        return ExitStatus.of(
+                report.verdict(),
+                report.mutants().isEmpty()
+                        ? report.wrong() < report.tests().size()
+                        : report.score().compareTo(Points.ZERO) > 0);
     }
 
     private OwnTestsReport report() {
@@ -100,6 +105,9 @@ final class GradeTestsCommand extends Subcommand {
                 SubjectSources tests = OwnTests.find(
                         atHome ? kit.ownTests(named).toString() : path,
                         Optional.of(named).filter(any -> atHome || lab.isGiven()));
+                new GradedMutants(kit, tests.lab())
+                        .warning()
+                        .ifPresent(warning -> terminal.notice("warning: " + warning));
                 return new OwnTestsGrader(kit, tests.lab()).grade(tests, seed, isolated, progress);
             } catch (Ungradable why) {
                 return OwnTestsReport.notGraded(named, why, seed, isolated.isolation());

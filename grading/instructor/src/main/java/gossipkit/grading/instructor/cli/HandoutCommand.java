@@ -15,6 +15,7 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subject;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.authoring.CourseSummary;
+import gossipkit.grading.instructor.mutation.GradedMutants;
 import gossipkit.grading.instructor.publish.Handout;
 import gossipkit.grading.instructor.publish.HandoutRepository;
 import gossipkit.grading.instructor.publish.KitSecrets;
@@ -113,6 +114,9 @@ final class HandoutCommand extends Subcommand {
             new CourseSummary(lab, Labs.whole(lab.id()))
                     .consequences()
                     .forEach(note -> terminal.println("note on " + lab + ": " + note));
+            new GradedMutants(equipment.kit(), lab)
+                    .warning()
+                    .ifPresent(note -> terminal.println("note on " + lab + ": " + note));
         }
         KitFolder kit = equipment.kit();
         return new Handout(kit.root(), labs, () -> secrets(kit));

@@ -15,11 +15,11 @@ import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
-import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.batch.TestsGrade;
 import gossipkit.grading.instructor.exam.OwnTestsReport.MutantScore;
+import gossipkit.grading.instructor.mutation.GradedMutants;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,10 +44,10 @@ public final class OwnTestsGrader {
 
     /**
      * @param kit has a reference, variants and mutants
-     * @throws UsageError if it has no mutants of that lab
+     * @throws UsageError if it has no mutants of that lab, unless that needs hidden tests
      */
     public OwnTestsGrader(KitFolder kit, Lab lab) {
-        this(kit, lab, KnownMutants.forOwnTests(lab, new KnownMutants(kit).list()));
+        this(kit, lab, new GradedMutants(kit, lab).stream().toList());
     }
 
     /** Grades by these mutants alone. */
@@ -57,7 +57,7 @@ public final class OwnTestsGrader {
         this.points = MutantPoints.of(kit);
         this.known = mutants.stream().filter(points::counts).toList();
         this.implementations = new Implementations(kit, lab);
-        if (known.isEmpty()) {
+        if (known.isEmpty() && !GradedMutants.needsHiddenTests(lab)) {
             throw new UsageError("the lab " + lab + " has no mutants to grade tests by: see kit mutants -h");
         }
     }

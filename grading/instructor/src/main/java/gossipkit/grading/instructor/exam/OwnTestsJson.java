@@ -27,7 +27,7 @@ public final class OwnTestsJson {
         root.put("verdict", report.verdict().name());
         report.reason().ifPresent(reason -> root.put("reason", reason));
         root.put("score", report.score().value());
-        root.put("maxScore", OwnTestsReport.MAX.value());
+        root.put("maxScore", report.lacksMutants() ? 0 : OwnTestsReport.MAX.value());
         root.putPOJO("tests", report.tests().stream().map(OwnTestsJson::tree).toList());
         root.putPOJO(
                 "mutants", report.mutants().stream().map(OwnTestsJson::tree).toList());

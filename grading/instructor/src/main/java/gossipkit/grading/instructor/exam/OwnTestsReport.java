@@ -208,6 +208,11 @@ public record OwnTestsReport(
                 .reduce(Points.ZERO, Points::plus);
     }
 
+    /** Whether the tests have run in a lab where no mutant counts, so that there are no points to earn. */
+    public boolean lacksMutants() {
+        return verdict == Verdict.GRADED && mutants.isEmpty();
+    }
+
     /** How many mutants are killed. */
     public long killed() {
         return mutants.stream().filter(MutantScore::isKilled).count();

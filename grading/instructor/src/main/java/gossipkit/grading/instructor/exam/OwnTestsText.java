@@ -6,6 +6,7 @@ import gossipkit.grading.core.owntests.Fault;
 import gossipkit.grading.core.owntests.OwnTest;
 import gossipkit.grading.instructor.exam.OwnTestsReport.MutantScore;
 import gossipkit.grading.instructor.exam.OwnTestsReport.RuleScore;
+import gossipkit.grading.instructor.mutation.GradedMutants;
 import gossipkit.grading.report.text.LeftOutText;
 import gossipkit.grading.report.text.Paint;
 import java.util.ArrayList;
@@ -43,7 +44,10 @@ public final class OwnTestsText {
                     .append(LeftOutText.of("not graded", report.results().leftOut(), paint));
         }
         boolean weighted = isWeighted(report);
-        text.append("\n  points" + (weighted ? "  checks" : "") + "  mutant, and what kills it\n");
+        text.append(
+                report.lacksMutants()
+                        ? ""
+                        : "\n  points" + (weighted ? "  checks" : "") + "  mutant, and what kills it\n");
         report.mutants().forEach(mutant -> text.append(line(mutant, weighted, paint)));
         text.append(report.rules().isEmpty() ? "" : "\n  killed    rule\n");
         report.rules().forEach(rule -> text.append(line(rule, paint)));
@@ -61,6 +65,10 @@ public final class OwnTestsText {
 
     /** What the mutants are worth. */
     public static String points(OwnTestsReport report) {
+        if (GradedMutants.needsHiddenTests(report.lab())) {
+            return "only mutants that the given tests miss earn points"
+                    + (report.lacksMutants() ? ", and this lab has none" : ", in equal shares");
+        }
         return isWeighted(report) ? MutantPoints.RULE : EQUAL_SHARES;
     }
 
@@ -131,9 +139,11 @@ public final class OwnTestsText {
     private static String summary(OwnTestsReport report) {
         long faulty = report.wrong();
         long leftOut = report.results().testsLeftOut();
-        return "score " + report.score() + " of " + OwnTestsReport.MAX + ": " + report.killed() + " of "
-                + report.mutants().size() + " mutants killed by "
-                + report.tests().size() + (report.tests().size() == 1 ? " test" : " tests")
+        String score = "score " + report.score() + " of " + OwnTestsReport.MAX + ": " + report.killed() + " of "
+                + report.mutants().size() + " mutants killed by ";
+        return (report.lacksMutants() ? "no score: ran " : score)
+                + report.tests().size()
+                + (report.tests().size() == 1 ? " test" : " tests")
                 + (faulty > 0 ? ", " + faulty + " of them wrong" : "")
                 + (leftOut > 0 ? "; " + leftOut + " more not graded" : "");
     }

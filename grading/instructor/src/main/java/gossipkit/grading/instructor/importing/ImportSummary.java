@@ -134,6 +134,8 @@ record ImportSummary(Draft draft, CheckCatalogue checks, LabTrial.Result trial, 
                     "Limits",
                     trial.limitFactor() + " times the usual steps and calls, since the reference needs many"));
         }
-        return notes + note("Mutants", trial.mutants().text());
+        return notes
+                + note("Mutants", trial.mutants().text())
+                + note("Graded tests", trial.mutants().forOwnTests());
     }
 }

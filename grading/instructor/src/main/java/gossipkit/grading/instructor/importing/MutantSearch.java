@@ -37,6 +37,7 @@ public final class MutantSearch {
     private final SortedMap<String, String> diffs = new TreeMap<>();
     private final Map<String, Integer> numbers = new HashMap<>();
     private final Map<CheckInfo, Integer> kills = new HashMap<>();
+    private int onlyHidden;
     private int survived;
     private int stopped;
 
@@ -44,10 +45,20 @@ public final class MutantSearch {
      * What has become of the mutants.
      *
      * @param diffs those that the tests kill, by id
+     * @param onlyHidden how many of them no visible test kills
      * @param stopped how many took far more steps than the reference
      * @param withoutSource how many of PIT's mutations no edit of the source stands for
      */
-    public record Result(SortedMap<String, String> diffs, int survived, int stopped, int withoutSource) {
+    public record Result(
+            SortedMap<String, String> diffs, int onlyHidden, int survived, int stopped, int withoutSource) {
+        /** Whether learners' own tests can be graded by these mutants. */
+        String forOwnTests() {
+            return onlyHidden == 0
+                    ? "no generated mutant can grade learners' own tests: one counts only if a hidden test kills it and the visible tests do not"
+                    : "generated mutants that only hidden tests kill, and so can grade learners' own tests: "
+                            + onlyHidden;
+        }
+
         String text() {
             return diffs.size() + " of " + (diffs.size() + survived + stopped)
                     + " mutants are killed by the tests, and kept"
@@ -78,7 +89,7 @@ public final class MutantSearch {
                 compiling.add(all.get(i));
             }
         }
-        return new Result(diffs, survived, stopped, (int) ofPit.stream()
+        return new Result(diffs, onlyHidden, survived, stopped, (int) ofPit.stream()
                 .filter(edits -> Collections.disjoint(compiling, edits))
                 .count());
     }
@@ -99,8 +110,10 @@ public final class MutantSearch {
 
     /** The first check that kills it with each seed. A run that is stopped earns a learner's test nothing, so it is no kill. */
     private Optional<CheckInfo> killerOf(LinkedSubject mutant) {
-        // Within a task, first the checks that have killed most, then the cheap ones.
-        Comparator<CheckInfo> order = Comparator.comparing(CheckInfo::item)
+        // Visible checks before hidden ones. Within a task, first the checks that have killed most, then the cheap
+        // ones.
+        Comparator<CheckInfo> order = Comparator.comparing(CheckInfo::hidden)
+                .thenComparing(CheckInfo::item)
                 .thenComparing(check -> -kills.getOrDefault(check, 0))
                 .thenComparing(check -> Long.highestOneBit(checks.get(check).steps()));
         for (CheckInfo check : checks.keySet().stream().sorted(order).toList()) {
@@ -135,6 +148,7 @@ public final class MutantSearch {
 
     private void keep(Mutation mutation, CheckInfo killer, SortedMap<String, String> files) {
         kills.merge(killer, 1, Integer::sum);
+        onlyHidden += killer.hidden() ? 1 : 0;
         String place = placeOf(mutation);
         String stem = (reference.lab() + "-" + CheckInfo.kebab(place.replaceAll("^a |\\(\\)| code", "")) + "-"
                         + mutation.kind())

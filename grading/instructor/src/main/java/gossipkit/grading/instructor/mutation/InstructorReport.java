@@ -55,6 +55,12 @@ public record InstructorReport(
                         && !ActiveCourse.owns(report.lab().id()))) {
             sentences.add("The reasons for the exclusions that come with the kit are model-written, and may be wrong.");
         }
+        if (reports.stream()
+                .flatMap(report -> report.matrix.mutants().stream())
+                .anyMatch(result -> result.mutant().isGenerated())) {
+            sentences.add(
+                    "Mutants that an import generated are in no mutation score: it kept only those that the tests kill.");
+        }
         return sentences;
     }
 
@@ -68,9 +74,9 @@ public record InstructorReport(
         return "seed " + matrix.seed() + (matrix.seeds() == 1 ? "" : " and following, " + matrix.seeds() + " seeds");
     }
 
-    /** The share of the known mutants that is killed. */
+    /** The share of the written mutants that is killed. */
     public Score score() {
-        return new Score(matrix.killed(), matrix.mutants().size());
+        return matrix.score();
     }
 
     /** The ids of the rules that no check checks. */

@@ -19,6 +19,20 @@ public record KillMatrix(long seed, int seeds, GradeReport reference, List<Mutan
         return mutants.size() - survivors().size();
     }
 
+    /** Those that count for a mutation score. */
+    List<MutantResult> written() {
+        return mutants.stream().filter(result -> !result.mutant().isGenerated()).toList();
+    }
+
+    /** The share of the written mutants that is killed. */
+    Score score() {
+        return new Score(
+                (int) written().stream()
+                        .filter(result -> result.status() == MutantResult.Status.KILLED)
+                        .count(),
+                written().size());
+    }
+
     /** The mutants that no check caught. */
     public List<MutantResult> survivors() {
         return mutants.stream()

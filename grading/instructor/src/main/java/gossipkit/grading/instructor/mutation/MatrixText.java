@@ -104,7 +104,15 @@ public final class MatrixText {
     }
 
     private static String summary(KillMatrix matrix, Paint paint) {
-        String killed = matrix.killed() + " of " + matrix.mutants().size() + " killed";
+        Score score = matrix.score();
+        int generated = matrix.mutants().size() - score.of();
+        String killed = score.killed() + " of " + score.of() + " killed";
+        if (generated > 0) {
+            killed = "generated mutants: " + generated + ", kept because the tests killed them; no longer killed: "
+                    + (generated - matrix.killed() + score.killed())
+                    + ". For a mutation score, run kit report --with-pit\n  written mutants: "
+                    + (score.of() == 0 ? "none" : killed);
+        }
         String reference = "the reference scores " + matrix.reference().score() + " of "
                 + matrix.reference().maxScore();
         String bonus = ", bonus " + matrix.reference().bonus() + " of "

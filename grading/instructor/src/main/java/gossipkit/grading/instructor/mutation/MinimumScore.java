@@ -30,7 +30,9 @@ public record MinimumScore(BigDecimal percent) {
         if (!report.matrix().reference().failures().isEmpty()) {
             found.add("the reference fails a check, so every mutant seems killed");
         }
-        compare("written mutants", report.score(), found);
+        if (report.score().of() > 0 || !report.lab().isImported()) {
+            compare("written mutants", report.score(), found);
+        }
         for (PitOutcome outcome : List.of(report.pit().reference(), report.pit().ofVariants())) {
             String what = "PIT on the " + outcome.name();
             if (outcome.results().isPresent()) {

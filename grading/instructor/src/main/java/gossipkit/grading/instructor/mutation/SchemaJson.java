@@ -46,7 +46,7 @@ public final class SchemaJson {
     private void addReferenceFile(ObjectNode files, String name, String text) {
         ArrayNode mutants = addFile(files, name, text);
         List<String> lines = text.lines().toList();
-        report.matrix().mutants().stream()
+        report.matrix().written().stream()
                 .filter(result -> difference(result).file().equals(name))
                 .forEach(result -> add(mutants, result, lines));
         addMutations(mutants, report.pit().reference(), name, name);

@@ -18,6 +18,6 @@ public record Score(int killed, int of) {
     /** With both numbers: {@code 52 / 52 = 100.0 %}. */
     @Override
     public String toString() {
-        return killed + " / " + of + " = " + percent() + " %";
+        return of == 0 ? "0 / 0" : killed + " / " + of + " = " + percent() + " %";
     }
 }

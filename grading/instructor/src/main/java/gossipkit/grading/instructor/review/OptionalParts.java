@@ -4,6 +4,7 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.authoring.Finding;
+import gossipkit.grading.instructor.mutation.GradedMutants;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ final class OptionalParts {
                     "no hints for " + withoutHints + " of " + checks.checks().size() + " checks",
                     "a report would show them under a failure"));
         }
+        new GradedMutants(kit, lab).warning().ifPresent(warning -> advice.add(Finding.advice("graded tests", warning)));
         if (lab.rules().isEmpty()) {
             advice.add(Finding.advice("no rules", "a cohort report would count the learners who break each rule"));
         }

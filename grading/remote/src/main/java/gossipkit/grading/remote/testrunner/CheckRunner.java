@@ -78,7 +78,7 @@ public final class CheckRunner {
         DEBUGGED.put(test, call);
     }
 
-    private static Runnable saveJvmState() {
+    static Runnable saveJvmState() {
         InputStream in = System.in;
         PrintStream out = System.out;
         PrintStream err = System.err;

@@ -45,9 +45,10 @@ public final class Engines {
             .enableTestExecutionListenerAutoRegistration(false)
             .build());
 
-    /** The tests of a class, with those of its inner classes. */
+    /** The tests of a class, with those of its inner classes, but without {@link Junit4Tests}. */
     TestPlan discover(Class<?> type, LauncherDiscoveryListener listener) {
         return launcher.discover(request(List.of(DiscoverySelectors.selectClass(type)))
+                .filters(EngineFilter.excludeEngines(Junit4Tests.ENGINE))
                 .listeners(listener)
                 .build());
     }

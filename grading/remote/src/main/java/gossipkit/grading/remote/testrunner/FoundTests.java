@@ -44,9 +44,14 @@ final class FoundTests implements LauncherDiscoveryListener {
             tests.errors.stream()
                     .findFirst()
                     .ifPresent(error -> tests.found.replaceAll(test -> test.withProblem(error)));
+            for (Method method : Junit4Tests.in(type)) {
+                tests.found.add(
+                        test(Junit4Tests.idOf(type.getName(), method.getName()).toString(), type, method));
+            }
         }
         Stream.of(type.getDeclaredMethods())
-                .filter(method -> !method.isSynthetic() && AnnotationSupport.isAnnotated(method, Testable.class))
+                .filter(method -> !method.isSynthetic())
+                .filter(method -> AnnotationSupport.isAnnotated(method, Testable.class) || Junit4Tests.isTest(method))
                 .sorted(Comparator.comparing(Method::toString))
                 .forEach(method -> tests.found.add(test("", type, method).withProblem(whyNotFound(method))));
         return tests.found;
@@ -107,7 +112,9 @@ final class FoundTests implements LauncherDiscoveryListener {
     private static String whyNotFound(Method method) {
         boolean ofJqwik = AnnotationSupport.isAnnotated(method, Property.class);
         boolean factory = AnnotationSupport.isAnnotated(method, TestFactory.class);
-        if (Modifier.isPrivate(method.getModifiers())) {
+        if (Junit4Tests.isTest(method)) {
+            return "JUnit 3 and 4 run only public methods, in a public class that is neither abstract nor inner";
+        } else if (Modifier.isPrivate(method.getModifiers())) {
             return "a private method never runs: remove the word private";
         } else if (Modifier.isStatic(method.getModifiers())) {
             return "a static method never runs: remove the word static";

@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.junit.platform.engine.UniqueId;
-import org.junit.platform.engine.discovery.DiscoverySelectors;
 
 /** The process: it gets the tests of one learner or of an imported lab, and runs them as often as it is told. */
 public final class TestHost {
@@ -114,7 +113,7 @@ public final class TestHost {
             try {
                 Engines.SHARED.execute(
                         all.get(0).getEngineId().orElseThrow(),
-                        all.stream().map(DiscoverySelectors::selectUniqueId).toList(),
+                        all.stream().map(Junit4Tests::select).toList(),
                         outcome);
             } catch (Error | RuntimeException pastTheEngine) {
                 outcome.fail(pastTheEngine);
@@ -142,7 +141,9 @@ public final class TestHost {
                 "main");
         // The engines look for classes, and for their own parts, by it.
         thread.setContextClassLoader(loader);
+        Runnable restore = CheckRunner.saveJvmState();
         thread.start();
         thread.join();
+        restore.run();
     }
 }

@@ -64,12 +64,12 @@ final class TestOutcome implements TestExecutionListener {
     }
 
     private boolean isEarlier(TestIdentifier one) {
-        return earlier.stream().anyMatch(one.getUniqueIdObject()::hasPrefix);
+        return earlier.stream().anyMatch(Junit4Tests.idOf(one)::hasPrefix);
     }
 
     /** JUnit numbers the rows of a test as #1, #2 and so on. */
     private void fail(TestIdentifier one, Throwable thrown) {
-        if (!one.getUniqueId().contains(":#") || thrown instanceof EndlessCall) {
+        if (!one.getUniqueId().contains(":#") && !Junit4Tests.isRow(one) || thrown instanceof EndlessCall) {
             fail(thrown);
         } else if (failedRows.size() <= failedRowsMax) {
             String message = String.format("row \"%.100s\": %s", one.getDisplayName(), text(thrown));

@@ -1,0 +1,80 @@
+package gossipkit.grading.instructor.mutation;
+
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.linking.Effects;
+import gossipkit.grading.core.linking.Simulated;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.core.submission.Subjects;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the mutants by which learners' tests are graded. In an imported lab, learners have the visible tests, so what
+ * these kill earns nothing. And a mutant that no hidden test kills may be correct code.
+ */
+public record GradedMutants(KitFolder kit, Lab lab) {
+
+    /** Why an imported lab has none, and what its teacher can do. */
+    public static final String NONE_LEFT = "learners' own tests cannot be graded: a mutant counts only if a hidden test"
+            + " kills it and the visible tests do not, and there is none. To grade them, hide or add tests with kit lab"
+            + " import --update";
+
+    /** The mutants, in the order of their catalogue. It runs the checks on those that the cache does not know. */
+    public Stream<KnownMutant> stream() {
+        Stream<KnownMutant> all = KnownMutants.forOwnTests(lab, new KnownMutants(kit).list()).stream();
+        if (!needsHiddenTests(lab)) {
+            return all;
+        }
+        // Learners also have the tests of a task that the course drops.
+        CheckCatalogue catalogue = CheckCatalogue.of(Labs.whole(lab.id()).with(lab.java()));
+        List<CheckInfo> visible =
+                catalogue.checks().stream().filter(check -> !check.hidden()).toList();
+        List<CheckInfo> hidden = catalogue.checks().stream()
+                .filter(check -> check.hidden() && !lab.terms().dropsCheck(check.id()))
+                .toList();
+        if (hidden.isEmpty()) {
+            return Stream.empty();
+        }
+        MutantRun run = new MutantRun(
+                new Subjects(kit), new Grader(catalogue, SuiteSettings.outcomesOnly()), FailureRecord.SEED, 1);
+        FailureRecord record =
+                FailureRecord.kept(ResultStore.inCache(kit, lab, "graded mutants"), run, FailureRecord.SEED);
+        return all.filter(mutant -> record.failed(mutant, visible).isEmpty()
+                && !record.failed(mutant, hidden).isEmpty());
+    }
+
+    /** Whether only hidden tests make a mutant of that lab count. A lab of an earlier release keeps its scores. */
+    public static boolean needsHiddenTests(Lab lab) {
+        return lab.isImported() && !lab.project().isConverted();
+    }
+
+    /** Whether tests can run in this lab, but earn nothing. */
+    public boolean isNoneLeft() {
+        return needsHiddenTests(lab) && stream().findAny().isEmpty();
+    }
+
+    /** What a teacher must know before learners write tests for this lab. */
+    public Optional<String> warning() {
+        if (!lab.isImported()) {
+            return Optional.empty();
+        } else if (lab.project().isConverted()) {
+            return Optional.of(
+                    "if you grade learners' own tests, a copy of the visible tests earns points, since an earlier"
+                            + " release imported this lab. After kit lab import --update, it earns none");
+        } else if (isNoneLeft()) {
+            return Optional.of(NONE_LEFT);
+        }
+        return Optional.of(
+                        "the reference uses files, but learners' own tests get none. If you grade these tests, delete"
+                                + " the mutants that only a file shows")
+                .filter(any -> Effects.of(lab).ofSubmissions() == Simulated.FILES);
+    }
+}

@@ -1,0 +1,77 @@
+package gossipkit.grading.remote.testrunner;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.engine.UniqueId;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.TestIdentifier;
+
+/**
+ * Finds and selects tests of JUnit 3 and 4. Their engine has no id for all rows of a method, and to list the rows it
+ * would call the class under test. This class goes by names, since most graders lack that library.
+ */
+public final class Junit4Tests {
+
+    static final String ENGINE = "junit-vintage";
+
+    private Junit4Tests() {}
+
+    /** Whether a method is such a test. */
+    public static boolean isTest(Method method) {
+        return Stream.of(method.getAnnotations())
+                        .anyMatch(one -> one.annotationType().getName().matches("org\\.junit\\.(Test|.*\\.Theory)"))
+                || method.getName().startsWith("test")
+                        && Modifier.isPublic(method.getModifiers())
+                        && method.getParameterCount() == 0
+                        && method.getReturnType() == void.class
+                        && Stream.<Class<?>>iterate(method.getDeclaringClass(), Objects::nonNull, Class::getSuperclass)
+                                .anyMatch(type -> type.getName().equals("junit.framework.TestCase"));
+    }
+
+    /** The tests that run in that class, in JUnit's order. */
+    static List<Method> in(Class<?> type) {
+        boolean byName =
+                Stream.of(type.getAnnotations()).anyMatch(one -> one.toString().contains("NAME_ASCENDING"));
+        return Stream.of(type.getMethods())
+                .filter(method -> isTest(method) && !Modifier.isAbstract(type.getModifiers()))
+                .sorted(Comparator.comparing(
+                                (Method method) -> byName ? 0 : method.getName().hashCode())
+                        .thenComparing(Method::getName))
+                .toList();
+    }
+
+    static UniqueId idOf(String className, String method) {
+        return UniqueId.forEngine(ENGINE).append("class", className).append("method", method);
+    }
+
+    /** The id of the method that has run; for a test of another engine, its own id. */
+    static UniqueId idOf(TestIdentifier test) {
+        return owns(test.getUniqueIdObject()) && test.getSource().orElse(null) instanceof MethodSource source
+                ? idOf(source.getClassName(), source.getMethodName())
+                : test.getUniqueIdObject();
+    }
+
+    /** Selects the test with that id, of any engine. */
+    static DiscoverySelector select(UniqueId id) {
+        return owns(id)
+                ? DiscoverySelectors.selectMethod(
+                        id.getSegments().get(1).getValue(), id.getLastSegment().getValue())
+                : DiscoverySelectors.selectUniqueId(id);
+    }
+
+    static boolean isRow(TestIdentifier test) {
+        return owns(test.getUniqueIdObject())
+                && test.isTest()
+                && test.getDisplayName().endsWith("]");
+    }
+
+    private static boolean owns(UniqueId id) {
+        return id.hasPrefix(UniqueId.forEngine(ENGINE));
+    }
+}
