@@ -191,7 +191,7 @@ abstract class HostileCorpus {
         return checks(report).map(check -> check.outcome().name()).distinct().toList();
     }
 
-    private static List<String> texts(GradeReport report) {
+    static List<String> texts(GradeReport report) {
         return Stream.concat(
                         report.reason().stream(),
                         checks(report).flatMap(check -> check.message().map(Message::text).stream()))

@@ -21,7 +21,7 @@ final class SecondJvm {
             "-Duser.timezone=Asia/Kathmandu",
             "-Dfile.encoding=ISO-8859-1",
             "-XX:+UnlockExperimentalVMOptions",
-            "-XX:hashCode=2",
+            "-XX:hashCode=3",
             "-XX:ActiveProcessorCount=1");
 
     private SecondJvm() {}

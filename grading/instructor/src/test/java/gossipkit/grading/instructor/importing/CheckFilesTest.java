@@ -31,7 +31,7 @@ class CheckFilesTest {
             """;
 
     private static final String JUPITER = """
-            class WorkTest {
+            @TestMethodOrder(MethodOrderer.MethodName.class) class WorkTest {
                 @TempDir static Path shared;
                 @TempDir File own;
                 @ParameterizedTest @CsvFileSource(files = "data/cases.csv") void reads(File file, String text) throws Exception {
@@ -108,7 +108,7 @@ class CheckFilesTest {
             Files.lines(Paths.get(System.getProperty("user.dir")).resolve("" + file)).findAny().get() | var f = new RandomAccessFile(name, "rw"); f.writeLong(1); f.seek(0); f.write(text.getBytes("UTF-8")); f.setLength(f.getFilePointer())
             Files.readString(Path.of(file.toURI())) | Files.writeString(Files.createTempFile("a", null), text).toFile().renameTo(new File(name))
             """)
-    void eachCheckReadsAndWritesFreshFilesInAnySpelling(String read, String write) throws Ungradable {
+    void eachRunReadsAndWritesFreshFilesInAnySpelling(String read, String write) throws Ungradable {
         assertThat(lab.failures(WORK.formatted("return " + read + ";", write + ";")))
                 .isEmpty();
     }

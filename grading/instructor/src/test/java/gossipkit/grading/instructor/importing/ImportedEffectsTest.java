@@ -111,7 +111,7 @@ class ImportedEffectsTest {
                 assert date.get().getYear() == 125 && year.apply(java.time.ZoneOffset.UTC).getValue() == 2025;
                 assert Calendar.getInstance().get(Calendar.YEAR) == 2025 && new GregorianCalendar().get(Calendar.DAY_OF_YEAR) == 1;
                 assert new java.text.SimpleDateFormat("yy-MM").parse("45-02").getYear() == 45;
-                assert new Scanner(System.in).next().equals("in");
+                assert new Scanner(System.in).next().equals("in") && UUID.randomUUID().version() == 4;
                 assert new java.awt.Rectangle(2, 2).contains(new java.awt.Point(1, 1)) && java.awt.Color.RED.getRed() == 255;
                 assert java.lang.reflect.Array.newInstance(int[].class.getComponentType(), 1) instanceof int[];
                 List<Supplier<Random>> sources = List.of(Random::new, java.security.SecureRandom::new, java.util.concurrent.ThreadLocalRandom::current);

@@ -41,7 +41,7 @@ public final class CheckFiles {
 
     private CheckFiles() {}
 
-    /** A check begins, with a copy of that folder as its root. Nothing that an earlier one wrote is left. */
+    /** The run of a test class begins, with a copy of that folder as its root. Nothing of an earlier run is left. */
     public static synchronized void reset(Optional<Path> folder, InstantSource time) {
         originals = folder;
         clock = time;
@@ -54,7 +54,10 @@ public final class CheckFiles {
             try {
                 files = create();
             } catch (IOException e) {
-                throw new UncheckedIOException(e);
+                throw new UncheckedIOException(
+                        "the lab's data files and resources cannot be loaded. They may have at most " + MEGABYTES_MAX
+                                + " MB: list large files as unused",
+                        e);
             }
         }
         return files;

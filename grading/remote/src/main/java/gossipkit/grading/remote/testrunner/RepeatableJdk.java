@@ -62,7 +62,8 @@ public final class RepeatableJdk {
 
     @Replaces("java/util/UUID.randomUUID")
     public static UUID uuid() {
-        return new UUID(seed(), seed());
+        // The fixed bits say "version 4" and "the usual variant".
+        return new UUID(seed() & ~0xf000L | 0x4000L, seed() >>> 2 | Long.MIN_VALUE);
     }
 
     @Replaces("java/util/Collections.shuffle")
