@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,16 +19,21 @@ final class AllowedTypes {
     static final AllowedTypes STATEFUL = new AllowedTypes(Stream.empty(), "stateful-types.txt");
 
     private final Pattern allowed;
+    private final Set<Module> withExceptions;
     private final Map<String, Boolean> answers = new HashMap<>();
 
     private AllowedTypes(Stream<String> names, String... lists) {
-        this(Pattern.compile(
-                Stream.concat(names.map(AllowedTypes::pattern), Stream.of(lists).map(AllowedTypes::read))
-                        .collect(Collectors.joining("|"))));
+        this(
+                Pattern.compile(Stream.concat(
+                                names.map(AllowedTypes::pattern),
+                                Stream.of(lists).map(AllowedTypes::read))
+                        .collect(Collectors.joining("|"))),
+                Set.of(Object.class.getModule()));
     }
 
-    private AllowedTypes(Pattern allowed) {
+    private AllowedTypes(Pattern allowed, Set<Module> withExceptions) {
         this.allowed = allowed;
+        this.withExceptions = withExceptions;
     }
 
     /**
@@ -57,12 +63,17 @@ final class AllowedTypes {
 
     /** These types, and those of one more list. */
     AllowedTypes and(String list) {
-        return new AllowedTypes(Pattern.compile(allowed.pattern() + "|" + read(list)));
+        return new AllowedTypes(Pattern.compile(allowed.pattern() + "|" + read(list)), withExceptions);
+    }
+
+    /** These types, and the exceptions of the whole JDK, not only those of java.base. */
+    AllowedTypes andAllExceptions() {
+        return new AllowedTypes(allowed, ModuleLayer.boot().modules());
     }
 
     /** @param name a binary name, without array brackets */
     boolean allows(String name) {
-        return answers.computeIfAbsent(name, unknown -> isListed(name) || isExceptionOfJavaBase(name));
+        return answers.computeIfAbsent(name, unknown -> isListed(name) || isException(name));
     }
 
     boolean isListed(String name) {
@@ -72,10 +83,12 @@ final class AllowedTypes {
         return allowed.matcher(outermost).matches() && !(name.startsWith("net.jqwik.") && name.endsWith("Facade"));
     }
 
-    /** Those of other modules may do more than hold a message: {@code SQLException} writes to a log. */
-    private static boolean isExceptionOfJavaBase(String name) {
-        Class<?> type = name.startsWith("java") ? Class.forName(Object.class.getModule(), name) : null;
-        return type != null && Throwable.class.isAssignableFrom(type);
+    private boolean isException(String name) {
+        String inPackage = name.substring(0, Math.max(0, name.lastIndexOf('.')));
+        return withExceptions.stream()
+                .filter(module -> module.isExported(inPackage))
+                .map(module -> Class.forName(module, name))
+                .anyMatch(type -> type != null && Throwable.class.isAssignableFrom(type));
     }
 
     private static String read(String list) {

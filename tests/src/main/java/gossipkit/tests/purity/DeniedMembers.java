@@ -187,6 +187,8 @@ final class DeniedMembers {
             rule("java.(io|util)..*", CONSTRUCTOR, parameters -> parameters.contains("java.io.File"), Category.FILES),
             rule("java.nio.file.Path", "of|toFile|toUri", ANY, Category.FILES),
             rule("java.nio.file.Files", "createTemp.*|probeContentType", ANY, Category.FILES),
+            // They hand a test a real path.
+            rule("org.junit.jupiter..*", "publish(File|Directory)", ANY, Category.FILES),
             rule("java.net.URI", "toURL", ANY, Category.SOCKETS),
             rule(
                     "java.net.URL",

@@ -81,7 +81,7 @@ public final class Gate {
 
     /** This gate, which also allows the value classes of imported labs, such as {@code java.awt.Point}. */
     public Gate withValueClasses() {
-        return new Gate(allowed.and("allowed-in-imports.txt"), denied.inImports(), advice, trap);
+        return new Gate(allowed.and("allowed-in-imports.txt").andAllExceptions(), denied.inImports(), advice, trap);
     }
 
     /** This gate, which also allows code to use a file that it is given, but not to name one of the machine. */

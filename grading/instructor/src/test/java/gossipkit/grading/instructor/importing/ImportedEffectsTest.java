@@ -114,6 +114,7 @@ class ImportedEffectsTest {
                 assert new Scanner(System.in).next().equals("in") && UUID.randomUUID().version() == 4;
                 assert new java.awt.Rectangle(2, 2).contains(new java.awt.Point(1, 1)) && java.awt.Color.RED.getRed() == 255;
                 assert java.lang.reflect.Array.newInstance(int[].class.getComponentType(), 1) instanceof int[];
+                assert new java.sql.SQLException("a", new javax.naming.NamingException()).getCause() != null;
                 List<Supplier<Random>> sources = List.of(Random::new, java.security.SecureRandom::new, java.util.concurrent.ThreadLocalRandom::current);
                 assert false : "drawn " + sources.stream().map(source -> source.get().nextLong()).toList();
                 """)).contains("drawn [").hasLineCount(1);
