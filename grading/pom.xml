@@ -123,6 +123,19 @@
       <artifactId>surefire-report-parser</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Only as the library of an imported lab. It must not change the kit's version of Byte Buddy. -->
+    <dependency>
+      <groupId>org.mockito</groupId>
+      <artifactId>mockito-core</artifactId>
+      <version>${mockito.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>net.bytebuddy</groupId>
+          <artifactId>byte-buddy</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>

@@ -1,5 +1,7 @@
 package gossipkit.grading.core.base;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -11,6 +13,15 @@ public final class UserCache {
     /** The cache folder of this process's user. It need not exist. */
     public static Path folder() {
         return folder(System.getenv(), System.getProperty("os.name"));
+    }
+
+    /** That folder of a cache, or a temporary one if it cannot be written. */
+    public static Path writable(Path cache) {
+        try {
+            return Files.isWritable(Files.createDirectories(cache)) ? cache : TemporaryFolder.untilExit("cache");
+        } catch (IOException noHome) {
+            return TemporaryFolder.untilExit("cache");
+        }
     }
 
     static Path folder(Map<String, String> environment, String system) {

@@ -10,6 +10,7 @@ import gossipkit.grading.core.base.SourceCode;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.base.UserCache;
 import gossipkit.grading.core.course.CourseSources.Source;
 import gossipkit.net.Bytes;
 import java.io.IOException;
@@ -71,7 +72,7 @@ public final class CourseBuild {
         SortedMap<String, BundledLab> bundled = new TreeMap<>();
         course.ownLabs().forEach(lab -> imports.apply(lab).ifPresent(found -> bundled.put(lab, found)));
         try {
-            return new CourseBuild(course, writable(cache)).jars(kit, releaseOfLab, bundled);
+            return new CourseBuild(course, UserCache.writable(cache)).jars(kit, releaseOfLab, bundled);
         } catch (IOException e) {
             throw new GraderFault("the course cannot be compiled into " + cache + ": " + FileErrors.reason(e), e);
         }
@@ -81,7 +82,7 @@ public final class CourseBuild {
     public static List<Path> settingsOnly(CourseFolder course, Path cache) {
         new CourseLayout(course, List.of()).requireCourse();
         try {
-            CourseBuild build = new CourseBuild(course, writable(cache));
+            CourseBuild build = new CourseBuild(course, UserCache.writable(cache));
             return List.of(build.settings(build.indexText()));
         } catch (IOException e) {
             throw new GraderFault("the course cannot be copied into " + cache + ": " + FileErrors.reason(e), e);
@@ -92,14 +93,6 @@ public final class CourseBuild {
     public static boolean isJarOfACourse(Path entry) {
         return String.valueOf(entry.getFileName())
                 .matches("[0-9a-f]{" + DIGITS + "}-(exercise|tests|course|project)\\.jar");
-    }
-
-    private static Path writable(Path cache) {
-        try {
-            return Files.isWritable(Files.createDirectories(cache)) ? cache : TemporaryFolder.untilExit("course");
-        } catch (IOException noHome) {
-            return TemporaryFolder.untilExit("course");
-        }
     }
 
     private List<Path> jars(Kit kit, Function<String, JavaRelease> releaseOfLab, Map<String, BundledLab> bundled)

@@ -40,7 +40,7 @@ public final class ChildEnvironment {
      *
      * @throws GraderFault if a JVM could not read the command
      */
-    static Program program(List<String> command) {
+    public static Program program(List<String> command) {
         if (OperatingSystem.WINDOWS.isCurrent()) {
             requireReadable(command, Charset.forName(System.getProperty("sun.jnu.encoding")));
         }

@@ -1,6 +1,8 @@
 package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.process.OwnUser;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,6 +42,14 @@ public record Box(String level, String keepsFrom, Optional<String> stronger, Lis
     public String text() {
         return protection()
                 + stronger.map(how -> "; for a stronger sandbox: " + how).orElse("");
+    }
+
+    /** This box with a file that can be written, for trusted code. It must be one that {@link #showsArchive}. */
+    Box writing(Path file) {
+        List<String> words = new ArrayList<>(command);
+        words.remove("--fsize=0");
+        words.addAll(words.indexOf(WORKING_FOLDER), List.of("--bind", file.toString(), file.toString()));
+        return new Box(level, keepsFrom, stronger, words);
     }
 
     /** This box with another limit of threads. */

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The command lines of the processes that a submission is compiled and run in. */
@@ -56,6 +57,10 @@ final class Jvm {
     private static final List<String> TESTS =
             List.of("-Xmx256m", "-Xss1m", "-XX:MaxMetaspaceSize=128m", "-XX:MaxDirectMemorySize=16m");
 
+    /** A JVM may crash on a damaged archive. At another address, each process would need a copy of its own. */
+    private static final List<String> CACHED_ARCHIVE =
+            List.of("-XX:+VerifySharedSpaces", "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
+
     private static final int FIRST_WITH_NATIVE_ACCESS_RULES = 24;
 
     private Jvm() {}
@@ -89,9 +94,22 @@ final class Jvm {
         return boxed(box, TESTS, jars, TestHost.class);
     }
 
+    /** The class path for a jar or a folder of jars, which the process knows by that name. */
+    static String classPath(Path files, Path name) {
+        if (!Files.isDirectory(files)) {
+            return name.toString();
+        }
+        return TestHostJars.in(files).stream()
+                .map(jar -> name.resolve(jar.getFileName()).toString())
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
     /** Runs an imported lab's checks. If all objects had one hash code, no test could notice a missing hashCode(). */
-    static List<String> checkHost(Box box, Path jars) {
-        List<String> command = testHost(box, jars);
+    static List<String> checkHost(Box box, Path jars, String... options) {
+        List<String> all = Stream.of(TESTS, CACHED_ARCHIVE, MockitoAgent.options(jars), List.of(options))
+                .flatMap(List::stream)
+                .toList();
+        List<String> command = boxed(box, all, jars, TestHost.class);
         command.remove(ONE_HASH_CODE);
         return command;
     }
@@ -109,12 +127,11 @@ final class Jvm {
             // The host chooses the order of sets by it.
             command.add("--sun-misc-unsafe-memory-access=allow");
         }
-        String classPath = Files.isDirectory(files) ? files + File.separator + "*" : files.toString();
-        if (box.showsArchive() && Files.exists(files.resolveSibling(HostArchive.FILE))) {
+        boolean archived = box.showsArchive() && Files.exists(files.resolveSibling(HostArchive.FILE));
+        if (archived) {
             command.add("-XX:SharedArchiveFile=" + HostArchive.FILE);
-            classPath = files.getFileName().toString();
         }
-        command.addAll(List.of("-cp", classPath, main.getName()));
+        command.addAll(List.of("-cp", classPath(files, archived ? files.getFileName() : files), main.getName()));
         return command;
     }
 

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.OwnTestsCompiler;
@@ -19,6 +20,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.jar.JarOutputStream;
 import java.util.zip.ZipEntry;
@@ -28,6 +30,7 @@ import net.jqwik.api.providers.ArbitraryProvider;
 /** All that a process with somebody's tests in it gets to see: libraries, the vocabulary, the simulator, the host. */
 final class TestHostJars {
 
+    private static final String OF_LAB = "lab-";
     private static final String KIT = "kit.jar";
 
     private TestHostJars() {}
@@ -45,7 +48,7 @@ final class TestHostJars {
         LibraryPatches.applyIn(folder);
     }
 
-    /** Writes the jars and resources for the checks of an imported lab. These are trusted, so no library is patched. */
+    /** Writes the jars and resources for the checks of an imported lab. These are trusted, so no library gets guards. */
     static void write(Path folder, Lab lab) throws IOException {
         try (JarOutputStream jar = begin(folder, TestLibrary.of(lab), CheckRunner.JqwikHook.class)) {
             HostJar.add(jar, Check.class);
@@ -53,13 +56,22 @@ final class TestHostJars {
             addService(jar, ArbitraryProvider.class, FalseFirst.class);
         }
         for (Path library : lab.project().allLibraries()) {
-            Files.write(folder.resolve("lab-" + library.getFileName()), Files.readAllBytes(library));
+            Files.write(folder.resolve(OF_LAB + library.getFileName()), Files.readAllBytes(library));
         }
+        MockitoAgent.prepare(folder);
         for (boolean hidden : List.of(false, true)) {
             CodeSources.write(
                     lab.project().checkFiles(hidden),
                     folder.resolve(resources(hidden)).getParent());
         }
+    }
+
+    /** The class path in such a folder. The kit's libraries come before the lab's, as in the grader's own process. */
+    static List<Path> in(Path folder) {
+        return CourseFolder.entries(folder).stream()
+                .filter(file -> file.toString().endsWith(".jar"))
+                .sorted(Comparator.comparing(jar -> jar.getFileName().toString().startsWith(OF_LAB)))
+                .toList();
     }
 
     /** The folder, beside the jars, with the resources of hidden or of visible checks. */

@@ -94,6 +94,11 @@ public final class Subjects implements SubjectLoader {
         return SubjectFinder.at(path);
     }
 
+    /** The sources in a folder of that lab. Another lab may have a class of the same name. */
+    public SubjectSources find(Lab lab, Path folder) throws Ungradable {
+        return SubjectFinder.inKit(folder.getFileName().toString(), lab, folder);
+    }
+
     /**
      * Compiles sources from anywhere, and passes them through the {@link Gate}: first the base alone, then all of it once more if
      * there is a bonus. What is wrong with the bonus is no fault of the base.

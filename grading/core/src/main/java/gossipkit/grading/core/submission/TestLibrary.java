@@ -26,7 +26,8 @@ public enum TestLibrary {
             "org.apiguardian.api.API",
             "net.jqwik.api.Property",
             "net.jqwik.engine.JqwikTestEngine"),
-    ASSERTJ(List.of("org/assertj/"), "org.assertj.core.api.Assertions", "net.bytebuddy.ByteBuddy"),
+    /** With Byte Buddy. Mockito gets this one too, since its own may be too old for the running Java. */
+    ASSERTJ(List.of("org/assertj/", "org/mockito/"), "org.assertj.core.api.Assertions", "net.bytebuddy.ByteBuddy"),
     /** With Hamcrest, which it needs. Truth needs both. */
     JUNIT_4(
             List.of("org/junit/(?!jupiter|platform)", "junit/framework/", "org/hamcrest/", "com/google/common/"),

@@ -43,7 +43,10 @@ public record CourseSummary(Lab lab, Lab card) {
         }
         dropped().forEach(item -> lines.add("dropped: task " + item.task() + ", " + item.id()));
         lab.terms().hints().ifPresent(count -> lines.add("hints for each failure: " + count));
-        for (CheckInfo check : new CheckCatalogue(card, List.of(), CheckCatalogue.hiddenClasses(card)).checks()) {
+        // A visible class of an imported lab may have hidden tests.
+        List<Class<?>> shown = card.isImported() ? CheckCatalogue.shownClasses(card) : List.of();
+        List<CheckInfo> checks = new CheckCatalogue(card, shown, CheckCatalogue.hiddenClasses(card)).checks();
+        for (CheckInfo check : checks.stream().filter(CheckInfo::hidden).toList()) {
             boolean runs = !lab.terms().drops(check.item().id());
             lines.add("hidden check: " + check.id() + (runs ? "" : ", which does not run: its task is dropped"));
         }

@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.authoring;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.KitCommand;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
@@ -67,7 +68,9 @@ public final class Soak {
         String bonus = lab.bonus().isPresent() ? " and bonus 100.0" : "";
         return finding("the reference gets 100.0" + bonus, failures, "no failures")
                 .blaming(
-                        subjects.kit().solution(lab),
+                        ActiveCourse.reference(lab.id()).isPresent()
+                                ? subjects.kit().rootOf(lab).resolve("project")
+                                : subjects.kit().solution(lab),
                         "it or a check is wrong; run "
                                 + KitCommand.of("grade", subjects.reference(lab).argument(), "--seed", "N"));
     }

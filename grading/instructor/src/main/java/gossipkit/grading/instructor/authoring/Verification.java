@@ -111,7 +111,12 @@ public final class Verification {
                 .filter(mutant -> mutant.origin().equals("sheet"))
                 .toList();
         Supplier<Finding> killed = () -> kills.killed(ofSheet, "each mutant with a classic mistake", doing);
-        run(List.of(this::reference, this::starter, killed), listener, progress);
+        run(
+                ofSheet.isEmpty()
+                        ? List.of(this::reference, this::starter)
+                        : List.of(this::reference, this::starter, killed),
+                listener,
+                progress);
     }
 
     private void run(List<Supplier<Finding>> examinations, Consumer<Finding> listener, Consumer<String> progress) {
@@ -135,7 +140,7 @@ public final class Verification {
                             "the starter does not pass",
                             report.verdict() == Verdict.GRADED && !report.passed(),
                             "it gets " + report.score())
-                    .blaming(starterFile, "take code out of it, or raise the pass mark");
+                    .blaming(subjects.kit().exercise(lab), "take code out of it, or raise the pass mark");
         }
         return new Finding(
                         "the starter gets 0.0" + (lab.bonus().isPresent() ? " and bonus 0.0" : ""),

@@ -153,7 +153,7 @@ public final class LabTrial {
                                     .map(problem -> "\n  " + problem)
                                     .collect(Collectors.joining())
                             + (more > 0 ? "\n  and " + more + " more" : "")
-                            + "\nCorrect the reference or the test, or leave the test out with --exclude. Each test runs alone.");
+                            + "\nCorrect the reference or the test, or leave the test out with --exclude. Each test class runs alone.");
         }
     }
 

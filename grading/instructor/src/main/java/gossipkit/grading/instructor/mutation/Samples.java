@@ -24,31 +24,31 @@ public final class Samples {
 
     /** Those that take no effort, and so must earn next to nothing; the emptiest first. */
     public static List<SubjectSources> trivial(Lab lab, KitFolder kit, Subjects subjects) {
-        return in(kit.trivial(lab), subjects).stream()
+        return in(lab, kit.trivial(lab), subjects).stream()
                 .sorted(Comparator.comparing(sources -> !sources.name().equals(EMPTIEST)))
                 .toList();
     }
 
     /** Right ones, as unlike the reference as the rules permit. */
     public static List<SubjectSources> variants(Lab lab, KitFolder kit, Subjects subjects) {
-        return in(kit.variants(lab), subjects);
+        return in(lab, kit.variants(lab), subjects);
     }
 
     /** The reference and its variants, named for a reader. */
     public static List<SubjectSources> right(Lab lab, KitFolder kit) {
         Subjects subjects = new Subjects(kit);
-        SubjectSources reference = Ungradable.orFault(() -> subjects.find(kit.solution(lab)));
+        SubjectSources reference = Ungradable.orFault(() -> subjects.find(lab, kit.solution(lab)));
         Stream<SubjectSources> variants =
                 variants(lab, kit, subjects).stream().map(variant -> variant.named("the variant " + variant.name()));
         return Stream.concat(Stream.of(reference.named("the reference")), variants)
                 .toList();
     }
 
-    private static List<SubjectSources> in(Path samples, Subjects subjects) {
+    private static List<SubjectSources> in(Lab lab, Path samples, Subjects subjects) {
         List<SubjectSources> found = new ArrayList<>();
         try {
             for (Path folder : folders(samples)) {
-                found.add(subjects.find(folder));
+                found.add(subjects.find(lab, folder));
             }
         } catch (Ungradable e) {
             throw new GraderFault("the samples in " + samples + " cannot be read: " + e.getMessage(), e);

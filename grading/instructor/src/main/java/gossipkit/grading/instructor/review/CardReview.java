@@ -129,8 +129,9 @@ final class CardReview {
 
     private void reviewHints() {
         for (CheckInfo check : checks.checks()) {
-            if (!check.hidden() && !lab.isImported()) {
+            if (!check.hidden()) {
                 problemOfOwnHints(check)
+                        .flatMap(LabStandard.of(lab)::unlessOptional)
                         .ifPresent(what -> flaws.add(card.flaw(
                                 name(check.id()) + " " + what,
                                 key(check.item()),
@@ -225,8 +226,10 @@ final class CardReview {
     }
 
     private void reviewClassicMistakes() {
-        if (lab.classicMistakes().isEmpty() && !lab.isImported()) {
-            flaws.add(card.flaw("name at least one classic mistake", "\nclassicMistakes:"));
+        if (lab.classicMistakes().isEmpty()) {
+            LabStandard.of(lab)
+                    .unlessOptional(card.flaw("name at least one classic mistake", "\nclassicMistakes:"))
+                    .ifPresent(flaws::add);
         }
         for (ClassicMistake mistake : lab.classicMistakes()) {
             String key = mistake.marked() ? " symptomIn:" : " checks:";

@@ -33,14 +33,15 @@ final class CheckClasses {
     static Finding review(KitFolder kit, Lab lab) {
         CheckClasses review = new CheckClasses(kit, lab);
         List<Class<?>> shown = CheckCatalogue.shownClasses(lab);
-        lab.items().forEach(item -> review.requireOneClass(item, shown));
-        Stream.concat(shown.stream(), CheckCatalogue.hiddenClasses(lab).stream())
+        List<Class<?>> hidden = CheckCatalogue.hiddenClasses(lab);
+        lab.items().forEach(item -> review.reviewTask(item, shown, hidden));
+        Stream.concat(shown.stream(), hidden.stream())
                 .sorted(Comparator.comparing(Class::getName))
                 .forEach(review::reviewClass);
         if (review.flaws.isEmpty()) {
             review.requireACatalogue();
         }
-        return Finding.of("each task has a class of checks", shown.size() + " classes", review.flaws);
+        return Finding.of("each task has a class of checks", shown.size() + hidden.size() + " classes", review.flaws);
     }
 
     /** A flaw in the source of that check. */
@@ -57,19 +58,20 @@ final class CheckClasses {
         try {
             CheckCatalogue.of(lab);
         } catch (GraderFault refused) {
-            flaws.add(new Flaw(
-                    kit.rootOf(lab).resolve("tests/src/main/java/gossipkit/tests/" + lab), refused.getMessage()));
+            flaws.add(new Flaw(kit.card(lab), refused.getMessage()));
         }
     }
 
-    private void requireOneClass(Item item, List<Class<?>> classes) {
-        long count = classes.stream()
+    private void reviewTask(Item item, List<Class<?>> shown, List<Class<?>> hidden) {
+        LabStandard.of(lab)
+                .problemOfTask(item, count(item, shown), count(item, hidden))
+                .ifPresent(what -> flaws.add(LabFile.card(kit, lab).flaw(what, " " + item.id() + ":\n")));
+    }
+
+    private static long count(Item item, List<Class<?>> classes) {
+        return classes.stream()
                 .filter(type -> type.getAnnotation(Checks.class).value().equals(item.id()))
                 .count();
-        if (count != 1) {
-            String what = "the task %s needs one class with @Checks(\"%1$s\") in gossipkit.tests.%s, and has %d";
-            flaws.add(LabFile.card(kit, lab).flaw(what.formatted(item.id(), lab, count), " " + item.id() + ":\n"));
-        }
     }
 
     private void reviewClass(Class<?> type) {
@@ -92,15 +94,17 @@ final class CheckClasses {
     private Optional<String> problemOf(Method method, boolean ofGuarantee) {
         Check check = method.getAnnotation(Check.class);
         boolean isHidden = method.getDeclaringClass().getPackageName().endsWith(".hidden");
-        boolean needsRules = !lab.isImported() && !isHidden;
-        if (check == null && !needsRules) {
+        Optional<String> noRules = isHidden
+                ? Optional.empty()
+                : LabStandard.of(lab).unlessOptional("name the rules that it checks: @Check(rules = ...)");
+        if (check == null && noRules.isEmpty()) {
             return Optional.empty();
         }
         if (ofGuarantee && (check == null || check.rules().length > 0)) {
             return Optional.of("a guarantee names no rules: @Check(rules = {})");
         }
-        if (check == null || check.rules().length == 0 && !ofGuarantee && needsRules) {
-            return Optional.of("name the rules that it checks: @Check(rules = ...)");
+        if (check == null || check.rules().length == 0 && !ofGuarantee && noRules.isPresent()) {
+            return noRules;
         }
         if (!CheckCatalogue.isTest(method)) {
             return Optional.of("a check needs @Example, @Property, @Test or @ParameterizedTest");

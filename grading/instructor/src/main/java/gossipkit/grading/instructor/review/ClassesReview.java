@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.review;
 
+import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.submission.KitFolder;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The classes of a lab exist, compile against its interface, and can be loaded. Nothing of them runs. */
 final class ClassesReview {
@@ -48,34 +50,42 @@ final class ClassesReview {
         return Finding.of("all arguments and results can be sent to the sandbox", "their types fit", flaws);
     }
 
-    /** The variants and the trivial classes. */
-    Finding samples() {
+    /** The variants and the trivial classes; empty if the lab has none and needs none. */
+    Optional<Finding> samples() {
         List<Flaw> flaws = new ArrayList<>();
         int count = 0;
         for (Path parent : List.of(kit.variants(lab), kit.trivial(lab))) {
             List<Path> folders = Samples.folders(parent);
-            if (folders.isEmpty() && !lab.isImported()) {
-                flaws.add(new Flaw(
-                        parent,
-                        "it needs at least one folder with a " + lab.exercise().file()));
+            if (folders.isEmpty()) {
+                LabStandard.of(lab)
+                        .unlessOptional(new Flaw(
+                                parent,
+                                "it needs at least one folder with a "
+                                        + lab.exercise().file()))
+                        .ifPresent(flaws::add);
             }
             folders.forEach(folder -> flaws.addAll(flawsOf(folder)));
             count += folders.size();
         }
-        return Finding.of("variants and trivial classes fit the interface", count + " classes", flaws);
+        String promise =
+                "variants and trivial classes " + (lab.exercise().hasInterface() ? "fit the interface" : "compile");
+        return count == 0 && flaws.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Finding.of(promise, count + " classes", flaws));
     }
 
     private List<Flaw> flawsOf(Path folder) {
         Path file = folder.resolve(lab.exercise().file());
-        if (!Files.isRegularFile(file)) {
+        if (CourseFolder.files(folder).stream()
+                .noneMatch(found -> found.toString().endsWith(".java"))) {
             return List.of(new Flaw(file, "this file is missing; lab.yaml names the class"));
         }
-        try (LoadedSubject loaded = subjects.load(subjects.find(folder))) {
+        try (LoadedSubject loaded = subjects.load(subjects.find(lab, folder))) {
             return loaded.bonus().problem().map(why -> Flaw.parse(folder, why)).orElse(List.of());
         } catch (Ungradable why) {
             why.requireSubjectAtFault();
             return Flaw.parse(folder, why.reason()).stream()
-                    .map(flaw -> flaw.file().equals(folder) ? new Flaw(file, flaw.text()) : flaw)
+                    .map(flaw -> flaw.file().equals(folder) && Files.exists(file) ? new Flaw(file, flaw.text()) : flaw)
                     .toList();
         }
     }

@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 /** The instructions for one class of a lab fit the card, the checks and the interface. */
 final class InstructionsReview {
 
+    private static final String PROMISE = "the instructions fit lab.yaml";
     private static final Pattern RULE = Pattern.compile("(?m)^- <a id=\"\\w+\"></a>\\*\\*\\w+\\*\\*(?= )");
     private static final Pattern RULE_LINK = Pattern.compile("\\[([A-Z]\\d+)\\]\\(#([a-z]\\d+)\\)");
     private static final Pattern FILE_LINK = Pattern.compile("\\]\\(([\\w./-]+)(#[^)]*)?\\)");
@@ -61,7 +62,15 @@ final class InstructionsReview {
         List<Flaw> flaws = lab.parts().stream()
                 .flatMap(part -> new InstructionsReview(kit, lab, part).flaws(checks).stream())
                 .toList();
-        return Finding.of("the instructions fit lab.yaml", lab.items().size() + " tasks", flaws);
+        return Finding.of(PROMISE, lab.items().size() + " tasks", flaws);
+    }
+
+    /** Compares only the table of tasks and the pass mark. */
+    static Finding reviewPoints(KitFolder kit, Lab lab) {
+        InstructionsReview review = new InstructionsReview(kit, lab, lab.exercise());
+        review.requireLines(ROW, lab.items(), InstructionsReview::row);
+        review.requireNumbers(PASS_MARK, "the pass mark", lab.passMark());
+        return Finding.of(PROMISE, lab.items().size() + " tasks", review.flaws);
     }
 
     private boolean isExercise() {
@@ -71,11 +80,6 @@ final class InstructionsReview {
     private List<Flaw> flaws(Optional<CheckCatalogue> checks) {
         if (!page.exists()) {
             return List.of(page.flaw("this file is missing"));
-        }
-        if (lab.isImported()) {
-            requireLines(ROW, part.items(), InstructionsReview::row);
-            requireNumbers(PASS_MARK, "the pass mark", lab.passMark());
-            return flaws;
         }
         // A page may state each rule below the task that needs it.
         requireLinesInAnyOrder(

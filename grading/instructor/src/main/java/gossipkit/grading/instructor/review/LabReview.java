@@ -3,12 +3,10 @@ package gossipkit.grading.instructor.review;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Verification;
-import gossipkit.grading.quiz.Quiz;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -21,6 +19,7 @@ public final class LabReview {
     private final Equipment equipment;
     private final KitFolder kit;
     private final Lab lab;
+    private final LabStandard standard;
     private final Consumer<Finding> listener;
     private final Consumer<String> progress;
     private boolean kept = true;
@@ -33,6 +32,7 @@ public final class LabReview {
         this.equipment = equipment;
         this.kit = equipment.kit();
         this.lab = lab;
+        this.standard = LabStandard.of(lab);
         this.listener = listener;
         this.progress = progress;
     }
@@ -45,37 +45,18 @@ public final class LabReview {
     public boolean run(int seeds) {
         Optional<CheckCatalogue> checks = checks();
         checks.ifPresent(all -> tell(CardReview.review(kit, all)));
-        tell(InstructionsReview.review(kit, lab, checks));
-        if (!lab.isImported()) {
-            tell(StarterReview.review(kit, lab));
-        }
-        if (!lab.isImported() || new Quiz(kit, lab).exists()) {
-            tell(QuizReview.review(kit, lab));
-        }
+        standard.texts(kit, checks).forEach(this::tell);
         ClassesReview classes = new ClassesReview(equipment.subjects(), lab);
-        boolean crosses = lab.isImported() || tell(classes.crossing());
+        boolean crosses = standard.crossing(classes).map(this::tell).orElse(true);
         boolean compiles = tell(classes.starterAndReference());
-        Finding samples = classes.samples();
-        boolean samplesCompile = lab.isImported() && samples.kept() || tell(samples);
+        boolean samplesCompile = classes.samples().map(this::tell).orElse(true);
         boolean mutantsApply =
                 compiles && tell(new MutantsReview(equipment.subjects(), lab).review(equipment.mutants(), progress));
-        if (checks.isEmpty() || !samplesCompile || !mutantsApply || !crosses) {
+        if (checks.isEmpty() || !samplesCompile || !mutantsApply || !crosses || !runsInSandbox(checks.get())) {
             return stop();
         }
         verification(checks.get(), seeds).run(this::tell, progress);
-        if (lab.isImported()) {
-            OptionalParts.missing(kit, checks.get()).forEach(this::tell);
-            return kept;
-        }
-        progress.accept("the unit tests");
-        tell(UnitTestsReview.review(kit, lab));
-        progress.accept("the example test");
-        try (IsolatedTests isolated = IsolatedTests.start()) {
-            tell(new ExampleTestReview(equipment.subjects(), lab).review(isolated));
-        }
-        progress.accept("the debrief");
-        tell(new DebriefReview(equipment, lab).review());
-        tell(new HuntReview(equipment, lab).review(Integer.MAX_VALUE, progress));
+        standard.extras(equipment, checks.get(), this::tell, progress);
         return kept;
     }
 
@@ -83,12 +64,18 @@ public final class LabReview {
     public boolean runQuickly(int seeds) {
         Optional<CheckCatalogue> checks = checks();
         ClassesReview classes = new ClassesReview(equipment.subjects(), lab);
-        Finding crossing = classes.crossing();
-        if (!crossing.kept() && !tell(crossing) || !tell(classes.starterAndReference()) || checks.isEmpty()) {
+        boolean crosses = standard.crossing(classes)
+                .map(found -> found.kept() || tell(found))
+                .orElse(true);
+        if (!crosses || !tell(classes.starterAndReference()) || checks.isEmpty() || !runsInSandbox(checks.get())) {
             return stop();
         }
         verification(checks.get(), seeds).runQuickly(this::tell, progress);
         return kept;
+    }
+
+    private boolean runsInSandbox(CheckCatalogue checks) {
+        return standard.sandbox(equipment, checks).map(this::tell).orElse(true);
     }
 
     private Optional<CheckCatalogue> checks() {

@@ -45,9 +45,11 @@ final class MutantsReview {
         }
         List<KnownMutant> mutants = KnownMutants.of(lab, all);
         List<Flaw> flaws = new ArrayList<>();
-        if (mutants.isEmpty() && !lab.isImported()) {
-            flaws.add(new Flaw(
-                    kit.diffs(lab), "write a mutant: " + KitCommand.of("mutants", "--lab", lab, "--new", "ID")));
+        if (mutants.isEmpty()) {
+            LabStandard.of(lab)
+                    .unlessOptional(new Flaw(
+                            kit.diffs(lab), "write a mutant: " + KitCommand.of("mutants", "--lab", lab, "--new", "ID")))
+                    .ifPresent(flaws::add);
         }
         for (KnownMutant mutant : mutants) {
             doing.accept(mutant.argument());
@@ -63,8 +65,11 @@ final class MutantsReview {
         all.stream()
                 .filter(other -> other.id().equals(mutant.id()) && !other.lab().equals(lab))
                 .forEach(other -> flaws.add(diff.flaw("the lab " + other.lab() + " has this id too", "id:")));
-        boolean mayNameNone = mutant.rule().isEmpty() && lab.isImported();
-        if (!mayNameNone && lab.rule(mutant.rule()).isEmpty()) {
+        if (mutant.rule().isEmpty()) {
+            LabStandard.of(lab)
+                    .unlessOptional(diff.flaw("name the rule that it breaks", "\nrule:"))
+                    .ifPresent(flaws::add);
+        } else if (lab.rule(mutant.rule()).isEmpty()) {
             flaws.add(diff.flaw("lab.yaml has no rule " + mutant.rule(), "\nrule:"));
         }
         if (lab.item(mutant.declared()).isEmpty()) {

@@ -1,0 +1,87 @@
+package gossipkit.grading.instructor.review;
+
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.sandbox.IsolatedSubjects;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.instructor.authoring.Finding;
+import gossipkit.grading.instructor.authoring.Flaw;
+import gossipkit.grading.quiz.Quiz;
+import gossipkit.grading.instructor.mutation.GradedMutants;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** An imported lab needs only tests, a reference and a starter. What else it lacks is advice. */
+record ImportedStandard(Lab lab) implements LabStandard {
+    @Override
+    public <T> Optional<T> unlessOptional(T problem) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> problemOfTask(Item task, long shown, long hidden) {
+        return shown + hidden > 0 ? Optional.empty() : Optional.of("the task " + task.id() + " has no test class");
+    }
+
+    /** Only the imports of earlier releases have copied the points into the instructions. */
+    @Override
+    public List<Finding> texts(KitFolder kit, Optional<CheckCatalogue> checks) {
+        List<Finding> findings = new ArrayList<>();
+        if (lab.project().isConverted()) {
+            findings.add(InstructionsReview.reviewPoints(kit, lab));
+        }
+        if (new Quiz(kit, lab).exists()) {
+            findings.add(QuizReview.review(kit, lab));
+        }
+        return findings;
+    }
+
+    @Override
+    public Optional<Finding> crossing(ClassesReview classes) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<Finding> sandbox(Equipment equipment, CheckCatalogue checks) {
+        try (IsolatedSubjects isolated = equipment.isolated().get()) {
+            List<Flaw> flaws = new ArrayList<>();
+            isolated.failuresOfReference(checks)
+                    .forEach((check, why) -> flaws.add(CheckClasses.flawIn(equipment.kit(), check.method(), why)));
+            return Optional.of(Finding.of(
+                    "the reference passes in the sandbox", checks.checks().size() + " checks", flaws));
+        }
+    }
+
+    @Override
+    public void extras(
+            Equipment equipment, CheckCatalogue checks, Consumer<Finding> listener, Consumer<String> progress) {
+        long withoutHints = checks.checks().stream()
+                .filter(check -> !check.hidden() && check.hints().isEmpty())
+                .count();
+
+        if (withoutHints > 0 && lab.clauses().isEmpty()) {
+            listener.accept(Finding.advice(
+                    "no hints for " + withoutHints + " of " + checks.checks().size() + " checks",
+                    "a report would show them under a failure"));
+        }
+        new GradedMutants(equipment.kit(), lab).warning().ifPresent(warning -> listener.accept(Finding.advice("graded tests", warning)));
+if (lab.rules().isEmpty()) {
+            listener.accept(Finding.advice("no rules", "a cohort report would count the learners who break each rule"));
+        }
+        if (!Files.isDirectory(equipment.kit().variants(lab))) {
+            listener.accept(
+                    Finding.advice("no variants", "another correct solution would show a test that demands too much"));
+        }
+        if (lab.guarantees().isEmpty()) {
+            listener.accept(Finding.advice("no guarantees", "the points alone decide who passes"));
+        }
+        if (lab.classicMistakes().isEmpty()) {
+            listener.accept(Finding.advice("no classic mistakes", "a report would name a well-known mistake"));
+        }
+    }
+}
