@@ -28,6 +28,11 @@ record ImportedKind(Lab lab) implements LabKind {
     }
 
     @Override
+    public void compileAlone(Javac javac, SubjectSources sources, CompilerMessages messages) throws Ungradable {
+        new ProjectCompiler(javac, sources).compile(messages);
+    }
+
+    @Override
     public List<Violation> violations(CompiledSubject compiled) {
         return Effects.gate(lab).violations(Libraries.of(lab).with(compiled.classes()));
     }

@@ -18,6 +18,11 @@ sealed interface LabKind permits BuiltInKind, ImportedKind {
      */
     CompiledSubject compile(Javac javac, SubjectSources sources, CompilerMessages messages) throws Ungradable;
 
+    /** Only finds out whether the subject's own files compile. */
+    default void compileAlone(Javac javac, SubjectSources sources, CompilerMessages messages) throws Ungradable {
+        compile(javac, sources, messages);
+    }
+
     /** What is forbidden in a subject, and not behind a trap. */
     List<Violation> violations(CompiledSubject compiled);
 

@@ -33,7 +33,7 @@ final class SubjectCompiler {
             return compileOnce(sources, messages);
         } catch (Ungradable why) {
             if (why.verdict() == Verdict.NOT_COMPILED) {
-                requireWorkingCompiler(sources);
+                requireWorkingCompiler(sources, !messages.isEmpty());
             }
             if (messages.isEmpty()) {
                 throw why;
@@ -57,9 +57,16 @@ final class SubjectCompiler {
         }
     }
 
-    private void requireWorkingCompiler(SubjectSources sources) throws Ungradable {
+    /** It takes over a second to cut all tests that the stand-in does not fit, and they cannot explain errors in own files. */
+    private void requireWorkingCompiler(SubjectSources sources, boolean errorsInOwnFiles) throws Ungradable {
+        SubjectSources standIn = StandIn.subject(sources.lab());
+        CompilerMessages messages = new CompilerMessages(AVAILABLE, sources.lab());
         try {
-            compileOnce(StandIn.subject(sources.lab()), new CompilerMessages(AVAILABLE, sources.lab()));
+            if (errorsInOwnFiles) {
+                LabKind.of(sources.lab()).compileAlone(javac, standIn, messages);
+            } else {
+                compileOnce(standIn, messages);
+            }
         } catch (Ungradable why) {
             throw StandIn.failed(sources, why.reason());
         }

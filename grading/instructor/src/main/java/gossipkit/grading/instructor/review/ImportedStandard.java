@@ -8,8 +8,8 @@ import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
-import gossipkit.grading.quiz.Quiz;
 import gossipkit.grading.instructor.mutation.GradedMutants;
+import gossipkit.grading.quiz.Quiz;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,8 +69,10 @@ record ImportedStandard(Lab lab) implements LabStandard {
                     "no hints for " + withoutHints + " of " + checks.checks().size() + " checks",
                     "a report would show them under a failure"));
         }
-        new GradedMutants(equipment.kit(), lab).warning().ifPresent(warning -> listener.accept(Finding.advice("graded tests", warning)));
-if (lab.rules().isEmpty()) {
+        new GradedMutants(equipment.kit(), lab)
+                .warning()
+                .ifPresent(warning -> listener.accept(Finding.advice("graded tests", warning)));
+        if (lab.rules().isEmpty()) {
             listener.accept(Finding.advice("no rules", "a cohort report would count the learners who break each rule"));
         }
         if (!Files.isDirectory(equipment.kit().variants(lab))) {
