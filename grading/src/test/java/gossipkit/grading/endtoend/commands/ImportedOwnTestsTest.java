@@ -26,6 +26,7 @@ class ImportedOwnTestsTest {
     private static final String HEAD = "package post; import org.junit.*; import static org.junit.Assert.*; ";
     private static final String GIVEN = HEAD + """
             public class StampTest extends Letters {
+                java.io.File prices = new java.io.File("price.txt");
                 @Test public void light() { com.google.common.truth.Truth.assertThat(Stamp.price(LIGHT)).isEqualTo(12); }
             }
             """;
@@ -55,6 +56,7 @@ class ImportedOwnTestsTest {
                 "in/Letters.java",
                 HEAD
                         + "public abstract class Letters { static final int LIGHT = 10; @Before public void open() { assertTrue(LIGHT > 0); } }");
+        write("in/price.txt", "3");
         write("in/StampTest.java", GIVEN);
         write(
                 "in/HiddenTest.java",
@@ -83,6 +85,12 @@ class ImportedOwnTestsTest {
                         System.setIn(new java.io.ByteArrayInputStream(("" + Stamp.express(3)).getBytes()));
                         Stamp.echo();
                         assertEquals("9", out.toString());
+                    }
+                    @Rule public org.junit.rules.TemporaryFolder own = new org.junit.rules.TemporaryFolder();
+                    @Test public void files() throws Exception {
+                        var moved = own.newFile();
+                        assertTrue(new java.io.File("price.txt").renameTo(moved));
+                        assertEquals(9, Stamp.express(new java.util.Scanner(moved).nextInt()));
                     }
                     @Test public void bean() { org.hamcrest.Matchers.hasProperty("class").matches(this); }
                     @Test public void runner() throws Exception { new org.junit.runners.JUnit4(Four.class); }
@@ -117,6 +125,7 @@ class ImportedOwnTestsTest {
         "Four.truth, 2",
         "Four.library, 2",
         "Four.streams, 2",
+        "Four.files, 2",
         "Three.testFast, 2",
         "Rows.fast, 2",
         "Four.copied, 0"

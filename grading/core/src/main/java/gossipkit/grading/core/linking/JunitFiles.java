@@ -15,15 +15,17 @@ import org.objectweb.asm.tree.AnnotationNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /** Leads the parts of JUnit that name files by themselves to the files of the check. */
-final class JunitFiles {
+public final class JunitFiles {
 
-    private static final String FOLDER_RULE = "org.junit.rules.TemporaryFolder";
+    /** Tests that name this class get a redirected copy of it. */
+    public static final String FOLDER_RULE = "org.junit.rules.TemporaryFolder";
+
     private static final Set<Type> CONVERTED = Set.of(Type.getType(File.class), Type.getType(Path.class));
 
     private JunitFiles() {}
 
     /** Changes the class files of tests that use {@link Simulated#FILES}. */
-    static void redirectIn(Map<String, byte[]> tests) {
+    public static void redirectIn(Map<String, byte[]> tests) {
         tests.replaceAll((name, bytes) -> ClassFiles.edited(
                 bytes,
                 type -> type.methods.stream()

@@ -115,7 +115,7 @@ public enum Simulated {
     private final class Calls extends CallRewriter {
 
         Calls(ClassVisitor next) {
-            super(next, "simulated-");
+            super(next, Simulated.this + "-");
         }
 
         @Override

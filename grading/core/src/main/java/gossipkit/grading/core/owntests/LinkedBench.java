@@ -2,8 +2,11 @@ package gossipkit.grading.core.owntests;
 
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.linking.Effects;
 import gossipkit.grading.core.linking.Instrumentation;
+import gossipkit.grading.core.linking.JunitFiles;
 import gossipkit.grading.core.linking.Linker;
+import gossipkit.grading.core.linking.Simulated;
 import gossipkit.grading.core.sandbox.TestProcess;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.CompiledTests;
@@ -35,6 +38,10 @@ final class LinkedBench {
                         ClassFiles.edited(
                                 ClassFiles.read(getClass().getClassLoader(), name), LinkedBench::disableRule));
             }
+        }
+        if (Effects.of(lab).ofTests() == Simulated.FILES) {
+            JunitFiles.redirectIn(metered);
+            process.useFilesOf(lab);
         }
         this.tests = metered;
         this.process = process;

@@ -60,7 +60,9 @@ public final class IsolatedTests implements AutoCloseable {
     /** A new process, for the tests of one learner. A box ends it when the thread ends that has started it. */
     public TestProcess newProcess() {
         return new TestProcess(
-                TestProcess.hosts(Jvm.testHost(box, jars()), Limits.COMPUTING_OF_TEST), Limits.COMPUTING_OF_TEST);
+                TestProcess.hosts(Jvm.testHost(box, jars()), Limits.COMPUTING_OF_TEST),
+                Limits.COMPUTING_OF_TEST,
+                jars());
     }
 
     @Override

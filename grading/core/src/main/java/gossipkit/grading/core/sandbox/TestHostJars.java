@@ -4,6 +4,8 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.linking.Effects;
+import gossipkit.grading.core.linking.Simulated;
 import gossipkit.grading.core.submission.OwnTestsCompiler;
 import gossipkit.grading.core.submission.TestLibrary;
 import gossipkit.grading.remote.client.RemoteObject;
@@ -42,6 +44,8 @@ final class TestHostJars {
             for (Lab lab : Labs.all()) {
                 if (!lab.isImported()) {
                     HostJar.add(jar, OwnTestsCompiler.classUnderTest(lab), StandInClass.of(lab));
+                } else if (Effects.of(lab).ofTests() == Simulated.FILES) {
+                    CodeSources.write(lab.project().checkFiles(false), folder.resolve(lab.id()));
                 }
             }
         }

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.process.ChildProcess;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.submission.CompiledTests;
@@ -17,6 +18,7 @@ import gossipkit.grading.remote.testrunner.LinkedClasses;
 import gossipkit.grading.remote.testrunner.TestMethod;
 import gossipkit.grading.remote.testrunner.TestProtocol;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,11 +40,13 @@ public final class TestProcess implements AutoCloseable {
 
     private final Hosts hosts;
     private final Duration limit;
+    private final Path jars;
     private final Encoder request = new Encoder(Protocol.FRAME_BYTES_MAX);
     private Map<String, byte[]> tests;
     private LinkedClasses subject = LinkedClasses.NONE;
     private LinkedClasses sent;
     private long seed;
+    private String files = "";
     private ChildProcess child;
     private boolean loaded;
     private int runs;
@@ -61,9 +65,10 @@ public final class TestProcess implements AutoCloseable {
     }
 
     /** Starts it, so that it is ready when the tests are compiled. */
-    TestProcess(Hosts hosts, Duration limit) {
+    TestProcess(Hosts hosts, Duration limit, Path jars) {
         this.hosts = hosts;
         this.limit = limit;
+        this.jars = jars;
         start();
     }
 
@@ -87,6 +92,11 @@ public final class TestProcess implements AutoCloseable {
         tests = new TreeMap<>(compiled.classes());
         tests.replaceAll((name, bytes) -> StandIns.usedIn(bytes));
         seed = randomSeed;
+    }
+
+    /** Gives a learner's tests the visible files of that lab; call this before the first run. */
+    public void useFilesOf(Lab lab) {
+        files = jars.resolve(lab.id()).toString();
     }
 
     void loadChecks(Map<String, byte[]> checks) {
@@ -130,6 +140,7 @@ public final class TestProcess implements AutoCloseable {
         request.clear();
         request.u8(TestProtocol.LOAD);
         request.i64(seed);
+        request.text(files);
         request.classes(tests);
         sendClasses();
     }

@@ -4,6 +4,8 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.linking.Effects;
+import gossipkit.grading.core.linking.JunitFiles;
 import gossipkit.grading.core.linking.Libraries;
 import gossipkit.grading.core.linking.Simulated;
 import gossipkit.grading.remote.testrunner.Trap;
@@ -50,7 +52,7 @@ public final class OwnTestsCompiler {
         CompiledTests compiled = compileAnything(sources);
         SortedMap<String, byte[]> classes = new TreeMap<>(compiled.classes());
         Lab lab = sources.lab();
-        classes.replaceAll((name, bytes) -> simulated(lab).in(bytes));
+        classes.replaceAll((name, bytes) -> simulated(lab).in(ofTeacher(lab).in(bytes)));
         SortedMap<String, byte[]> rewritten = gate(lab).rewrite(withLibraries(classes, lab));
         rewritten
                 .keySet()
@@ -111,7 +113,15 @@ public final class OwnTestsCompiler {
     private static Gate gate(Lab lab) {
         List<String> types = new ArrayList<>(simulated(lab).types());
         types.addAll(lab.isImported() ? lab.project().outline().types() : List.of(classUnderTest(lab)));
-        return simulated(lab).allowedBy(Gate.forTests(lab.vocabulary(), types, Trap.class));
+        types.addAll(ofTeacher(lab).types());
+        if (ofTeacher(lab) == Simulated.FILES) {
+            types.add(JunitFiles.FOLDER_RULE);
+        }
+        return ofTeacher(lab).allowedBy(Gate.forTests(lab.vocabulary(), types, Trap.class));
+    }
+
+    private static Simulated ofTeacher(Lab lab) {
+        return lab.isImported() ? Effects.of(lab).ofTests() : Simulated.CLOCK;
     }
 
     private static Simulated simulated(Lab lab) {

@@ -13,6 +13,7 @@ import gossipkit.grading.remote.host.jdk.MemberJvm;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ public final class TestHost {
     private final Map<String, byte[]> classes = new HashMap<>();
 
     private LinkedClasses subject = LinkedClasses.NONE;
+    private Optional<Path> files = Optional.empty();
     private CallMeter meter;
 
     private TestHost() {}
@@ -71,6 +73,7 @@ public final class TestHost {
 
     private void load(Decoder request) throws IOException {
         SeedHook.seed = request.i64();
+        files = Optional.of(request.text()).filter(folder -> !folder.isEmpty()).map(Path::of);
         classes.clear();
         classes.putAll(request.classes());
     }
@@ -130,7 +133,7 @@ public final class TestHost {
         StandIn.places = new MemberPlaces(pipe);
 
         RepeatableJdk.reset(SeedHook.seed);
-        CheckFiles.reset(Optional.empty(), RepeatableJdk.source());
+        CheckFiles.reset(files, RepeatableJdk.source());
         Trap.take();
         meter = CallMeter.begin(CallLimits.times(subject.limitFactor()));
         Thread thread = new Thread(
