@@ -76,12 +76,12 @@ public final class CheckSandbox implements AutoCloseable {
 
     /** A process for one submission, or for any number of trusted classes. */
     public LinkedSubject.Sandbox open(Budget budget) {
-<<<<<<< HEAD
         return open(hosts, budget);
     }
 
     private CheckSession open(Hosts from, Budget budget) {
-        return new CheckSession(() -> new TestProcess(from, timeLimit(lab)), jars, budget);
+        return new CheckSession(
+                () -> new TestProcess(from, timeLimit(lab), folder.path().resolve(JARS)), jars, budget);
     }
 
     /** Starts a process, which will be needed soon. */
@@ -148,12 +148,6 @@ public final class CheckSandbox implements AutoCloseable {
         } catch (HostGone givenUp) {
             return Optional.of(givenUp.getMessage());
         }
-=======
-        return new CheckSession(
-                () -> new TestProcess(hosts, timeLimit(lab), folder.path().resolve(JARS)),
-                folder.path().resolve(JARS),
-                budget);
->>>>>>> e79db693 (Let learners' tests use the files that the teacher's tests use)
     }
 
     @Override
