@@ -89,7 +89,9 @@ public final class ProjectSources implements BundledLab {
     /** Adds a resource, a data file or a library. */
     public void addFile(Folder folder, boolean hidden, String name, Path file) {
         try {
-            entries.put(folder.path(hidden) + name, Files.readAllBytes(file));
+            entries.put(
+                    folder.path(hidden) + name,
+                    folder == Folder.TEST_LIBRARIES ? TmcLibrary.adapted(file) : Files.readAllBytes(file));
         } catch (IOException e) {
             throw new UsageError(file + " cannot be read: " + FileErrors.reason(e), e);
         }

@@ -79,7 +79,7 @@ final class LabCommand extends Subcommand {
             @Option(
                             names = "--visible",
                             paramLabel = "NAME",
-                            description = "A test that learners get although it looks hidden; may be repeated.")
+                            description = "A test, or a class for tests, that learners get; may be repeated.")
                     List<String> visible,
             @Option(
                             names = "--exclude",

@@ -5,6 +5,7 @@ import gossipkit.grading.core.base.SearchPath;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.process.Program;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A {@code pom.xml} or Gradle file, whose dependencies Maven fetches. Nothing of the build itself is run. */
+/** A {@code pom.xml} or Gradle file, whose dependencies Maven fetches. No phase of the build is run. */
 record BuildFile(Path file) {
     static final Pattern NAME = Pattern.compile("(.*/)?(pom\\.xml|build\\.gradle(\\.kts)?)");
     private static final String GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
@@ -40,13 +41,20 @@ record BuildFile(Path file) {
                     ? file
                     : Files.writeString(work.path().resolve("pom.xml"), asPom());
             Path list = work.path().resolve("jars.txt");
-            Process process = new ProcessBuilder(
-                            maven.toString(), "-B", "-q", "-N", "-f", pom.toString(), GOAL, "-Dmdep.outputFile=" + list)
-                    .redirectErrorStream(true)
-                    .start();
-            String output = TextFile.decode(process.getInputStream().readAllBytes());
-            if (process.onExit().join().exitValue() != 0 || !Files.exists(list)) {
-                String reason = output.replaceAll("(?s)\\e\\[\\d*m|\\[ERROR]|-> \\[Help.*", "")
+            Program.Result run = new Program(List.of(
+                            maven.toString(),
+                            "-B",
+                            "-q",
+                            "-N",
+                            "-f",
+                            pom.toString(),
+                            GOAL,
+                            "-Dmdep.outputFile=" + list))
+                    .mergingErrors()
+                    .run();
+            if (!run.succeeded() || !Files.exists(list)) {
+                String reason = run.output()
+                        .replaceAll("(?s)\\e\\[\\d*m|\\[ERROR]|-> \\[Help.*", "")
                         .replaceAll("\\s+", " ");
                 throw new UsageError("Maven could not fetch the dependencies of " + file + ": "
                         + Harmless.line(reason.strip(), MESSAGE_CHARS_MAX));

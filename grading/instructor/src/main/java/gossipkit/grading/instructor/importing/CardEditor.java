@@ -80,6 +80,10 @@ record CardEditor(MappingNode node) {
         }
     }
 
+    void retain(List<String> wanted) {
+        keys().stream().filter(key -> !wanted.contains(key)).forEach(this::remove);
+    }
+
     void remove(String key) {
         node.getValue()
                 .removeIf(pair -> ((ScalarNode) pair.getKeyNode()).getValue().equals(key));

@@ -7,10 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The lab that an import proposes, before any test has run. */
 final class Draft {
-    private final Roles roles;
+    private final SourceRoles roles;
     private final OtherFiles others;
     private final LabYaml yaml;
     private final List<Task> tasks;
@@ -20,7 +21,7 @@ final class Draft {
 
     Draft(String lab, Exercise exercise, ImportOptions options, EarlierLab earlier) throws IOException {
         this.earlier = earlier;
-        roles = new Roles(exercise, options, earlier);
+        roles = new SourceRoles(exercise, options, earlier);
         exercise.libraries().requireNoClassOf(roles.with(Role.LEARNER, Role.PRIVATE));
         others = new OtherFiles(roles, options, earlier);
         yaml = new LabYaml(lab, roles, others, earlier);
@@ -40,19 +41,22 @@ final class Draft {
         }
     }
 
-    /** Writes all but the generated mutants. The card has no weights yet, since only the compiled lab knows its checks. */
+    /** Writes all but the generated mutants. */
     void writeTo(Path folder) throws IOException {
         CodeSources.write(earlier.ownFiles(), folder);
         CodeSources.write(keptStarter.orElse(starter).files(), folder.resolve("starter"));
-        for (String path : yaml.roles().keySet()) {
-            copy(roles.exercise().folder().files().get(path), folder.resolve("project/" + path));
-        }
-        for (String path : withoutRole()) {
+        for (String path : Stream.concat(yaml.roles().keySet().stream(), withoutRole().stream())
+                .toList()) {
             copy(roles.exercise().folder().files().get(path), folder.resolve("project/" + path));
         }
         for (Path jar : roles.exercise().libraries().jars()) {
             copy(jar, folder.resolve("lib/" + jar.getFileName()));
         }
+        writeCard(folder);
+    }
+
+    /** The card has no weights yet, since only the compiled lab knows its checks. */
+    void writeCard(Path folder) throws IOException {
         CardEditor card = CardEditor.of(yaml.card().text());
         card.in("exercise").remove("items");
         CardEditor items = card.in("exercise").in("items");
@@ -72,7 +76,7 @@ final class Draft {
                 .toList();
     }
 
-    Roles roles() {
+    SourceRoles roles() {
         return roles;
     }
 

@@ -22,7 +22,7 @@ import javax.lang.model.element.Element;
 final class Exercise {
     private final ExerciseFolder folder;
     private final List<Source> used;
-    private final Libraries libraries = new Libraries();
+    private final ExerciseJars libraries = new ExerciseJars();
     private final Map<Source, JavaText> trees;
 
     /** @throws UsageError if there is no test, or something does not compile */
@@ -143,7 +143,7 @@ final class Exercise {
         return used;
     }
 
-    Libraries libraries() {
+    ExerciseJars libraries() {
         return libraries;
     }
 

@@ -189,8 +189,14 @@ final class ExerciseFolder {
 
     boolean isOfTests(Source source) {
         return source.path().matches("(.*/)?tests?/.*")
+                || isOfGrader(source)
                 || source.usesTestLibrary() && source.words().stream().anyMatch(TEST_WORD.asMatchPredicate())
                 || hasTests(source);
+    }
+
+    /** Courses copy the sources of their grader in beside the reference. */
+    private static boolean isOfGrader(Source source) {
+        return source.packageName().matches(".*\\b(jh61b|jgrade2?|jacquard|prairielearn|javagrading)\\b.*");
     }
 
     /** Whether it declares tests, or may inherit some. */

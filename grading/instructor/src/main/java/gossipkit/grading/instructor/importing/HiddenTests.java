@@ -62,10 +62,7 @@ final class HiddenTests {
         if (symbol.getKind() != ElementKind.METHOD) {
             return false;
         }
-        return symbol.getAnnotationMirrors().stream()
-                        .map(mark -> mark + " "
-                                + mark.getAnnotationType().asElement().getAnnotationMirrors())
-                        .anyMatch(Source.TEST_MARK.asPredicate())
+        return Annotation.on(symbol).anyMatch(mark -> mark.is("Test|TestFactory|TestTemplate|Property|Theory"))
                 || symbol.getSimpleName().toString().startsWith("test")
                         && withSupertypes((TypeElement) symbol.getEnclosingElement())
                                 .anyMatch(type -> type.toString().equals("junit.framework.TestCase"));

@@ -1,19 +1,27 @@
 package gossipkit.grading.instructor.importing;
 
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.project.Role;
 import gossipkit.grading.report.text.Columns;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tells the teacher what has become of each file and test. */
-record ImportSummary(Draft draft, CheckCatalogue checks, LabTrial.Result trial, Set<String> unreadAnnotations) {
+record ImportSummary(
+        Draft draft,
+        CheckCatalogue checks,
+        LabTrial.Result trial,
+        Set<String> unreadAnnotations,
+        Map<String, BigDecimal> overruledPoints) {
     private static final int NAMES_SHOWN = 8;
 
     String text() {
@@ -23,7 +31,7 @@ record ImportSummary(Draft draft, CheckCatalogue checks, LabTrial.Result trial, 
     double starterScore() {
         return checks.checks().stream()
                 .filter(check -> trial.passedByStarter().contains(check.id()))
-                .mapToDouble(check -> Points.of(check, checks))
+                .mapToDouble(check -> PointShares.of(check, checks))
                 .sum();
     }
 
@@ -36,7 +44,7 @@ record ImportSummary(Draft draft, CheckCatalogue checks, LabTrial.Result trial, 
     }
 
     private String files() {
-        Roles roles = draft.roles();
+        SourceRoles roles = draft.roles();
         List<List<String>> rows = new ArrayList<>(List.of(List.of("file", "role", "learners get")));
         for (Role role : List.of(Role.LEARNER, Role.GIVEN, Role.TESTS, Role.PRIVATE)) {
             roles.with(role).forEach(source -> rows.add(List.of(source.path(), role.key(), handedOut(source, role))));
@@ -59,7 +67,7 @@ record ImportSummary(Draft draft, CheckCatalogue checks, LabTrial.Result trial, 
     }
 
     private String handedOut(Source source, Role role) {
-        Roles roles = draft.roles();
+        SourceRoles roles = draft.roles();
         boolean isCut = roles.hidden().members().stream()
                 .anyMatch(member -> source.qualifiedNames().contains(member.replaceFirst("[#$].*", "")));
         return switch (role) {
@@ -91,7 +99,7 @@ record ImportSummary(Draft draft, CheckCatalogue checks, LabTrial.Result trial, 
             rows.add(List.of(item.task() + " " + item.id(), number(item.points()), ""));
             checks.of(item)
                     .forEach(check -> rows.add(List.of(
-                            "  " + check.id(), number(Points.of(check, checks)), check.hidden() ? "hidden" : "")));
+                            "  " + check.id(), number(PointShares.of(check, checks)), check.hidden() ? "hidden" : "")));
         }
         return new Columns(Set.of(1)).text(rows);
     }
@@ -114,15 +122,21 @@ record ImportSummary(Draft draft, CheckCatalogue checks, LabTrial.Result trial, 
         if (draft.instructions().isEmpty()) {
             notes.append(note("Instructions", "none recognised. --given FILE hands yours out"));
         }
+        if (checks.checks().stream().allMatch(CheckInfo::hidden)) {
+            notes.append(
+                    note("No visible test", "each is hidden, or needs hidden code. --visible CLASS hands some out"));
+        }
         trial.leftOut().forEach((id, why) -> notes.append(note("Does not count", id + ": " + why)));
         Task.of(draft.roles()).stream()
                 .flatMap(task -> task.classes().stream())
                 .filter(name -> checks.checks().stream()
                         .noneMatch(check -> check.type().getName().equals(name)))
-                .forEach(name -> notes.append(
-                        note("In no task", name + " is not graded until a task in lab.yaml names it under class")));
+                .forEach(name -> notes.append(note(
+                        "In no task", name + " has no points. To grade it, name it as a task's class in lab.yaml")));
         unreadAnnotations.forEach(
                 one -> notes.append(note("Not read", one + " looks like points: set weights in lab.yaml if it is")));
+        overruledPoints.forEach((id, points) ->
+                notes.append(note("Other weight", id + " has " + points + " by its annotation, but lab.yaml counts")));
         notes.append(note("Starter", draft.starterOrigin()));
         trial.missingInStarter().forEach(missing -> notes.append(note("On the starter", missing)));
         notes.append(note(

@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.importing;
 import static gossipkit.grading.instructor.importing.ImportSummary.note;
 
 import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import java.io.IOException;
@@ -24,6 +25,7 @@ record LabChanges(EarlierLab earlier, Draft draft, CheckCatalogue checks) {
         if (earlier.isOld()) {
             lines.add(note(
                     "New layout", "the lab now holds your project. Its starter and instructions come from there too"));
+            lines.add(note("Static fields", "the tests of a class now share them, as under JUnit"));
         } else {
             for (String folder : List.of("project/", "starter/", "lib/")) {
                 addFiles(folder, CodeSources.contents(updated, path -> path.startsWith(folder)), lines);
@@ -35,6 +37,16 @@ record LabChanges(EarlierLab earlier, Draft draft, CheckCatalogue checks) {
                 .overruled()
                 .forEach(test -> lines.add(
                         note("Still visible", test + " looks hidden, but was visible so far. --hidden hides it")));
+        if (earlier.ownFiles().keySet().stream().anyMatch(path -> path.endsWith(".diff"))) {
+            lines.add(note(
+                    "Your mutants",
+                    "kept. If the reference has changed, run "
+                            + KitCommand.of(
+                                    "mutants",
+                                    "--refresh",
+                                    "--lab",
+                                    checks.lab().id())));
+        }
         lines.add(note("Earlier version", backup.toString()));
         return String.join("", lines);
     }
@@ -51,8 +63,10 @@ record LabChanges(EarlierLab earlier, Draft draft, CheckCatalogue checks) {
     }
 
     private void addChecks(List<String> lines) {
-        for (CheckInfo check : checks.checks()) {
-            double points = Points.of(check, checks);
+        for (CheckInfo check : draft.tasks().stream()
+                .flatMap(task -> task.among(checks.checks()).stream())
+                .toList()) {
+            double points = PointShares.of(check, checks);
             if (!earlier.checks().contains(check.id())) {
                 lines.add(note(
                         "New check",

@@ -113,12 +113,10 @@ public final class LabImport {
     private ImportSummary complete(Draft draft, Path folder, ImportOptions options, EarlierLab earlier)
             throws IOException {
         LabYaml yaml = draft.yaml();
+        excludeChecks(options.excluded(), draft, folder);
         ProjectSources sources = sourcesIn(folder);
         Lab tried = ProjectBuild.lab(sources, release);
-        List<CheckInfo> checks = new ArrayList<>(
-                new CheckCatalogue(tried, CheckCatalogue.shownClasses(tried), CheckCatalogue.hiddenClasses(tried))
-                        .checks());
-        exclude(options.excluded(), checks, draft);
+        List<CheckInfo> checks = new ArrayList<>(checksOf(tried));
         LabTrial.Result trial = LabTrial.run(tried, checks, sources.reference(), folder.resolve("starter"), progress);
         checks.removeIf(check -> !trial.checks().contains(check.id()));
         if (checks.isEmpty()) {
@@ -129,7 +127,7 @@ public final class LabImport {
         yaml.record(trial, tried);
         GraderAnnotations annotations = new GraderAnnotations(
                 draft.roles().exercise().tree(draft.roles().mainClass()).task(), checks);
-        Points points = new Points(yaml.card(), checks, annotations.weights(check -> 1));
+        PointShares points = new PointShares(yaml.card(), checks, annotations, trial.rows());
         if (earlier.exists()) {
             points.keep(draft.tasks(), earlier.checks());
         } else {
@@ -137,14 +135,15 @@ public final class LabImport {
         }
         Files.writeString(folder.resolve("lab.yaml"), yaml.card().text());
         CheckCatalogue catalogue = CheckCatalogue.of(ProjectBuild.lab(sourcesIn(folder), release));
-        ImportSummary summary = new ImportSummary(draft, catalogue, trial, annotations.unread());
-        if (Math.round(summary.starterScore()) == Points.ALL) {
+        ImportSummary summary =
+                new ImportSummary(draft, catalogue, trial, annotations.unread(), points.overruledIn(catalogue.lab()));
+        if (Math.round(summary.starterScore()) == PointShares.ALL) {
             throw draft.roles()
                     .mainClass()
                     .refusal("gets all points as a starter, so learners would have nothing to do."
                             + " Add a test, or name a starter that has less with --starter");
         } else if (!earlier.exists()) {
-            yaml.card().put("passMark", Points.passMark(summary.starterScore()));
+            yaml.card().put("passMark", PointShares.passMark(summary.starterScore()));
             Files.writeString(folder.resolve("lab.yaml"), yaml.card().text());
         }
         progress.accept("grading the reference");
@@ -164,17 +163,30 @@ public final class LabImport {
                 .withHiddenChecks(lab, CourseFolder.entries(course.checks().resolve(lab)));
     }
 
-    private static void exclude(List<String> names, List<CheckInfo> checks, Draft draft) {
-        List<String> ids = checks.stream().map(CheckInfo::id).toList();
+    /** Unlike those of a finished lab, the tasks of a draft may have none. */
+    private static List<CheckInfo> checksOf(Lab draft) {
+        return new CheckCatalogue(draft, CheckCatalogue.shownClasses(draft), CheckCatalogue.hiddenClasses(draft))
+                .checks();
+    }
+
+    private void excludeChecks(List<String> excluded, Draft draft, Path folder) throws IOException {
+        List<String> names = new ArrayList<>(excluded);
+        names.removeIf(draft.roles().exercise().folder()::has);
+        names.removeAll(draft.yaml().imported().texts("leftOut"));
+        if (names.isEmpty()) {
+            return;
+        }
+        List<String> ids = checksOf(ProjectBuild.lab(sourcesIn(folder), release)).stream()
+                .map(CheckInfo::id)
+                .toList();
         for (String name : names) {
-            if (checks.removeIf(check -> check.id().equals(name))) {
-                draft.yaml().leaveOut(List.of(name));
-            } else if (!draft.roles().exercise().folder().has(name)
-                    && !draft.yaml().imported().texts("leftOut").contains(name)) {
+            if (!ids.contains(name)) {
                 throw new UsageError("--exclude " + name + " names no file, class or check"
                         + NearestNames.orAll(name, ids, "the checks are"));
             }
         }
+        draft.yaml().leaveOut(names);
+        draft.writeCard(folder);
     }
 
     /** A course ignores a folder whose name begins with a dot. */

@@ -55,6 +55,8 @@ public final class LabTrial {
     private final List<String> passedByStarter = new ArrayList<>();
     private final SortedSet<String> missingInStarter = new TreeSet<>();
 
+    private final SortedMap<String, Integer> rows = new TreeMap<>();
+
     /** The checks that count, with what the reference uses in each. */
     private final Map<CheckInfo, Usage> checks = new LinkedHashMap<>();
 
@@ -62,11 +64,13 @@ public final class LabTrial {
      * What the trial has found.
      *
      * @param checks the ids of the tests that count
+     * @param rows how many cases each test has
      * @param leftOut why each of the others does not, by its id
      * @param missingInStarter the declarations that learners must add or change
      */
     public record Result(
             List<String> checks,
+            SortedMap<String, Integer> rows,
             SortedMap<String, String> leftOut,
             List<String> passedByStarter,
             SortedSet<String> missingInStarter,
@@ -116,6 +120,7 @@ public final class LabTrial {
         tryWithoutLearner(compiled);
         return new Result(
                 checks.keySet().stream().map(CheckInfo::id).toList(),
+                rows,
                 leftOut,
                 passedByStarter,
                 missingInStarter,
@@ -133,6 +138,7 @@ public final class LabTrial {
         for (int seed = 1; seed <= seeds && problems.isEmpty(); seed++) {
             for (CheckInfo check : all) {
                 CheckAnswer answer = bench.run(reference, check, seed, CallLimits.times(LIMIT_FACTOR_MAX));
+                rows.putIfAbsent(check.id(), Math.max(1, answer.rows().ended()));
                 switch (answer.ending().kind()) {
                     case PASSED -> checks.putIfAbsent(check, answer.usage());
                     case SKIPPED -> leftOut.put(check.id(), "it is skipped, or does not run to its end");

@@ -33,7 +33,7 @@ final class LabYaml {
     private final CardEditor imported;
     private final SortedMap<String, Role> roles;
 
-    LabYaml(String lab, Roles java, OtherFiles others, EarlierLab earlier) {
+    LabYaml(String lab, SourceRoles java, OtherFiles others, EarlierLab earlier) {
         card = earlier.card();
         CardEditor exercise = card.in("exercise");
         imported = exercise.in("imported");
@@ -46,7 +46,7 @@ final class LabYaml {
         }
         if (earlier.isOld()) {
             List.of("implements", "constructor").forEach(exercise::remove);
-            List.of("classes", "given", "runsIn", "packages").forEach(imported::remove);
+            List.of("classes", "given", "runsIn", "standIn", "packages").forEach(imported::remove);
         }
         roles = new TreeMap<>(others.roles());
         for (Role role : Role.values()) {
@@ -61,14 +61,14 @@ final class LabYaml {
         if (!others.workingDirectory().equals(".")) {
             imported.putIfAbsent("workingDirectory", others.workingDirectory());
         }
-        Libraries libraries = java.exercise().libraries();
+        ExerciseJars libraries = java.exercise().libraries();
         extend(
                 "libraries",
                 namesOf(libraries.usedBy(java.with(Role.LEARNER, Role.GIVEN))),
                 namesOf(libraries.jars())::contains);
     }
 
-    private static String title(Roles java, OtherFiles others) {
+    private static String title(SourceRoles java, OtherFiles others) {
         return others.instructions().stream()
                 .filter(path -> path.endsWith(".md"))
                 .flatMap(path -> HEADING.matcher(

@@ -4,7 +4,9 @@ import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.project.Role;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -26,14 +28,18 @@ final class OtherFiles {
     private static final Pattern ILLUSTRATION = Pattern.compile("(?i).*\\.(png|svg|jpe?g|gif|css|pdf|md|html?)");
     private static final Pattern READS_RESOURCES = Pattern.compile("get(System)?Resource|resources\\s*=");
 
-    private final Roles java;
+    private final SourceRoles java;
     private final SortedMap<String, Path> files;
     private final SortedMap<String, Role> roles = new TreeMap<>();
+
+    /** Code may put a name together, so a string that leads into a folder counts for the files that nothing names. */
+    private final Map<String, Role> inNamedFolders = new HashMap<>();
+
     private final SortedSet<String> resources = new TreeSet<>();
     private final List<String> instructions;
     private final String workingDirectory;
 
-    OtherFiles(Roles java, ImportOptions options, EarlierLab earlier) {
+    OtherFiles(SourceRoles java, ImportOptions options, EarlierLab earlier) {
         this.java = java;
         files = new TreeMap<>(java.exercise().folder().files());
         files.keySet().removeIf(path -> path.endsWith(".java"));
@@ -41,7 +47,8 @@ final class OtherFiles {
         for (Role role : List.of(Role.LEARNER, Role.GIVEN, Role.TESTS, Role.PRIVATE)) {
             java.with(role).forEach(source -> addNamedIn(source, role));
         }
-        files.keySet().forEach(this::addByFolder);
+        inNamedFolders.forEach(roles::putIfAbsent);
+        addResourceFolders();
         roles.replaceAll((path, role) -> HiddenMarks.saysHidden(path, java.written()) ? Role.PRIVATE : role);
         instructions = handOut(INSTRUCTIONS.asMatchPredicate());
         handOut(OF_PROJECT.asMatchPredicate());
@@ -94,13 +101,26 @@ final class OtherFiles {
             String ending = "/" + text.replaceFirst("^\\.?/", "");
             for (String path : files.keySet()) {
                 if (("/" + path).endsWith(ending)) {
-                    roles.merge(path, ofFile, (before, now) -> before == Role.PRIVATE ? now : before);
+                    roles.merge(path, ofFile, OtherFiles::morePublic);
                     if (readsResources && !RESOURCE.matcher(path).matches()) {
                         resources.add(classPathRoot(path, ending, source));
                     }
+                } else if (leadsTo(ending.substring(1), path)) {
+                    inNamedFolders.merge(path, ofFile, OtherFiles::morePublic);
                 }
             }
         }
+    }
+
+    private static Role morePublic(Role one, Role other) {
+        return one == Role.PRIVATE ? other : one;
+    }
+
+    private boolean leadsTo(String text, String path) {
+        String start = text.contains("/") ? text : text + "/";
+        return path.contains("resources/" + start)
+                || path.startsWith(workingDirectory + start)
+                        && !ExerciseFolder.SOLUTION.matcher(start).find();
     }
 
     private static String classPathRoot(String path, String ending, Source reader) {
@@ -115,22 +135,18 @@ final class OtherFiles {
         return folder.isEmpty() ? "." : folder.substring(0, folder.length() - 1);
     }
 
-    /** Tests may put a name together, so all files of a resource folder count, and all of a folder that a string leads into. */
-    private void addByFolder(String path) {
-        Matcher resource = RESOURCE.matcher(path);
-        List<String> leads = java.exercise().used().stream()
-                .flatMap(Source::strings)
-                .filter(text -> path.startsWith(workingDirectory + text + (text.contains("/") ? "" : "/")))
-                .toList();
-        if (resource.matches()) {
-            resources.add(resource.group(1));
-        }
-        if (resource.matches() && path.contains("main/resources/")) {
-            roles.putIfAbsent(path, Role.GIVEN);
-        } else if (!leads.isEmpty()) {
-            roles.putIfAbsent(path, leads.stream().anyMatch(java.hidden()::showsText) ? Role.TESTS : Role.PRIVATE);
-        } else if (resource.matches()) {
-            roles.putIfAbsent(path, java.with(Role.TESTS).isEmpty() ? Role.PRIVATE : Role.TESTS);
+    /** A resource of the tests that no string names stays private, unless a visible test may read it. */
+    private void addResourceFolders() {
+        boolean isPublic =
+                java.with(Role.PRIVATE).isEmpty() && java.hidden().members().isEmpty()
+                        || java.with(Role.TESTS).stream().map(Source::text).anyMatch(READS_RESOURCES.asPredicate());
+        Role ofTests = isPublic ? Role.TESTS : Role.PRIVATE;
+        for (String path : files.keySet()) {
+            Matcher resource = RESOURCE.matcher(path);
+            if (resource.matches()) {
+                resources.add(resource.group(1));
+                roles.putIfAbsent(path, path.contains("main/resources/") ? Role.GIVEN : ofTests);
+            }
         }
     }
 

@@ -20,10 +20,10 @@ import java.util.stream.Stream;
  * @param words the tokens of its text
  */
 record Source(Path file, String path, String packageName, List<String> types, String text, Set<String> words) {
-    static final Pattern TEST_MARK = Pattern.compile(
+    private static final Pattern TEST_MARK = Pattern.compile(
             "@ ?[\\w.]*(Test|TestFactory|TestTemplate|Property|Example|Theory)\\b|extends\\s+[\\w.]*TestCase\\b");
     private static final Pattern TEST_LIBRARY = Pattern.compile(
-            "\\b(org\\.(junit|assertj|hamcrest|mockito)|junit\\.framework|net\\.jqwik|com\\.google\\.common\\.truth)\\.|extends\\s+[\\w.]*TestCase\\b");
+            "\\b(org\\.(junit|assertj|hamcrest|mockito)|junit\\.framework|de\\.tum\\.in\\.test|net\\.jqwik|com\\.google\\.common\\.truth)\\.|extends\\s+[\\w.]*TestCase\\b");
 
     /** A file with a syntax error counts as one type with the file's name. */
     static Source read(String path, Path file) {
@@ -83,7 +83,7 @@ record Source(Path file, String path, String packageName, List<String> types, St
     }
 
     boolean declaresTests() {
-        return usesTestLibrary() && TEST_MARK.matcher(text).find();
+        return usesTestLibrary() && TEST_MARK.matcher(SourceCode.ofJava(text)).find();
     }
 
     /** Whether its code names a type of that file. */

@@ -22,7 +22,7 @@ record Starter(SortedMap<String, byte[]> files, boolean isGenerated) {
     private static final int HASH_DIGITS = 12;
 
     /** The teacher's own starter, or else the declarations of the reference. */
-    static Starter of(Roles roles, List<Task> tasks) throws IOException {
+    static Starter of(SourceRoles roles, List<Task> tasks) throws IOException {
         ExerciseFolder folder = roles.exercise().folder();
         SortedMap<String, byte[]> files = new TreeMap<>();
         Set<String> notTheLearners = roles.with(Role.GIVEN, Role.TESTS, Role.PRIVATE).stream()
@@ -42,7 +42,7 @@ record Starter(SortedMap<String, byte[]> files, boolean isGenerated) {
     }
 
     /** Where the reference has that class, so that the teacher's build file finds it. */
-    private static String pathOf(Source source, Roles roles) {
+    private static String pathOf(Source source, SourceRoles roles) {
 
         return roles.with(Role.LEARNER).stream()
                 .filter(one -> one.qualifiedName().equals(source.qualifiedName()))

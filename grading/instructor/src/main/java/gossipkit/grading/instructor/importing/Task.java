@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 record Task(String id, List<String> classes, Set<String> words) {
 
     /** One task for each test class. Those that need little of the learner's classes come first. */
-    static List<Task> of(Roles roles) {
+    static List<Task> of(SourceRoles roles) {
         Map<String, Source> classes = new TreeMap<>();
         for (Source test : roles.with(Role.TESTS, Role.PRIVATE)) {
             roles.exercise()
@@ -55,7 +55,7 @@ record Task(String id, List<String> classes, Set<String> words) {
                 parts.stream().flatMap(one -> one.words.stream()).collect(Collectors.toSet()));
     }
 
-    private static Set<String> wordsOf(Source test, Roles roles) {
+    private static Set<String> wordsOf(Source test, SourceRoles roles) {
         return roles.exercise().folder().reachedFrom(List.of(test)).stream()
                 .filter(roles.with(Role.TESTS, Role.PRIVATE)::contains)
                 .flatMap(one -> one.words().stream())
@@ -91,8 +91,10 @@ record Task(String id, List<String> classes, Set<String> words) {
         item.putIfAbsent("points", points);
     }
 
-    /** Those of the checks that are its own. */
+    /** Those of the checks that its classes have. The course's own hidden checks are not among them. */
     List<CheckInfo> among(List<CheckInfo> checks) {
-        return checks.stream().filter(check -> check.item().id().equals(id)).toList();
+        return checks.stream()
+                .filter(check -> classes.contains(check.type().getName()))
+                .toList();
     }
 }

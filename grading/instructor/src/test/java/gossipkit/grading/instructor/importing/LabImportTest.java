@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.cli.ErrorLine;
 import gossipkit.grading.core.base.ClassArchives;
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.JarBytes;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.project.ProjectFolder;
@@ -20,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -100,6 +103,31 @@ class LabImportTest {
 
         assertThat(printed.toString()).contains(reason, "Nothing was written");
         assertThat(folder.resolve("course")).doesNotExist();
+    }
+
+    @Tag("exhaustive")
+    @Test
+    void testMyCodesLibraryFindsTheLearnersClass() throws IOException {
+        String library = "fi.helsinki.cs.tmc.edutestutils";
+        SampleExercise exercise = pile("", "assert " + library + ".Classes.loader() == Pile.class.getClassLoader();")
+                .with(
+                        "Classes.java",
+                        "package " + library
+                                + "; public class Classes { public static Object loader() { return ClassLoader.getSystemClassLoader(); } }");
+        Path classes = folder.resolve("classes");
+        ToolProvider.getSystemJavaCompiler()
+                .run(
+                        null,
+                        null,
+                        null,
+                        "--release",
+                        "17",
+                        "-d",
+                        classes.toString(),
+                        folder.resolve("Classes.java").toString());
+        Files.write(folder.resolve("in/tmc.jar"), JarBytes.of(CodeSources.contents(classes, path -> true)));
+
+        assertThat(exercise.importWith(SampleExercise.DEFAULTS)).containsPattern("pile.works +100.0");
     }
 
     @Tag("exhaustive")

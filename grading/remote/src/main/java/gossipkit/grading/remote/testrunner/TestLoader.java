@@ -19,6 +19,8 @@ public final class TestLoader extends ClassLoader implements SubmissionScope {
 
     static {
         registerAsParallelCapable();
+        // The security manager of Ares, the test library of Artemis, would take this loader for a learner's code.
+        System.setProperty("ares.security.trustedpackages", "gossipkit.grading.");
     }
 
     private final Map<String, byte[]> tests;

@@ -20,7 +20,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /** The jars that an exercise needs beside the kit's own test libraries. */
-final class Libraries {
+final class ExerciseJars {
     /** The packages of the kit's own test libraries, and what is packed with JUnit's console. */
     private static final Pattern OF_KIT = Pattern.compile(
             "(junit|org/(junit|hamcrest|opentest4j|apiguardian|assertj/core)|net/jqwik/(api|engine)|com/google/common/truth)/.*");

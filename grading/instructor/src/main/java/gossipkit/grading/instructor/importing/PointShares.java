@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.importing;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Lab;
 import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.Comparator;
@@ -10,21 +11,29 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 
 /** Shares the points of a lab among its tasks and checks. An update moves none between tasks, and gives none to a new test. */
-final class Points {
+final class PointShares {
     static final int ALL = 100;
 
     private final CardEditor items;
     private final List<CheckInfo> checks;
+    private final Map<String, Integer> rows;
+
+    /** The points in the annotations of the checks, by id. Empty if none has any. */
     private final Map<String, BigDecimal> stated;
 
     /**
      * @param checks those that count
-     * @param stated the points in their annotations, by id; empty if none has any
+     * @param rows how many cases each has, by id
      */
-    Points(CardEditor card, List<CheckInfo> checks, Map<String, BigDecimal> stated) {
-        this.stated = stated.values().stream().anyMatch(points -> points.signum() > 0) ? stated : Map.of();
+    PointShares(CardEditor card, List<CheckInfo> checks, GraderAnnotations annotations, Map<String, Integer> rows) {
+        Map<String, BigDecimal> read = annotations.weights(check -> rows.get(check.id()));
+        this.stated = read.values().stream().anyMatch(points -> points.signum() > 0) ? read : Map.of();
+        this.rows = rows;
         this.items = card.in("exercise").in("items");
         this.checks = checks;
     }
@@ -41,8 +50,12 @@ final class Points {
         }
         points.forEach((task, share) -> {
             task.addTo(items, share);
-            task.among(checks)
-                    .forEach(check -> items.in(task.id()).in("weights").put(nameOf(check), weightOf(check)));
+            for (CheckInfo check : task.among(checks)) {
+                items.in(task.id()).in("weights").put(nameOf(check), weightOf(check));
+                if (!stated.isEmpty() && rows.get(check.id()) > 1) {
+                    items.in(task.id()).in("byRow").put(nameOf(check), rows.get(check.id()));
+                }
+            }
         });
     }
 
@@ -72,13 +85,32 @@ final class Points {
                         + " remove it and give its points to other tasks.");
             }
             task.addTo(items, 1);
-            CardEditor weights = items.in(task.id()).in("weights");
-            List<String> names = own.stream().map(Points::nameOf).toList();
-            weights.keys().stream().filter(name -> !names.contains(name)).forEach(weights::remove);
+            CardEditor item = items.in(task.id());
+            List<String> names = checks.stream()
+                    .filter(check -> check.item().id().equals(task.id()))
+                    .map(PointShares::nameOf)
+                    .toList();
+            item.in("weights").retain(names);
             boolean isAllNew = own.stream().map(CheckInfo::id).noneMatch(known::contains);
-            own.forEach(check -> weights.putIfAbsent(
-                    nameOf(check), isAllNew ? weightOf(check) : known.contains(check.id()) ? 1 : 0));
+            for (CheckInfo check : own) {
+                int asBefore = known.contains(check.id()) ? 1 : 0;
+                item.in("weights").putIfAbsent(nameOf(check), isAllNew ? weightOf(check) : asBefore);
+            }
+            if (item.keys().contains("byRow")) {
+                CardEditor byRow = item.in("byRow");
+                byRow.retain(names);
+                byRow.keys().forEach(name -> byRow.put(name, rows.get(task.id() + "." + name)));
+            }
         }
+    }
+
+    /** The checks whose annotations give other points than the card, each with these. */
+    SortedMap<String, BigDecimal> overruledIn(Lab lab) {
+        SortedMap<String, BigDecimal> others = new TreeMap<>(stated);
+        others.keySet()
+                .removeIf(id -> stated.get(id).signum() == 0
+                        || stated.get(id).compareTo(lab.weights().of(id)) == 0);
+        return others;
     }
 
     private static String nameOf(CheckInfo check) {
@@ -93,6 +125,10 @@ final class Points {
 
     /** The points that a check is worth. */
     static double of(CheckInfo check, CheckCatalogue all) {
-        return (double) check.item().points() / all.of(check.item()).size();
+        ToDoubleFunction<CheckInfo> weight =
+                one -> all.lab().weights().of(one.id()).doubleValue();
+        return check.item().points()
+                * weight.applyAsDouble(check)
+                / all.of(check.item()).stream().mapToDouble(weight).sum();
     }
 }

@@ -18,7 +18,7 @@ import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
 
 /** Decides who gets each Java file of an exercise: by the options, then by the earlier import, then by the code. */
-final class Roles {
+final class SourceRoles {
     private static final Pattern MODEL = Pattern.compile(
             "(^|-)(model|oracle|reference|ref|solution|sol|expected|correct|teacher|staff|instructor)(-|$)");
 
@@ -35,7 +35,7 @@ final class Roles {
     private final Set<String> needed = new HashSet<>();
 
     /** @throws UsageError if options contradict each other, or nothing is left for learners to write */
-    Roles(Exercise exercise, ImportOptions options, EarlierLab earlier) {
+    SourceRoles(Exercise exercise, ImportOptions options, EarlierLab earlier) {
         this.exercise = exercise;
         this.folder = exercise.folder();
         this.earlier = earlier;
@@ -48,7 +48,7 @@ final class Roles {
         for (Source source : exercise.used()) {
             if (!shown.contains(source) && isPrivateClass(source)) {
                 roles.putIfAbsent(source, Role.PRIVATE);
-            } else if (isOfTests(source)) {
+            } else if (shown.contains(source) || isOfTests(source)) {
                 roles.putIfAbsent(source, Role.TESTS);
             }
         }
@@ -151,7 +151,11 @@ final class Roles {
 
     private void addWhatItNeeds(Source source) {
         boolean isWhole = roles.get(source) != Role.LEARNER;
-        Set<String> words = isWhole ? source.words() : skeleton(source).names();
+        Set<String> words = isWhole
+                ? source.words()
+                : folder.inStarter(source)
+                        .map(Source::words)
+                        .orElseGet(() -> skeleton(source).names());
         words.forEach(word -> needed.add(word.replace("\"", "")));
         folder.usedBy(source).stream()
                 .filter(other -> isWhole || !Collections.disjoint(words, other.types()))
