@@ -119,7 +119,8 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
             System.setProperty(UNCHECKED, "true");
         }
         System.setProperty(
-                Labs.WHOLE, Boolean.toString(Boolean.getBoolean(Labs.WHOLE) || ABOUT_WHOLE_LABS.contains(command())));
+                Labs.WHOLE,
+                Boolean.toString(imports || Boolean.getBoolean(Labs.WHOLE) || ABOUT_WHOLE_LABS.contains(command())));
         if (byOption) {
             System.setProperty(KitCommand.COURSE, folder);
         }

@@ -108,7 +108,7 @@ class OldCourseTest {
         unpack("imported.zip");
         Files.copy(RELEASE.file("handout.bundle"), folder.resolve("handout.bundle"));
         instructor.git("clone --branch learner handout.bundle ada");
-        Path old = Files.move(folder.resolve("course/labs/till"), folder.resolve("old"));
+        Path old = folder.resolve("course/labs/till");
         Path project = Files.createDirectories(folder.resolve("till/resources")).getParent();
         Files.copy(
                 old.resolve("tests/src/main/resources/gossipkit/tests/till/resources/prices.txt"),
@@ -122,7 +122,7 @@ class OldCourseTest {
                                 .replaceAll("@gossipkit\\S+", ""));
             }
         }
-        instructor.kit(0, "lab import till till --course course");
+        instructor.kit(0, "lab import till till --update --course course");
         WorkingFolder learner = new WorkingFolder(folder.resolve("ada"));
 
         instructor.kit(0, "handout ada --update --course course");
