@@ -12,6 +12,7 @@ import gossipkit.grading.core.owntests.TestResults;
 import gossipkit.grading.core.owntests.TestRunner;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.OwnTests;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
@@ -24,13 +25,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** A learner's tests, run on the learner's own class under the instructor's rules. It needs no mutants. */
-record TestsAtHome(TestResults results) {
+record TestsAtHome(Lab lab, TestResults results) {
 
     static final long SEED = 1;
 
     private static final String WHY_TESTS_FAIL = """
               If such a test passes in your editor, it relies on something that the rules leave free, such as a random
-              choice or the order of actions. See "When a test is wrong" in exercise/docs/TESTS.md.
+              choice or the order of actions. See "When a test is wrong" in %s.
             """;
 
     /** @throws Ungradable if no test can run, or the learner's class cannot be used */
@@ -46,7 +47,7 @@ record TestsAtHome(TestResults results) {
         SubjectSources tests = OwnTests.find(folder.toString(), Optional.of(lab));
         TestBench bench = bench(equipment.subjects(), lab);
         try (IsolatedTests isolated = IsolatedTests.start()) {
-            return new TestsAtHome(TestRunner.run(tests, () -> bench, seed, isolated, progress));
+            return new TestsAtHome(lab, TestRunner.run(tests, () -> bench, seed, isolated, progress));
         }
     }
 
@@ -85,7 +86,7 @@ record TestsAtHome(TestResults results) {
                 text.append("    " + paint.bad(test.name()) + "\n");
                 test.faults().forEach(fault -> text.append("      " + fault.text() + "\n"));
             }
-            text.append(WHY_TESTS_FAIL);
+            text.append(WHY_TESTS_FAIL.formatted(KitFolder.page(lab, "TESTS.md")));
         }
         if (!results.leftOut().isEmpty()) {
             text.append(text.isEmpty() ? "" : "\n");

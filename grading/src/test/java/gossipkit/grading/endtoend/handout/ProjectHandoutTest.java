@@ -90,6 +90,24 @@ class ProjectHandoutTest {
 
     @Test
     @Tag("weekly")
+    void learnersCheckTheirOwnTestsAndAWorkflowGradesTheLabOnceItIsBegun() throws Exception {
+        handOut("ferry");
+        assertThat(kit(0, "labs --begun")).isBlank();
+        edit("ada/src/ferry/Fare.java", "Prices.FULL", "10 / (age / 40)");
+        Files.writeString(
+                folder.resolve("ada/tests/ferry/Mine.java"),
+                "package ferry; class Mine { @org.junit.jupiter.api.Test void full() { assert Fare.of(50) == 10; } }");
+
+        teacher.kit(0, "package gitlab --lab ferry --out handout");
+        kit(0, "grade ferry --out ../report");
+
+        assertThat(kit(0, "labs --begun")).isEqualToIgnoringWhitespace("ferry");
+        assertThat(folder.resolve("report/annotations.txt")).content().contains("file=src/ferry/Fare.java,line=6");
+        assertThat(kit(0, "grade-tests ferry")).contains("tests that pass: 1;");
+    }
+
+    @Test
+    @Tag("weekly")
     void anUpdateReplacesAndRemovesGivenFilesButNotTheLearnersOwn() throws Exception {
         handOut("ferry");
         solve("");

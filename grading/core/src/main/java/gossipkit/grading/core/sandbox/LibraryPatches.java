@@ -3,6 +3,7 @@ package gossipkit.grading.core.sandbox;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.submission.TestLibrary;
 import gossipkit.grading.remote.testrunner.LibraryGuards;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -59,7 +60,9 @@ final class LibraryPatches {
      * @throws GraderFault if a method is not there: no test may run without its guard
      */
     static void applyIn(Path folder) throws IOException {
+        boolean hasAssertj = TestLibrary.OF_LEARNERS.contains(TestLibrary.ASSERTJ);
         Map<Path, List<Patch>> byJar = PATCHES.stream()
+                .filter(patch -> hasAssertj || !patch.className().startsWith(INTROSPECTION))
                 .collect(Collectors.groupingBy(LibraryPatches::jarOf, LinkedHashMap::new, Collectors.toList()));
         for (Map.Entry<Path, List<Patch>> ofJar : byJar.entrySet()) {
             try (FileSystem jar = FileSystems.newFileSystem(folder.resolve(ofJar.getKey()))) {

@@ -105,8 +105,8 @@ public final class OwnTestsCompiler {
             throw new Ungradable(
                     Verdict.FORBIDDEN,
                     tests.name(),
-                    Subjects.listed(violations, Violation::place)
-                            + "\nexercise/docs/TESTS.md lists what tests may use");
+                    Subjects.listed(violations, Violation::place) + "\n" + KitFolder.page(lab, "TESTS.md")
+                            + " lists what tests may use");
         }
     }
 

@@ -144,7 +144,8 @@ final class BuiltGrader {
                 .removeIf(path -> path.matches(builtIn) || PublicProject.isLibrary(path));
         libraries
                 .keySet()
-                .removeIf(path -> path.matches("(io/prometheus|org/msgpack|org/apache/commons/commons-csv)/.*"));
+                .removeIf(path ->
+                        path.matches("(io/prometheus|org/msgpack|commons-codec|org/apache/commons/commons-csv)/.*"));
     }
 
     /** Whether a check of the lab names a class of JUnit Jupiter or AssertJ, or may do so in code that it calls. */

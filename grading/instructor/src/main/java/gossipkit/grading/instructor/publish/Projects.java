@@ -70,6 +70,10 @@ final class Projects {
         ObjectNode places = new ObjectMapper().createObjectNode();
         projects.forEach((lab, project) -> {
             places.putPOJO(lab.id(), project.place());
+            if (!project.place().folder().isEmpty()) {
+                // The kit's rule for line ends must not change the data of tests.
+                files.put("labs/.gitattributes", "* !text !eol\n".getBytes(StandardCharsets.UTF_8));
+            }
             project.files().forEach((path, content) -> files.put(project.place().folder() + path, content));
             lab.project().entries().forEach((path, content) -> {
                 if (PublicProject.isLibrary(path)) {
