@@ -80,8 +80,7 @@ public final class CheckSandbox implements AutoCloseable {
     }
 
     private CheckSession open(Hosts from, Budget budget) {
-        return new CheckSession(
-                () -> new TestProcess(from, timeLimit(lab), folder.path().resolve(JARS)), jars, budget);
+        return new CheckSession(() -> new TestProcess(from, timeLimit(lab), jars), jars, budget);
     }
 
     /** Starts a process, which will be needed soon. */
