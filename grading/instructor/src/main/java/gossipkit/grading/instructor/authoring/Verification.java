@@ -11,6 +11,7 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.submission.KnownMutant;
@@ -194,7 +195,8 @@ public final class Verification {
     private List<String> differentElsewhere(Subject subject) {
         doing.accept(subject.argument() + " in a second JVM");
         Map<String, byte[]> elsewhere = SecondJvm.files("grade", subject.argument(), "--seed", Long.toString(SEED));
-        return ReportFiles.of(explained(subject), subject.argument(), 1).entrySet().stream()
+        GradeReport here = new LearnersView(false, true).of(explained(subject));
+        return ReportFiles.of(here, subject.argument(), 1).entrySet().stream()
                 .filter(file -> !Arrays.equals(file.getValue().getBytes(UTF_8), elsewhere.get(file.getKey())))
                 .map(file -> subject.argument() + " " + file.getKey())
                 .toList();
