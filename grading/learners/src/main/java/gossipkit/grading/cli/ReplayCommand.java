@@ -163,7 +163,7 @@ final class ReplayCommand extends Subcommand {
         List<Told> runs = new ArrayList<>();
         for (Token token : tokens) {
             try (PrintedOutput printed = new PrintedOutput()) {
-                runs.add(told(loaded, replay.run(loaded, token), printed.text()));
+                runs.add(told(loaded, replay.withCalls(loaded, replay.run(loaded, token)), printed.text()));
             }
         }
         return runs;

@@ -1,6 +1,6 @@
 package gossipkit.grading.debug;
 
-import gossipkit.grading.core.engine.ImportedRun;
+import gossipkit.grading.core.engine.ImportedCalls;
 import gossipkit.grading.core.engine.KillSwitch;
 import gossipkit.grading.core.engine.PrintedOutput;
 import gossipkit.grading.core.engine.Replay;
@@ -15,6 +15,7 @@ import gossipkit.grading.core.submission.Origin;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.DebugStop;
+import gossipkit.grading.remote.testrunner.CheckAnswer;
 import java.util.Optional;
 
 /** Stops in one call of a run. A first replay finds that call, and a second one stops there. */
@@ -26,11 +27,12 @@ public final class DebuggedRun {
     private final Origin.Loader loader;
     private final CompiledSubject compiled;
     private final Replay replay;
+    private final KillSwitch killSwitch = new KillSwitch(KillSwitch.limit());
 
     DebuggedRun(Origin.Loader loader, CompiledSubject plain, CheckCatalogue checks) {
         this.loader = loader;
         compiled = StopPoints.in(plain);
-        replay = new Replay(checks, new KillSwitch(KillSwitch.limit()));
+        replay = new Replay(checks, killSwitch);
     }
 
     /**
@@ -47,15 +49,16 @@ public final class DebuggedRun {
 
     /** Returns the line at which a debugger has stopped, or would have. */
     Optional<StackTraceElement> stopIn(Token token, int number) throws Ungradable {
+        if (compiled.lab().isImported()) {
+            return stopInTest(token, number);
+        }
         CallLog log = new CallLog(call -> {});
         CheckResult result;
         PrintedOutput discarded = new PrintedOutput();
         try (discarded) {
             result = replay(token, log);
         }
-        if (compiled.lab().isImported() && ImportedRun.debugLastCall(result.check())) {
-            return stop(token, "the last call that the test makes", log);
-        }
+
         Optional<CallLog.Call> chosen = number == FAILING_CALL
                 ? log.failing(result.failure().flatMap(Failure::about))
                 : log.inDiagram(result.calls(), number);
@@ -72,8 +75,32 @@ public final class DebuggedRun {
                 new CallLog(call -> stopIf(call.number() == stop.number())));
     }
 
-    private Optional<StackTraceElement> stop(Token token, String call, CallLog log) throws Ungradable {
+    private Optional<StackTraceElement> stopInTest(Token token, int number) throws Ungradable {
+        try (LoadedSubject loaded = loader.load(compiled)) {
+            CheckResult result;
+            PrintedOutput discarded = new PrintedOutput();
+            try (discarded) {
+                result = replay.run(loaded, token);
+            }
+            ImportedCalls calls = new ImportedCalls(loaded, killSwitch);
+            CheckAnswer.Trace trace = calls.trace(result);
+            if (trace.calls() == 0) {
+                System.out.println(
+                        "  Nothing to debug: this run does not call your class, or ends differently each time.");
+                return Optional.empty();
+            }
+            announce(number == FAILING_CALL ? "the last call that the test makes" : "call " + number);
+            calls.debug(result, trace.before() + (number == FAILING_CALL ? trace.calls() : number));
+            return DebugStop.takeLine();
+        }
+    }
+
+    private static void announce(String call) {
         System.out.println("  The debugger will stop in " + call + ". Ctrl-C cancels.");
+    }
+
+    private Optional<StackTraceElement> stop(Token token, String call, CallLog log) throws Ungradable {
+        announce(call);
         replay(token, log);
         return DebugStop.takeLine();
     }

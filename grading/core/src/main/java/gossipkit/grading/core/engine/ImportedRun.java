@@ -18,7 +18,6 @@ import gossipkit.grading.remote.testrunner.CallLimits;
 import gossipkit.grading.remote.testrunner.CheckAnswer;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
-import gossipkit.grading.remote.testrunner.CheckRunner;
 import gossipkit.tests.RuleBroken;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -41,8 +40,7 @@ public final class ImportedRun {
             CheckInfo check, LoadedSubject loaded, long seed, int shrinkTries, KillSwitch killSwitch) {
         LinkedSubject subject = (LinkedSubject) loaded.instances();
         int factor = subject.classes().limitFactor();
-        LinkedSubject.Sandbox place = subject.sandbox().orElse(new LocalChecks(check.lab(), killSwitch));
-        ClassRun run = new ClassRun(check, subject, place, seed, CallLimits.times(factor));
+        ClassRun run = classRun(check, loaded, seed, killSwitch);
         CheckAnswer answer;
         try {
             subject.observations().requireAllowed();
@@ -67,7 +65,16 @@ public final class ImportedRun {
         }
         boolean explains = shrinkTries > 0 && ClassRun.isShared(check);
         return RowCredit.addTo(diagnosis(answer.ending()), check, answer.rows())
+                .map(found -> shrinkTries > 0 || found.isLoss() ? withStatement(found, check, answer.ending()) : found)
                 .map(found -> explains && passesAlone(run, answer, found) ? found.withNote(PASSES_ALONE) : found);
+    }
+
+    private static Diagnosis withStatement(Diagnosis found, CheckInfo check, Ending ending) {
+        if (found.failure().todo().isPresent()) {
+            return found;
+        }
+        Failure quoted = found.failure().withStatement(TestStatement.of(check, ending.testPlace()));
+        return new Diagnosis(found.outcome(), quoted, found.kind(), found.fault());
     }
 
     private static boolean passesAlone(ClassRun run, CheckAnswer together, Diagnosis found) {
@@ -80,10 +87,11 @@ public final class ImportedRun {
         }
     }
 
-    /** Makes a debugger stop in the last call when the last run is repeated. Returns whether that made a call. */
-    public static boolean debugLastCall(CheckInfo check) {
-        CheckRunner.debug(check.testName(), callsOfLastRun - 1);
-        return callsOfLastRun > 0;
+    static ClassRun classRun(CheckInfo check, LoadedSubject loaded, long seed, KillSwitch killSwitch) {
+        LinkedSubject subject = (LinkedSubject) loaded.instances();
+        LinkedSubject.Sandbox place = subject.sandbox().orElse(new LocalChecks(check.lab(), killSwitch));
+        return new ClassRun(
+                check, subject, place, seed, CallLimits.times(subject.classes().limitFactor()));
     }
 
     /** What an ending means for its check; empty if it has passed. */

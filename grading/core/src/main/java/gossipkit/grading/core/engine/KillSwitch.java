@@ -64,6 +64,10 @@ public final class KillSwitch {
         return debugged ? LIMIT_AT_BREAKPOINTS : LIMIT;
     }
 
+    Duration limitOfRun() {
+        return limit;
+    }
+
     /** A new subject starts with a clean record. */
     public void newSubject() {
         timeOuts = 0;

@@ -39,7 +39,9 @@ record LocalChecks(Lab lab, KillSwitch usual) implements LinkedSubject.Sandbox {
                     requests,
                     lab.project().libraryLoader(),
                     progress -> {
-                        stopwatch.lap();
+                        if (progress.slowCall().isEmpty()) {
+                            stopwatch.lap();
+                        }
                         listener.accept(progress);
                     });
             return true;
@@ -47,7 +49,7 @@ record LocalChecks(Lab lab, KillSwitch usual) implements LinkedSubject.Sandbox {
         try {
             killSwitch.watch(() -> stopwatch.timed(run), stopwatch);
         } catch (TimedOut hung) {
-            throw new HostGone(HostGone.Reason.TIMED_OUT, hung.getMessage());
+            throw HostGone.inTest(hung.waits(), killSwitch.limitOfRun());
         }
     }
 

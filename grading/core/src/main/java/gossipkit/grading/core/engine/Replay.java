@@ -80,6 +80,11 @@ public final class Replay {
         }
     }
 
+    /** The same result with its calls. Only an imported lab needs another run for them. */
+    public CheckResult withCalls(LoadedSubject subject, CheckResult shown) {
+        return subject.lab().isImported() ? new ImportedCalls(subject, killSwitch).addTo(shown) : shown;
+    }
+
     private CheckResult run(LoadedSubject subject, Token token, int statesFrom) {
         CheckInfo check =
                 catalogue.check(token.checkId()).orElseThrow(() -> new UsageError("no such check: " + token.checkId()));
@@ -88,6 +93,16 @@ public final class Replay {
             if (check.isPlain()) {
                 PlainRun run = new PlainRun(check, SuiteSettings.explaining().shrinkTriesMax(), recorder);
                 Optional<Diagnosis> diagnosis = run.on(subject, token.seed(), killSwitch);
+                if (check.lab().isImported()
+                        && diagnosis
+                                .filter(found -> found.isLoss() && found.fault().isEmpty())
+                                .isPresent()) {
+                    return CheckResult.of(
+                                    check,
+                                    diagnosis.get().outcome(),
+                                    diagnosis.get().failure())
+                            .withToken(token);
+                }
                 Run story = run.story().orElseGet(recorder::finish);
                 return result(check, new Ran(diagnosis, story, run.prints(), run.calls(), Optional.empty()))
                         .withToken(token);

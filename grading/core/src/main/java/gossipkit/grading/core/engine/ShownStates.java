@@ -5,11 +5,12 @@ import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.FailureGroup;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.submission.LoadedSubject;
 import java.util.List;
 import java.util.Optional;
 
-/** Adds the members' states to the runs that a report's page draws. A grade without a failure costs nothing here. */
+/** Adds the members' states, or the calls of an imported test, to the runs that a report's page draws. A grade without a failure costs nothing here. */
 final class ShownStates {
 
     /** A longer run is repeated only for the first failure and for a guarantee. */
@@ -25,13 +26,23 @@ final class ShownStates {
 
     /** @param results those that the report was made from */
     GradeReport addTo(GradeReport report, LoadedSubject subject, List<CheckResult> results) {
-        if (results.stream().allMatch(result -> result.calls().isEmpty())) {
+        boolean imported = report.lab().isImported();
+        if (results.stream()
+                .allMatch(result ->
+                        imported ? result.run().isEmpty() : result.calls().isEmpty())) {
             return report;
         }
         // The points are decided, so these runs share a budget of their own.
         subject.budget().renew();
         killSwitch.newSubject();
         Optional<CheckReport> first = report.diagnosis().firstFailure().map(FailureGroup::first);
+        if (imported) {
+            // Each endless call takes all its steps again.
+            return report.withEachCheck(check ->
+                    check.isViolated() || check.outcome() == Outcome.TIMED_OUT && first.equals(Optional.of(check))
+                            ? withCalls(check, subject, results)
+                            : check);
+        }
         return report.withEachCheck(check -> results.stream()
                 .filter(result -> check.isViolated()
                         && !result.calls().isEmpty()
@@ -42,5 +53,13 @@ final class ShownStates {
                 .findFirst()
                 .map(result -> CheckReport.of(replay.withStates(subject, result)))
                 .orElse(check));
+    }
+
+    private CheckReport withCalls(CheckReport check, LoadedSubject subject, List<CheckResult> results) {
+        return results.stream()
+                .filter(result -> result.check().id().equals(check.id()))
+                .findFirst()
+                .map(result -> CheckReport.of(replay.withCalls(subject, result)).withWorth(check.worth()))
+                .orElse(check);
     }
 }

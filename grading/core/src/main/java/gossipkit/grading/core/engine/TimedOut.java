@@ -10,19 +10,28 @@ public final class TimedOut extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    private TimedOut(String message) {
+    private final boolean waits;
+
+    private TimedOut(boolean waits, String message) {
         super(message);
+        this.waits = waits;
+    }
+
+    boolean waits() {
+        return waits;
     }
 
     /** @param place the line of the subject that was running, if one was */
     static TimedOut computing(Duration limit, Optional<Place> place) {
-        return new TimedOut("one run took more than " + seconds(limit) + " of CPU time and was stopped" + at(place)
-                + ": your class is too slow, or a call never ends");
+        return new TimedOut(
+                false,
+                "one run took more than " + seconds(limit) + " of CPU time and was stopped" + at(place)
+                        + ": your class is too slow, or a call never ends");
     }
 
     /** @param place the line of the subject that waits, if it is known */
     static TimedOut waiting(Optional<Place> place) {
-        return new TimedOut("a call " + EndlessCall.waits(at(place)));
+        return new TimedOut(true, "a call " + EndlessCall.waits(at(place)));
     }
 
     private static String at(Optional<Place> place) {

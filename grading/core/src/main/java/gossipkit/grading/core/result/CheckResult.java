@@ -66,6 +66,11 @@ public record CheckResult(
                 check, outcome, failure.map(found -> found.after(count)), token, run, prints, calls, sample);
     }
 
+    /** This, with another account of the same run. */
+    public CheckResult withRun(Run told) {
+        return new CheckResult(check, outcome, failure, token, Optional.of(told), prints, calls, sample);
+    }
+
     /** This, with another record of the same calls. */
     public CheckResult withCalls(List<RecordedCall> recorded) {
         return new CheckResult(check, outcome, failure, token, run, prints, recorded, sample);

@@ -26,6 +26,7 @@ import java.util.function.UnaryOperator;
  * @param exception the simple name of the exception that the submission threw, if it did
  * @param rows how many rows of the check earn points all the same
  * @param compileError why the test does not compile with the submission, without its place
+ * @param statement the source of the statement at which a visible test of an imported lab has failed
  */
 public record Failure(
         Optional<String> rule,
@@ -41,7 +42,8 @@ public record Failure(
         List<String> awkward,
         Optional<String> exception,
         int rows,
-        Optional<String> compileError) {
+        Optional<String> compileError,
+        Optional<String> statement) {
 
     /** A line of the subject. */
     public record Place(String file, int line) {
@@ -67,6 +69,7 @@ public record Failure(
         // Grades that earlier releases kept have no such part.
         exception = exception == null ? Optional.empty() : exception.map(Harmless::block);
         compileError = compileError == null ? Optional.empty() : compileError.map(Harmless::block);
+        statement = statement == null ? Optional.empty() : statement.map(Harmless::block);
         awkward = awkward == null
                 ? List.of()
                 : awkward.stream().map(Legible::line).map(Harmless::block).toList();
@@ -104,6 +107,7 @@ public record Failure(
                 List.of(),
                 Optional.empty(),
                 0,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -157,6 +161,11 @@ public record Failure(
         return with(copy -> copy.compileError = Optional.of(error));
     }
 
+    /** This, with the statement of the test. */
+    public Failure withStatement(Optional<String> source) {
+        return with(copy -> copy.statement = source);
+    }
+
     private Failure with(Consumer<Copy> change) {
         Copy copy = new Copy();
         change.accept(copy);
@@ -174,7 +183,8 @@ public record Failure(
                 copy.awkward,
                 copy.exception,
                 copy.rows,
-                copy.compileError);
+                copy.compileError,
+                copy.statement);
     }
 
     /** The parts of a failure that are added after it was found. */
@@ -187,5 +197,6 @@ public record Failure(
         private Optional<StateTable> state = state();
         private int rows = rows();
         private Optional<String> compileError = compileError();
+        private Optional<String> statement = statement();
     }
 }

@@ -59,13 +59,19 @@ public record Message(
     /**
      * One part.
      *
-     * @param label {@code guarantee}, {@code mistake}, {@code rule S1}, {@code expected}, {@code found} or {@code note}
+     * @param label {@code guarantee}, {@code mistake}, {@code rule S1}, {@code expected}, {@code found}, {@code note} or {@code test}
      * @param text what it says, in one line or several
      */
     public record Part(String label, String text) {}
 
     /** The parts that there are; what was found is always one. */
     public List<Part> parts() {
+        List<Part> parts = findings();
+        failure.statement().ifPresent(source -> parts.add(new Part("test", source)));
+        return parts;
+    }
+
+    private List<Part> findings() {
         List<Part> parts = new ArrayList<>();
         guarantee.ifPresent(sentence -> parts.add(new Part("guarantee", sentence)));
         mistake.ifPresent(name -> parts.add(new Part(
@@ -97,9 +103,9 @@ public record Message(
         return failure.todo().map(todo -> "not written yet: " + todo.text()).orElse(failure.found());
     }
 
-    /** The parts with their labels, a line each; or what was found alone, without a label. */
+    /** The parts but the test's statement, a line each with its label; or what was found alone, without a label. */
     public String text() {
-        List<Part> parts = parts();
+        List<Part> parts = findings();
         return parts.size() == 1
                 ? found()
                 : parts.stream().map(part -> part.label() + ": " + part.text()).collect(Collectors.joining("\n"));

@@ -59,7 +59,9 @@ final class CheckSession implements LinkedSubject.Sandbox {
             process.loadChecks(subject.tests(hidden));
             process.use(subject.classes());
             process.check(requests, progress -> {
-                if (progress.answer().isEmpty() && spent.getAsLong() > Limits.COMPUTING_OF_GRADE.toNanos()) {
+                if (progress.answer().isEmpty()
+                        && progress.slowCall().isEmpty()
+                        && spent.getAsLong() > Limits.COMPUTING_OF_GRADE.toNanos()) {
                     process.close();
                     throw new EndlessCall(budget.whyNoComputingIsLeft());
                 }

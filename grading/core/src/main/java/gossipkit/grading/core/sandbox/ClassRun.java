@@ -7,6 +7,7 @@ import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.testrunner.CallLimits;
 import gossipkit.grading.remote.testrunner.CheckAnswer;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
+import gossipkit.grading.remote.testrunner.CheckProgress.SlowCall;
 import gossipkit.grading.remote.testrunner.CheckRequest;
 import gossipkit.tests.Subject;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
 /**
@@ -28,6 +30,7 @@ public final class ClassRun {
     private final CallLimits limits;
     private final Map<CheckRequest, CheckAnswer> known;
     private CheckRequest running;
+    private boolean traced;
 
     /** Prepares the run. The limits apply to each test of the class. */
     public ClassRun(CheckInfo check, LinkedSubject subject, LinkedSubject.Sandbox place, long seed, CallLimits limits) {
@@ -55,6 +58,13 @@ public final class ClassRun {
             runClass();
         }
         return cached().orElseGet(() -> alone(shrinkTries));
+    }
+
+    /** Runs the check again, and records its calls. These answers are cached apart from those that count. */
+    public CheckAnswer traced(int shrinkTries) {
+        ClassRun again = new ClassRun(check, subject, place, seed, limits);
+        again.traced = true;
+        return isCutOff(cached().orElse(null)) ? again.alone(shrinkTries) : again.answer(shrinkTries);
     }
 
     /** The answer if no other test runs before it. */
@@ -89,7 +99,7 @@ public final class ClassRun {
     private boolean takesPart(CheckInfo other) {
         return (check.hidden() || !other.hidden())
                 && subject.notCompiled(other).isEmpty()
-                && !isCutOff(known.get(request(other, other.hidden(), 0)));
+                && !isCutOff(known.get(request(other, other.hidden(), 0).untraced()));
     }
 
     private static boolean isCutOff(CheckAnswer answer) {
@@ -99,9 +109,13 @@ public final class ClassRun {
     private Map<CheckRequest, CheckAnswer> execute(List<CheckRequest> requests) {
         Map<CheckRequest, CheckAnswer> answers = new LinkedHashMap<>();
         running = requests.get(0);
+        AtomicReference<Optional<SlowCall>> slow = new AtomicReference<>(Optional.empty());
         try {
             place.run(subject, check.hidden(), requests, progress -> {
-                running = requests.get(progress.index());
+                slow.set(progress.slowCall());
+                if (progress.slowCall().isEmpty()) {
+                    running = requests.get(progress.index());
+                }
                 progress.answer().ifPresent(answer -> answers.put(running, answer));
             });
         } catch (HostGone gone) {
@@ -110,12 +124,24 @@ public final class ClassRun {
             }
             answers.put(
                     running,
-                    CheckAnswer.of(
-                            gone.reason() == HostGone.Reason.TIMED_OUT ? Kind.HUNG : Kind.DIED, gone.getMessage()));
+                    gone.reason() == HostGone.Reason.TIMED_OUT
+                            ? hung(gone, slow.get())
+                            : CheckAnswer.of(Kind.DIED, gone.getMessage()));
         } catch (EndlessCall noTimeLeft) {
             requests.forEach(one -> answers.putIfAbsent(one, CheckAnswer.of(Kind.ENDLESS, noTimeLeft.getMessage())));
         }
         return answers;
+    }
+
+    private static CheckAnswer hung(HostGone gone, Optional<SlowCall> slow) {
+        String where = slow.map(SlowCall::call)
+                .filter(call -> !call.isEmpty())
+                .map(". It spent the most time in "::concat)
+                .orElse("");
+        return CheckAnswer.of(CheckAnswer.Ending.of(
+                Kind.HUNG,
+                gone.getMessage() + where,
+                slow.map(SlowCall::testPlace).orElse("")));
     }
 
     /** It holds a hash of the grade's seed, from which no other check's seed follows. */
@@ -126,6 +152,7 @@ public final class ClassRun {
                 Subject.seedFor(one.id()),
                 shrinkTries,
                 limits,
-                place.resources(hidden).toString());
+                place.resources(hidden).toString(),
+                traced);
     }
 }

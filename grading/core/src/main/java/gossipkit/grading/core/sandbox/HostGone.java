@@ -1,5 +1,8 @@
 package gossipkit.grading.core.sandbox;
 
+import gossipkit.grading.remote.host.EndlessCall;
+import java.time.Duration;
+
 /**
  * The submission's process has ended or was killed, so a call on one of its members cannot return. An error and not an
  * exception: no check may take it for something that a call threw.
@@ -32,5 +35,11 @@ public final class HostGone extends Error {
     /** Why it is gone. */
     public Reason reason() {
         return reason;
+    }
+
+    /** A test of an imported lab was stopped, because it waited or has used up that CPU time. */
+    public static HostGone inTest(boolean waits, Duration limit) {
+        String slow = "took more than " + limit.toSeconds() + " s of CPU time: " + EndlessCall.SLOW_OR_ENDLESS;
+        return new HostGone(Reason.TIMED_OUT, "the test " + (waits ? "waits for ever" : slow));
     }
 }

@@ -8,7 +8,6 @@ import gossipkit.grading.core.submission.CompiledTests;
 import gossipkit.grading.remote.host.Codec;
 import gossipkit.grading.remote.host.Decoder;
 import gossipkit.grading.remote.host.Encoder;
-import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.Lists;
 import gossipkit.grading.remote.host.Protocol;
 import gossipkit.grading.remote.host.StandIns;
@@ -204,7 +203,8 @@ public final class TestProcess implements AutoCloseable {
         prepare(TestProtocol.CHECK);
         Lists.write(request, checks, Codec.of(CheckRequest.class)::write);
         try {
-            Decoder answer = child.exchange(request);
+            child.send(request);
+            Decoder answer = child.receive();
             request.clear();
             while (answer.hasMore()) {
                 CheckProgress progress =
@@ -213,15 +213,18 @@ public final class TestProcess implements AutoCloseable {
                     throw new IOException("no such check");
                 }
                 listener.accept(progress);
-                answer = child.exchange(request);
+                if (progress.slowCall().isEmpty()) {
+                    child.answered();
+                    child.send(request);
+                }
+                answer = child.receive();
             }
+            child.answered();
         } catch (IOException gone) {
-            String stopped = child.wasIdle()
-                    ? "waits for ever"
-                    : "took more than " + limit.toSeconds() + " s of CPU time: " + EndlessCall.SLOW_OR_ENDLESS;
+            HostGone stopped = HostGone.inTest(child.wasIdle(), limit);
             TestResult end = end();
             throw end.outcome() == Outcome.TIMED_OUT
-                    ? new HostGone(HostGone.Reason.TIMED_OUT, "the test " + stopped)
+                    ? stopped
                     : new HostGone(HostGone.Reason.CRASHED, "the test " + end.message());
         }
     }

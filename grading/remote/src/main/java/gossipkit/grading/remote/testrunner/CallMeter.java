@@ -1,7 +1,6 @@
 package gossipkit.grading.remote.testrunner;
 
 import gossipkit.grading.remote.host.AsItIs;
-import gossipkit.grading.remote.host.DebugStop;
 import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.ForbiddenCall;
 import gossipkit.grading.remote.host.Steps;
@@ -24,7 +23,7 @@ public final class CallMeter {
 
     private final CallLimits limits;
     private final EndlessCall over = new EndlessCall("the test is over");
-    private long debuggedCall = -1;
+    private final CallTrace trace = new CallTrace();
     private long steps;
     private long stepsOfCallMax;
     private long calls;
@@ -55,18 +54,17 @@ public final class CallMeter {
     /** Tests call this before each call of their own, with their file and line. */
     public static void beforeCall(String line) {
         CallMeter meter = current;
+        meter.trace.testContinues();
         meter.countCall();
         if (meter.stop != null) {
             throw AsItIs.thrown(meter.stop);
         }
         meter.testLine = line;
-        if (meter.calls == meter.debuggedCall) {
-            DebugStop.inNextMethod();
-        }
     }
 
     /** The submission calls this before it throws. A starter's TODO must not pass for an exception that a test expects. */
     public static void beforeThrow(Throwable thrown) {
+        CallTrace.threw(thrown, null);
         if (thrown != null
                 && thrown.getClass() == UnsupportedOperationException.class
                 && TODO.matcher(String.valueOf(thrown.getMessage())).find()) {
@@ -74,9 +72,13 @@ public final class CallMeter {
         }
     }
 
-    /** Makes a debugger stop in the call with that number, counted from 0. */
-    void debug(long call) {
-        debuggedCall = call;
+    /** It stays empty unless the submission's classes are traced. */
+    CallTrace trace() {
+        return trace;
+    }
+
+    static CallTrace currentTrace() {
+        return current.trace;
     }
 
     static void stop(Throwable reason) {

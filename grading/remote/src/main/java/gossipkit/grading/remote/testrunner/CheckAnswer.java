@@ -1,5 +1,6 @@
 package gossipkit.grading.remote.testrunner;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -8,12 +9,16 @@ import java.util.Optional;
  * @param printed what the test and the submission have printed
  * @param probes the coverage of the run, as the bytes of a bit set
  */
-public record CheckAnswer(Ending ending, Rows rows, Usage usage, byte[] printed, byte[] probes) {
+public record CheckAnswer(Ending ending, Rows rows, Usage usage, byte[] printed, byte[] probes, Trace trace) {
 
     /** The answer for a check that has not run. */
     public static CheckAnswer of(Kind kind, String message) {
-        return new CheckAnswer(
-                Ending.of(kind, message, ""), new Rows(0, 0), new Usage(0, 0, 0, 0), new byte[0], new byte[0]);
+        return of(Ending.of(kind, message, ""));
+    }
+
+    /** The answer for a check of which only the ending is known. */
+    public static CheckAnswer of(Ending ending) {
+        return new CheckAnswer(ending, new Rows(0, 0), new Usage(0, 0, 0, 0), new byte[0], new byte[0], Trace.NONE);
     }
 
     /** The ways in which a run can end. */
@@ -56,6 +61,18 @@ public record CheckAnswer(Ending ending, Rows rows, Usage usage, byte[] printed,
         public static Ending of(Kind kind, String message, String testPlace) {
             return new Ending(kind, message, testPlace, "", 0, Optional.empty(), Optional.empty());
         }
+    }
+
+    /**
+     * The calls of one case of a traced test.
+     *
+     * @param before how many calls its earlier cases have made
+     * @param lines the last calls, with arguments and results; none if other threads have called, whose order is chance
+     */
+    public record Trace(int before, int calls, List<String> lines) {
+        public static final Trace NONE = new Trace(0, 0, List.of());
+        public static final int LINES_MAX = 500;
+        static final int LINE_CHARS_MAX = 800;
     }
 
     /** How many cases of the test have ended, and how many of them have passed. A test without rows is one case. */

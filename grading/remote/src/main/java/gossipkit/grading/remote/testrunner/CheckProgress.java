@@ -7,5 +7,13 @@ import java.util.Optional;
  *
  * @param index its place in the list of requests
  * @param answer empty when a turn begins
+ * @param slowCall present if the turn goes on, and has spent the most time there
  */
-public record CheckProgress(int index, Optional<CheckAnswer> answer) {}
+public record CheckProgress(int index, Optional<CheckAnswer> answer, Optional<SlowCall> slowCall) {
+    CheckProgress(int index, Optional<CheckAnswer> answer) {
+        this(index, answer, Optional.empty());
+    }
+
+    /** A call with the line that it runs, and the test's line. Each is empty if the stack has no such frame. */
+    public record SlowCall(String call, String testPlace) {}
+}

@@ -5,5 +5,12 @@ package gossipkit.grading.remote.testrunner;
  *
  * @param shrinkTries how many tries a failing property gets to find a smaller sample
  * @param resources the folder with the tests' resources. The check's files are a copy of its parent
+ * @param traced whether to record the calls of the submission
  */
-public record CheckRequest(TestName test, long seed, int shrinkTries, CallLimits limits, String resources) {}
+public record CheckRequest(
+        TestName test, long seed, int shrinkTries, CallLimits limits, String resources, boolean traced) {
+    /** The request whose answer counts. */
+    public CheckRequest untraced() {
+        return new CheckRequest(test, seed, shrinkTries, limits, resources, false);
+    }
+}

@@ -29,11 +29,12 @@ import net.jqwik.api.lifecycle.TryLifecycleContext;
 /** Runs tests of one class of an imported lab on a submission, with new classes for both. It does the same in every process. */
 public final class CheckRunner {
 
-    private static final Map<TestName, Long> DEBUGGED = new ConcurrentHashMap<>();
+    private static final Map<TestName, Integer> DEBUGGED = new ConcurrentHashMap<>();
     private static volatile CheckRunner current;
 
     private final TestLoader loader;
     private final CheckTurns turns;
+    private final SlowCallWatch watch;
     private int triesSinceFailure;
 
     private CheckRunner(TestLoader loader, List<CheckRequest> requests, Consumer<CheckProgress> progress) {
@@ -41,9 +42,11 @@ public final class CheckRunner {
         List<RunningCheck> checks = requests.stream()
                 .map(request -> new RunningCheck(request, new Endings(loader)))
                 .toList();
-        checks.forEach(check ->
-                Optional.ofNullable(DEBUGGED.remove(check.request().test())).ifPresent(check.meter()::debug));
-        this.turns = new CheckTurns(checks, Printed.install(), progress);
+        checks.forEach(
+                check -> Optional.ofNullable(DEBUGGED.remove(check.request().test()))
+                        .ifPresent(check.meter().trace()::debug));
+        this.watch = new SlowCallWatch(new Endings(loader), progress);
+        this.turns = new CheckTurns(checks, Printed.install(), watch);
     }
 
     /** Runs the tests in JUnit's order on this thread, and then restores the standard streams and the locale. */
@@ -60,12 +63,14 @@ public final class CheckRunner {
                 Optional.of(request.resources())
                         .filter(folder -> !folder.isEmpty())
                         .map(Path::of),
-                libraries);
+                libraries,
+                request.traced());
         Runnable restore = saveJvmState();
         CheckRunner runner = new CheckRunner(loader, requests, progress);
         try {
             runner.run(request);
         } finally {
+            runner.watch.close();
             if (current == runner) {
                 restore.run();
                 current = null;
@@ -73,8 +78,8 @@ public final class CheckRunner {
         }
     }
 
-    /** Makes a debugger stop in the next run of that test, in the call with that number, counted from 0. */
-    public static void debug(TestName test, long call) {
+    /** Makes a debugger stop in the next run of that test, which must be traced. Calls count from 1. */
+    public static void debug(TestName test, int call) {
         DEBUGGED.put(test, call);
     }
 
@@ -95,6 +100,8 @@ public final class CheckRunner {
     }
 
     private void run(CheckRequest request) {
+        // An abandoned run may never end.
+        Optional.ofNullable(current).ifPresent(abandoned -> abandoned.watch.close());
         current = this;
         System.setIn(InputStream.nullInputStream());
         Locale.setDefault(Locale.ENGLISH);
@@ -148,6 +155,9 @@ public final class CheckRunner {
             }
             CallMeter.nextCase();
             TryExecutionResult result = executor.execute(sample);
+            if (runner.request().traced()) {
+                runner.turns.current().tried(result.isFalsified(), result.throwable());
+            }
             if (result.isFalsified() || runner.triesSinceFailure > 0) {
                 runner.triesSinceFailure++;
             }

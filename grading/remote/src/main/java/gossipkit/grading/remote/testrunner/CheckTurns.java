@@ -80,6 +80,12 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
     }
 
     @Override
+    public void dynamicTestRegistered(TestIdentifier row) {
+        // The calls so far have made the arguments of all rows.
+        current.meter().trace().endCase(false);
+    }
+
+    @Override
     public void executionStarted(TestIdentifier test) {
         unfinished.add(test.getUniqueIdObject());
         turnTo(pending.getOrDefault(test.getUniqueIdObject(), current));

@@ -5,6 +5,7 @@ import gossipkit.grading.remote.host.ForbiddenCall;
 import gossipkit.grading.remote.host.ThrownCopy;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
+import gossipkit.grading.remote.testrunner.CheckProgress.SlowCall;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -26,7 +27,7 @@ record Endings(TestLoader loader) {
      */
     Ending of(Throwable thrown, String lastLine, String testCase, List<Object> sample) {
         try {
-            String line = frames(thrown, loader::defines)
+            String line = frames(thrown.getStackTrace(), loader::defines)
                     .findFirst()
                     .map(Endings::place)
                     .orElse(lastLine);
@@ -62,7 +63,7 @@ record Endings(TestLoader loader) {
                 .toList();
         for (Throwable cause : causes) {
             List<StackTraceElement> own =
-                    frames(cause, loader::isWrittenByLearner).toList();
+                    frames(cause.getStackTrace(), loader::isWrittenByLearner).toList();
             if (!own.isEmpty()) {
                 boolean isAssertion = cause != thrown && thrown instanceof AssertionError;
                 String threw =
@@ -88,9 +89,16 @@ record Endings(TestLoader loader) {
                 namesRule ? Optional.of(ThrownCopy.write(thrown, thrown.getClass())) : Optional.empty());
     }
 
-    private static Stream<StackTraceElement> frames(Throwable thrown, Predicate<String> isWanted) {
-        return Stream.of(thrown.getStackTrace())
-                .filter(frame -> isWanted.test(frame.getClassName()) && frame.getLineNumber() > 0);
+    /** The call of the submission that is running on that stack. */
+    SlowCall callIn(StackTraceElement[] stack) {
+        List<StackTraceElement> own = frames(stack, loader::isWrittenByLearner).toList();
+        return new SlowCall(
+                own.isEmpty() ? "" : callName(own.get(own.size() - 1)) + " at " + place(own.get(0)),
+                frames(stack, loader::defines).findFirst().map(Endings::place).orElse(""));
+    }
+
+    private static Stream<StackTraceElement> frames(StackTraceElement[] stack, Predicate<String> isWanted) {
+        return Stream.of(stack).filter(frame -> isWanted.test(frame.getClassName()) && frame.getLineNumber() > 0);
     }
 
     private static String callName(StackTraceElement frame) {

@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestIdentifier;
 
@@ -23,6 +24,7 @@ final class RunningCheck {
     private int passedRows;
     private boolean skipped;
     private Throwable failure;
+    private String falsifiedKind;
     private String testCase = "";
     private String testLine = "";
     private List<Object> sample = List.of();
@@ -56,6 +58,9 @@ final class RunningCheck {
     void finished(TestIdentifier test, TestExecutionResult result) {
         boolean isOneOfMany =
                 test.getUniqueIdObject().getLastSegment().getValue().matches("(?s)#.*|\\w+\\[.*");
+        meter.trace()
+                .endCase(result.getStatus() == TestExecutionResult.Status.FAILED
+                        || meter.stopped().isPresent());
         endedRows += test.isTest() ? 1 : 0;
         switch (result.getStatus()) {
             case SUCCESSFUL -> passedRows += test.isTest() && meter.stopped().isEmpty() ? 1 : 0;
@@ -67,9 +72,27 @@ final class RunningCheck {
 
     void fail(Throwable thrown, String inCase) {
         if (failure == null) {
+            meter.trace().endCase(true);
             failure = thrown;
             testCase = inCase;
             testLine = meter.testLine();
+        }
+    }
+
+    /** A try of a property has ended. While it shrinks, jqwik ignores a failure of another type or place. */
+    void tried(boolean falsified, Optional<Throwable> thrown) {
+        if (!falsified || meter.stopped().isPresent()) {
+            meter.trace().endCase(meter.stopped().isPresent());
+            return;
+        }
+        String kind = thrown.map(one ->
+                        one.getClass() + " " + Stream.of(one.getStackTrace()).findFirst())
+                .orElse("");
+        if (falsifiedKind == null || falsifiedKind.equals(kind)) {
+            falsifiedKind = kind;
+            meter.trace().endSmallerCase();
+        } else {
+            meter.trace().endCase(false);
         }
     }
 
@@ -98,6 +121,7 @@ final class RunningCheck {
                 new CheckAnswer.Rows(endedRows, passedRows),
                 meter.usage(),
                 printed.toByteArray(),
-                probes.toByteArray());
+                probes.toByteArray(),
+                meter.trace().kept());
     }
 }

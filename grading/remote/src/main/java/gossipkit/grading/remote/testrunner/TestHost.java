@@ -83,7 +83,9 @@ public final class TestHost {
             try {
                 Codec.of(CheckProgress.class).write(answer, progress);
                 frames.send(answer);
-                frames.receive();
+                if (progress.slowCall().isEmpty()) {
+                    frames.receive();
+                }
             } catch (IOException graderGone) {
                 Runtime.getRuntime().halt(0);
             } finally {

@@ -27,17 +27,24 @@ public final class TestLoader extends ClassLoader implements SubmissionScope {
 
     private final LinkedClasses subject;
     private final Optional<Path> resources;
+    private final boolean traced;
 
     /** Makes a loader for those class files of tests, by binary name. Their resources are the files of a folder. */
     public TestLoader(Map<String, byte[]> tests, LinkedClasses subject, Optional<Path> resources) {
-        this(tests, subject, resources, TestLoader.class.getClassLoader());
+        this(tests, subject, resources, TestLoader.class.getClassLoader(), false);
     }
 
-    TestLoader(Map<String, byte[]> tests, LinkedClasses subject, Optional<Path> resources, ClassLoader libraries) {
+    TestLoader(
+            Map<String, byte[]> tests,
+            LinkedClasses subject,
+            Optional<Path> resources,
+            ClassLoader libraries,
+            boolean traced) {
         super(libraries);
         this.tests = tests;
         this.subject = subject;
         this.resources = resources;
+        this.traced = traced;
         // As under Maven, and in editors.
         setDefaultAssertionStatus(true);
         subject.classes().keySet().forEach(name -> setClassAssertionStatus(name, subject.assertions()));
@@ -95,7 +102,11 @@ public final class TestLoader extends ClassLoader implements SubmissionScope {
         }
         synchronized (getClassLoadingLock(name)) {
             Class<?> known = findLoadedClass(name);
-            return known != null ? known : defineClass(name, bytes, 0, bytes.length);
+            if (known != null) {
+                return known;
+            }
+            byte[] code = traced && isWrittenByLearner(name) ? TracedClass.of(bytes) : bytes;
+            return defineClass(name, code, 0, code.length);
         }
     }
 }

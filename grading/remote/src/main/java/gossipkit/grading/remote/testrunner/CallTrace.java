@@ -1,0 +1,170 @@
+package gossipkit.grading.remote.testrunner;
+
+import gossipkit.grading.remote.host.DebugStop;
+import gossipkit.grading.remote.host.EndlessCall;
+import gossipkit.grading.remote.host.SubmissionScope;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Trace;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/** Records the calls that enter a submission during one test, and keeps those of the case that fails. */
+public final class CallTrace {
+    /** After so many calls, values are shown without their contents. That bounds the cost of a long test. */
+    private static final int DETAILED_CALLS_MAX = 20_000;
+
+    private final Thread testThread = Thread.currentThread();
+    private final Map<Thread, Call> running = new ConcurrentHashMap<>();
+    private final Deque<String> lines = new ArrayDeque<>();
+    private ValueText values = new ValueText();
+    private int calls;
+    private int callsBeforeCase;
+    private int debuggedCall;
+    private boolean concurrent;
+    private boolean failed;
+    private Trace kept = Trace.NONE;
+
+    /** The outermost call of a thread. Its text is null if it is not shown. */
+    private static final class Call {
+        private boolean isConstructor;
+        private String text;
+        private Object[] arguments;
+        private List<String> before;
+        private Throwable thrown;
+    }
+
+    CallTrace() {}
+
+    /**
+     * A method begins. Returns what it must pass on when it ends, which is null in a nested call.
+     *
+     * @param target the object, or the class for a constructor or a static method
+     */
+    public static Object enter(Object target, String method, Object[] arguments, boolean callable) {
+        CallTrace trace = CallMeter.currentTrace();
+        trace.values.refuseCallback();
+        if (trace.running.containsKey(Thread.currentThread())) {
+            return null;
+        }
+        Call call = new Call();
+        call.isConstructor = method.equals("<init>");
+        if (callable && !isIncidental(method)) {
+            trace.begin(call, target, method, arguments);
+        }
+        trace.running.put(Thread.currentThread(), call);
+        return call;
+    }
+
+    /** A method returns. One without a result passes {@code Void.class}. */
+    public static void returned(Object result, Object call) {
+        if (call instanceof Call outermost) {
+            CallMeter.currentTrace().end(outermost, result, "");
+        }
+    }
+
+    /** A method throws. If the call is null, the submission may still catch the exception. */
+    public static void threw(Throwable thrown, Object call) {
+        CallTrace trace = CallMeter.currentTrace();
+        Call outermost = trace.running.get(Thread.currentThread());
+        if (outermost != null) {
+            outermost.thrown = thrown;
+            if (call == outermost) {
+                trace.endByException(outermost);
+            }
+        }
+    }
+
+    /** Libraries call these for their tables and messages, and how often depends on the JDK. */
+    private static boolean isIncidental(String method) {
+        if (!List.of("equals", "hashCode", "toString").contains(method)) {
+            return false;
+        }
+        Class<?> caller = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames -> frames.filter(frame -> !frame.getClassName().startsWith("gossipkit.grading."))
+                        .skip(1)
+                        .findFirst()
+                        .orElseThrow()
+                        .getDeclaringClass());
+        return method.equals("equals")
+                ? caller.getModule().isNamed()
+                : !(caller.getClassLoader() instanceof TestLoader);
+    }
+
+    private synchronized void begin(Call call, Object target, String method, Object[] arguments) {
+        concurrent |= Thread.currentThread() != testThread;
+        String name = call.isConstructor ? "new " + values.name(target) : values.name(target) + "." + method;
+        call.arguments = arguments;
+        call.before = Stream.of(arguments).map(this::text).toList();
+        call.text = name + "(" + String.join(", ", call.before) + ")";
+        if (++calls == debuggedCall) {
+            DebugStop.inNextMethod();
+        }
+    }
+
+    private void endByException(Call call) {
+        String type = call.thrown == null ? "an exception" : values.name(call.thrown.getClass());
+        end(call, Void.class, call.thrown instanceof EndlessCall ? " was stopped" : " threw " + type);
+    }
+
+    private synchronized void end(Call call, Object result, String problem) {
+        if (!running.remove(Thread.currentThread(), call) || call.text == null) {
+            return;
+        }
+        StringBuilder line = new StringBuilder(call.text + problem);
+        if (result != Void.class) {
+            line.append(" -> ").append(call.isConstructor ? values.name(result) : text(result));
+        }
+        for (int i = 0; i < call.arguments.length && problem.isEmpty() && calls < DETAILED_CALLS_MAX; i++) {
+            String after = text(call.arguments[i]);
+            if (!after.equals(call.before.get(i))) {
+                line.append("; argument " + (i + 1) + " is now " + after);
+            }
+        }
+        if (lines.size() == Trace.LINES_MAX) {
+            lines.removeFirst();
+        }
+        lines.add(ValueText.cut(line.toString(), Trace.LINE_CHARS_MAX));
+    }
+
+    private String text(Object value) {
+        return values.of(value, calls < DETAILED_CALLS_MAX);
+    }
+
+    /** A constructor cannot report that it throws. That shows when the test goes on. */
+    void testContinues() {
+        Call call = running.get(Thread.currentThread());
+        if (call != null && call.isConstructor && !SubmissionScope.isRunning()) {
+            endByException(call);
+        }
+    }
+
+    /** Ends a test, a row or a try. The first one that fails is kept, or else the last one with a call. */
+    synchronized void endCase(boolean fails) {
+        testContinues();
+        if (!failed && (fails || !lines.isEmpty())) {
+            kept = new Trace(callsBeforeCase, calls - callsBeforeCase, concurrent ? List.of() : List.copyOf(lines));
+            failed = fails;
+        }
+        lines.clear();
+        values = new ValueText();
+        callsBeforeCase = calls;
+    }
+
+    /** Ends a try that fails with a smaller sample than those before it. */
+    synchronized void endSmallerCase() {
+        failed = false;
+        endCase(true);
+    }
+
+    /** Makes a debugger stop in a call, counted from 1 over all cases. */
+    void debug(int call) {
+        debuggedCall = call;
+    }
+
+    Trace kept() {
+        return kept;
+    }
+}
