@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.diagram.RecordedCall;
 import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.KillSwitch;
+import gossipkit.grading.core.engine.Replay;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.project.ProjectBuild;
 import gossipkit.grading.core.project.ProjectFolder;
 import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.sandbox.CheckSandbox;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.LinkedSubject;
@@ -113,12 +118,15 @@ class ShownCallsTest {
         sandbox.close();
     }
 
-    private static List<CheckReport> grade(String net, boolean boxed) throws Ungradable {
+    private static LoadedSubject load(String net, boolean boxed) throws Ungradable {
         SubjectSources sources = new SubjectSources(
                 "ada", checks.lab(), new TreeMap<>(Map.of("Shelf.java", SHELF.replace("return grams;", net))));
         Optional<LinkedSubject.Sandbox> place = boxed ? Optional.of(sandbox.open(new Budget())) : Optional.empty();
-        try (LoadedSubject subject =
-                new LoadedSubject("ada", checks.lab(), new LinkedSubject(new Subjects().compile(sources), place))) {
+        return new LoadedSubject("ada", checks.lab(), new LinkedSubject(new Subjects().compile(sources), place));
+    }
+
+    private static List<CheckReport> grade(String net, boolean boxed) throws Ungradable {
+        try (LoadedSubject subject = load(net, boxed)) {
             return new Grader(checks, SuiteSettings.explaining())
                     .grade(subject, 1, Optional.empty())
                     .items()
@@ -168,6 +176,19 @@ class ShownCallsTest {
     @Test
     void onlyTheFirstFailingRowIsShown() {
         assertThat(calls(find(reports, "rows"))).containsExactly("1 new Shelf(3) -> Shelf#1", "2 Shelf#1.put(30) -> 9");
+    }
+
+    @Test
+    void aReplayKnowsWhereEachShownCallIsAmongThoseOfAllRows() throws Ungradable {
+        Replay replay = new Replay(checks, new KillSwitch(KillSwitch.limit()));
+        LoadedSubject subject = load(WRONG, false);
+        CheckResult result = replay.withCalls(
+                subject,
+                replay.run(subject, Token.parse(find(reports, "rows").replay().orElseThrow())));
+
+        assertThat(CheckReport.of(result).diagram())
+                .isEqualTo(find(reports, "rows").diagram());
+        assertThat(result.calls()).extracting(RecordedCall::ordinal).containsExactly(3, 4);
     }
 
     @Test

@@ -40,6 +40,7 @@ final class TracedClass extends ClassVisitor {
     private final class TracedMethod extends GeneratorAdapter {
         private final boolean isConstructor = getName().equals("<init>");
         private final int call = newLocal(Type.getType(Object.class));
+        private Label start;
         private Label body;
 
         TracedMethod(MethodVisitor next, int access, String name, String type) {
@@ -49,6 +50,7 @@ final class TracedClass extends ClassVisitor {
         @Override
         public void visitCode() {
             super.visitCode();
+            start = mark();
             if (isConstructor || (getAccess() & Opcodes.ACC_STATIC) != 0) {
                 push(owner);
             } else {
@@ -78,6 +80,12 @@ final class TracedClass extends ClassVisitor {
                 invokeStatic(TRACE, Method.getMethod("void returned(Object, Object)"));
             }
             super.visitInsn(opcode);
+        }
+
+        /** A debugger that steps into the method must see the arguments. */
+        @Override
+        public void visitLocalVariable(String name, String type, String signature, Label from, Label to, int slot) {
+            super.visitLocalVariable(name, type, signature, slot < firstLocal ? start : from, to, slot);
         }
 
         @Override
