@@ -55,7 +55,7 @@ final class Jvm {
 
     /** Two test engines and an assertion library are in it too. */
     private static final List<String> TESTS =
-            List.of("-Xmx256m", "-Xss1m", "-XX:MaxMetaspaceSize=128m", "-XX:MaxDirectMemorySize=16m");
+            List.of("-Xmx256m", "-Xmn12m", "-Xss1m", "-XX:MaxMetaspaceSize=128m", "-XX:MaxDirectMemorySize=16m");
 
     /** A JVM may crash on a damaged archive. At another address, each process would need a copy of its own. */
     private static final List<String> CACHED_ARCHIVE =

@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.authoring;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.Verdict;
@@ -195,7 +196,10 @@ public final class Verification {
     private List<String> differentElsewhere(Subject subject) {
         doing.accept(subject.argument() + " in a second JVM");
         Map<String, byte[]> elsewhere = SecondJvm.files("grade", subject.argument(), "--seed", Long.toString(SEED));
-        GradeReport here = new LearnersView(false, true).of(explained(subject));
+        Optional<FileSelection> files = subject == reference
+                ? Optional.empty()
+                : Ungradable.orFault(subject::sources).selection();
+        GradeReport here = new LearnersView(false, true).of(explained(subject).withFiles(files));
         return ReportFiles.of(here, subject.argument(), 1).entrySet().stream()
                 .filter(file -> !Arrays.equals(file.getValue().getBytes(UTF_8), elsewhere.get(file.getKey())))
                 .map(file -> subject.argument() + " " + file.getKey())

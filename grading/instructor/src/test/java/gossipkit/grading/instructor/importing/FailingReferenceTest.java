@@ -36,18 +36,35 @@ class FailingReferenceTest {
         return kit.run();
     }
 
-    @Test
-    void costsNoLearnerPointsAndVerifyNamesTheTest(@TempDir Path out) throws IOException {
+    private Path writeLab(int shift) {
         Path lab = course.resolve("labs/lamp");
         OutputFolder.writeFile(course.resolve("course.yaml"), "");
         OutputFolder.writeFile(lab.resolve("lab.yaml"), CARD);
-        OutputFolder.writeFile(lab.resolve("starter/Lamp.java"), "class Lamp { static int watts = 0; }");
+        OutputFolder.writeFile(lab.resolve("starter/src/Lamp.java"), "class Lamp { static int watts = 0; }");
         OutputFolder.writeFile(lab.resolve("project/Lamp.java"), "class Lamp { static int watts = 9; }");
         OutputFolder.writeFile(lab.resolve("project/LampTest.java"), """
                 class LampTest {
-                    @org.junit.jupiter.api.Test void floods() { assert new byte[Lamp.watts << 25].length > 0; }
+                    @org.junit.jupiter.api.Test void floods() { assert new byte[Lamp.watts << %d].length > 0; }
                 }
-                """);
+                """.formatted(shift));
+
+        return lab;
+    }
+
+    @Test
+    @Tag("exhaustive")
+    @Tag("weekly")
+    void verifyAcceptsTheLabOnceTheTestFits() throws IOException {
+        writeLab(1);
+
+        Program.Result verify = kit("verify", "--seeds", "1", "--lab", "lamp");
+
+        assertThat(verify.status()).as(verify.output()).isZero();
+    }
+
+    @Test
+    void costsNoLearnerPointsAndVerifyNamesTheTest(@TempDir Path out) throws IOException {
+        Path lab = writeLab(25);
 
         Program.Result grade = kit("grade", lab.resolve("starter").toString(), "--unsafe", "--out", out.toString());
         Program.Result verify = kit("verify", "--quick", "--lab", "lamp");
