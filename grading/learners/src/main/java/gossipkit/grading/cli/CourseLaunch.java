@@ -106,7 +106,7 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
                 command().equals("lab") && Collections.indexOfSubList(arguments, List.of("lab", "import")) >= 0;
         classPath.addAll(
                 imports
-                        ? CourseBuild.settingsOnly(course, cache)
+                        ? CourseBuild.placeOnly(course, cache)
                         : CourseBuild.jars(
                                 course,
                                 kit,

@@ -78,12 +78,12 @@ public final class CourseBuild {
         }
     }
 
-    /** A jar with the place and the settings of a course, for a command that must run although its labs do not build. */
-    public static List<Path> settingsOnly(CourseFolder course, Path cache) {
+    /** A jar with nothing but the place of a course, for a command that must run although its labs do not build. */
+    public static List<Path> placeOnly(CourseFolder course, Path cache) {
         new CourseLayout(course, List.of()).requireCourse();
         try {
             CourseBuild build = new CourseBuild(course, UserCache.writable(cache));
-            return List.of(build.settings(build.indexText()));
+            return List.of(build.settings(build.indexText(), ""));
         } catch (IOException e) {
             throw new GraderFault("the course cannot be copied into " + cache + ": " + FileErrors.reason(e), e);
         }
@@ -121,7 +121,7 @@ public final class CourseBuild {
         for (Map.Entry<String, BundledLab> lab : bundled.entrySet()) {
             jars.add(bundle(lab.getKey(), lab.getValue(), kit, releaseOfLab.apply(lab.getKey())));
         }
-        jars.add(settings(index(sources, vocabularies, checks)));
+        jars.add(settings(index(sources, vocabularies, checks), TextFile.read(course.settings())));
         return jars;
     }
 
@@ -187,8 +187,7 @@ public final class CourseBuild {
         return String.join("\n", text.toString().lines().skip(1).sorted().toList());
     }
 
-    private Path settings(String index) throws IOException {
-        String settings = TextFile.read(course.settings());
+    private Path settings(String index, String settings) throws IOException {
         String stem = new Sha256().addPart(index).addPart(settings).hex().substring(0, DIGITS);
         Path jar = cache.resolve(stem + "-course.jar");
         if (!Files.exists(jar)) {

@@ -5,11 +5,13 @@ import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.NearestNames;
 import gossipkit.grading.core.base.TemporaryFolder;
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.course.CourseLayout;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.JavaSetting;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.project.ProjectBuild;
@@ -49,8 +51,10 @@ public final class LabImport {
         this.course = course;
         this.lab = lab;
         this.target = course.labs().resolve(lab);
-        this.release = Labs.java().of(lab);
+        String settings = Files.exists(course.settings()) ? TextFile.read(course.settings()) : "";
+        this.release = new JavaSetting(course.settings().toString(), settings).of(lab);
         this.progress = progress;
+        release.requireAvailable();
     }
 
     /**
