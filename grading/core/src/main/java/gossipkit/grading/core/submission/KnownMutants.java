@@ -6,10 +6,14 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The mutants of this kit. */
 public final class KnownMutants {
@@ -33,11 +37,11 @@ public final class KnownMutants {
     }
 
     private static MutantModule withCourse(MutantModule ofKit) {
-        return ActiveCourse.folder()
-                .map(CourseFolder::diffs)
-                .filter(diffs -> !diffs.isEmpty())
-                .map(ofKit::with)
-                .orElse(ofKit);
+        SortedMap<Path, String> diffs =
+                ActiveCourse.folder().map(CourseFolder::diffs).orElseGet(TreeMap::new);
+        // An import runs without the course's own labs.
+        diffs.values().removeIf(lab -> !Labs.has(lab));
+        return diffs.isEmpty() ? ofKit : ofKit.with(diffs);
     }
 
     /**
