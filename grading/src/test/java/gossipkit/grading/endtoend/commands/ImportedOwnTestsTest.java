@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Learners' own tests in an imported lab with JUnit 4, Truth, a library and a hidden test. */
-@Tag("slow")
+@Tag("exhaustive")
 class ImportedOwnTestsTest {
 
     private static final String HEAD = "package post; import org.junit.*; import static org.junit.Assert.*; ";
@@ -55,7 +55,7 @@ class ImportedOwnTestsTest {
         write(
                 "in/Letters.java",
                 HEAD
-                        + "public abstract class Letters { static final int LIGHT = 10; @Before public void open() { assertTrue(LIGHT > 0); } }");
+                        + "public abstract class Letters { static final int LIGHT = 10; @Before public void open() {} }");
         write("in/price.txt", "3");
         write("in/StampTest.java", GIVEN);
         write(
@@ -173,7 +173,19 @@ class ImportedOwnTestsTest {
                 .doesNotContain("4 of 4");
     }
 
-    private static void write(String path, String text) throws IOException {
+    @Test
+void pitsSurvivorsCanBeExcluded() throws Exception {
+assertThat(kit(0, "report --lab post --with-pit --out report")).contains("written mutants killed: 0 / 0");
+Path page = folder.resolve("report/report.md");
+String survivor = Files.readAllLines(page).stream().filter(line -> line.contains("Stamp.untested")).findFirst().orElseThrow().split("`")[1];
+
+write("course/labs/post/mutants/equivalent-mutations.txt", survivor + "\n    equivalent: nothing calls it\n");
+kit(0, "report --lab post --out report");
+
+assertThat(Files.readString(page)).doesNotContain("PIT: `" + survivor);
+}
+
+private static void write(String path, String text) throws IOException {
         Files.createDirectories(folder.resolve(path).getParent());
         Files.writeString(folder.resolve(path), text);
     }

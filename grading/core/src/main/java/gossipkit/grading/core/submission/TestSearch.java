@@ -176,8 +176,7 @@ final class TestSearch {
     /** If no file uses a library for tests, all are kept: the compiler or the search for tests will say why. */
     private static SortedMap<String, String> testsAndHelpers(SortedMap<String, String> texts, Lab lab) {
         TypeIndex<String> types = new TypeIndex<>(lab);
-        SortedMap<String, String> given =
-                lab.isImported() && !lab.project().isConverted() ? lab.project().tests(false) : new TreeMap<>();
+        SortedMap<String, String> given = lab.isProject() ? lab.project().tests(false) : new TreeMap<>();
         SortedMap<String, String> all = new TreeMap<>(given.isEmpty() ? texts : Relocation.intoLab(lab, texts));
         all.forEach((path, text) -> types.add(path, Outline.of(text)));
         // The teacher's tests may have helpers and base classes that the learner has not handed in.

@@ -58,6 +58,9 @@ final class MutantDesk {
         if (done.open()) {
             String items = lab.items().stream().map(Item::id).collect(Collectors.joining(", "));
             out.print(OPENED.formatted(draft, items, toOpen(id)));
+            if (lab.rules().isEmpty()) {
+                out.println("  This lab has no rules, so write \"rule: -\".");
+            }
             done.misfits().forEach(hunk -> out.println("  Not in the copy: " + hunk + ". Make its change by hand."));
         } else {
             String mutants = KitCommand.of("mutants");

@@ -44,7 +44,7 @@ public final class OwnTestsGrader {
 
     /**
      * @param kit has a reference, variants and mutants
-     * @throws UsageError if it has no mutants of that lab, unless that needs hidden tests
+     * @throws UsageError if it has no mutants of that lab, unless the lab is a teacher's project
      */
     public OwnTestsGrader(KitFolder kit, Lab lab) {
         this(kit, lab, new GradedMutants(kit, lab).stream().toList());
@@ -57,7 +57,7 @@ public final class OwnTestsGrader {
         this.points = MutantPoints.of(kit);
         this.known = mutants.stream().filter(points::counts).toList();
         this.implementations = new Implementations(kit, lab);
-        if (known.isEmpty() && !GradedMutants.needsHiddenTests(lab)) {
+        if (known.isEmpty() && !lab.isProject()) {
             throw new UsageError("the lab " + lab + " has no mutants to grade tests by: see kit mutants -h");
         }
     }

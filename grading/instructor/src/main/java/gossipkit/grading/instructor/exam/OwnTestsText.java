@@ -6,7 +6,6 @@ import gossipkit.grading.core.owntests.Fault;
 import gossipkit.grading.core.owntests.OwnTest;
 import gossipkit.grading.instructor.exam.OwnTestsReport.MutantScore;
 import gossipkit.grading.instructor.exam.OwnTestsReport.RuleScore;
-import gossipkit.grading.instructor.mutation.GradedMutants;
 import gossipkit.grading.report.text.LeftOutText;
 import gossipkit.grading.report.text.Paint;
 import java.util.ArrayList;
@@ -65,7 +64,7 @@ public final class OwnTestsText {
 
     /** What the mutants are worth. */
     public static String points(OwnTestsReport report) {
-        if (GradedMutants.needsHiddenTests(report.lab())) {
+        if (report.lab().isProject()) {
             return "only mutants that the given tests miss earn points"
                     + (report.lacksMutants() ? ", and this lab has none" : ", in equal shares");
         }

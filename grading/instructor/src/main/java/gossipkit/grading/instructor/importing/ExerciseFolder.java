@@ -36,7 +36,7 @@ final class ExerciseFolder {
             "(target|build|out|bin|dist)/.*|(.*/)?(\\..*|(target|build)/(\\w*-?classes|resources|generated).*|(module|package)-info\\.java|.*\\.class)");
     private static final Pattern REFLECTION = Pattern.compile("forName|loadClass|findClass|MethodSource|\\bRefle");
     private static final Pattern TEST_WORD = Pattern.compile(
-            "assert.+|fail|mock|Arbitrary|Arguments|.*(Matcher|Extension|Callback|Rule|Watcher|Provider|Runner|Listener)");
+            "assert.+|fail|(Before|After)(Each|All|Class)?|mock|Arbitrary|Arguments|.*(Matcher|Extension|Callback|Rule|Watcher|Provider|Runner|Listener)");
 
     private final Path root;
     private final SortedMap<String, Path> files;

@@ -6,8 +6,6 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.linking.Effects;
-import gossipkit.grading.core.linking.Simulated;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
@@ -18,7 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * Chooses the mutants by which learners' tests are graded. In an imported lab, learners have the visible tests, so what
- * these kill earns nothing. And a mutant that no hidden test kills may be correct code.
+ * these kill earns nothing. And a mutant that no hidden test kills may be correct code. A lab that an earlier release
+ * imported keeps its scores.
  */
 public record GradedMutants(KitFolder kit, Lab lab) {
 
@@ -30,7 +29,7 @@ public record GradedMutants(KitFolder kit, Lab lab) {
     /** The mutants, in the order of their catalogue. It runs the checks on those that the cache does not know. */
     public Stream<KnownMutant> stream() {
         Stream<KnownMutant> all = KnownMutants.forOwnTests(lab, new KnownMutants(kit).list()).stream();
-        if (!needsHiddenTests(lab)) {
+        if (!lab.isProject()) {
             return all;
         }
         // Learners also have the tests of a task that the course drops.
@@ -51,14 +50,9 @@ public record GradedMutants(KitFolder kit, Lab lab) {
                 && !record.failed(mutant, hidden).isEmpty());
     }
 
-    /** Whether only hidden tests make a mutant of that lab count. A lab of an earlier release keeps its scores. */
-    public static boolean needsHiddenTests(Lab lab) {
-        return lab.isImported() && !lab.project().isConverted();
-    }
-
     /** Whether tests can run in this lab, but earn nothing. */
     public boolean isNoneLeft() {
-        return needsHiddenTests(lab) && stream().findAny().isEmpty();
+        return lab.isProject() && stream().findAny().isEmpty();
     }
 
     /** What a teacher must know before learners write tests for this lab. */
@@ -69,12 +63,7 @@ public record GradedMutants(KitFolder kit, Lab lab) {
             return Optional.of(
                     "if you grade learners' own tests, a copy of the visible tests earns points, since an earlier"
                             + " release imported this lab. After kit lab import --update, it earns none");
-        } else if (isNoneLeft()) {
-            return Optional.of(NONE_LEFT);
         }
-        return Optional.of(
-                        "the reference uses files, but learners' own tests get none. If you grade these tests, delete"
-                                + " the mutants that only a file shows")
-                .filter(any -> Effects.of(lab).ofSubmissions() == Simulated.FILES);
+        return isNoneLeft() ? Optional.of(NONE_LEFT) : Optional.empty();
     }
 }

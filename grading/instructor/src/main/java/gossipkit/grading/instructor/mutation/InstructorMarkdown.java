@@ -32,7 +32,7 @@ public final class InstructorMarkdown {
                 + survivors(report)
                 + firstFailures(report.matrix())
                 + changes(report)
-                + rules(report)
+                + (report.lab().rules().isEmpty() ? "" : rules(report))
                 + checks(report);
     }
 

@@ -95,7 +95,7 @@ final class PitMutants {
         ReportOptions options = new ReportOptions();
         options.setClassPathElements(List.of(folder.toString()));
         options.setCodePaths(List.of(folder.toString()));
-        options.setTargetClasses(List.of("*"));
+        options.setTargetClasses(original.classes().keySet());
         options.setDetectInlinedCode(true);
         SettingsFactory settings =
                 new SettingsFactory(options, PluginServices.makeForLoader(PitMutants.class.getClassLoader()));

@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
@@ -12,6 +13,8 @@ import gossipkit.grading.core.submission.Ungradable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A correct implementation that PIT mutates: the reference of a lab, or one of its variants.
@@ -25,8 +28,12 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
     private static final String EXCLUSIONS = "equivalent-mutations.txt";
 
     static PitTarget reference(Lab lab, KitFolder kit) {
-        return Ungradable.orFault(
-                () -> new PitTarget(true, new Subjects(kit).find(kit.solution(lab)), kit.rootOf(lab)));
+        return Ungradable.orFault(() -> new PitTarget(
+                true,
+                lab.isImported()
+                        ? new Subjects(kit).reference(lab).sources()
+                        : new Subjects(kit).find(kit.solution(lab)),
+                kit.rootOf(lab)));
     }
 
     static List<PitTarget> variants(Lab lab, KitFolder kit) {
@@ -46,12 +53,20 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
 
     /** The exclusions of this target; none if it has no such file. */
     EquivalentMutations exclusions(KitFolder kit) {
-        Path pages = kit.instructions(lab());
-        String instructions = textOf(pages.resolve("README.md")) + "\n" + textOf(pages.resolve("BONUS.md"));
+
         List<String> lines =
                 textOf(root.resolve(folder()).resolve(EXCLUSIONS)).lines().toList();
-        return EquivalentMutations.parse(lines, instructions)
+        return EquivalentMutations.parse(lines, instructions(kit))
                 .without(entry -> isReference && isOfAnotherLab(entry.name(), kit));
+    }
+
+    /** A teacher's instructions may be any text of the project, also its Javadoc. */
+    private String instructions(KitFolder kit) {
+        Stream<Path> pages = lab().isProject()
+                ? CourseFolder.files(root.resolve("project")).stream()
+                        .filter(file -> file.toString().matches("(?is).*\\.(md|txt|html?|adoc|rst|tex|java)"))
+                : Stream.of("README.md", "BONUS.md").map(kit.instructions(lab())::resolve);
+        return pages.map(PitTarget::textOf).collect(Collectors.joining("\n"));
     }
 
     /** The kit's references share one file of exclusions. If two have a class of one name, the mutated line decides. */
@@ -81,7 +96,8 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
     }
 
     private String folder() {
-        return isReference ? "solution" : "mutants/variants/" + lab() + "/" + sources.name();
+        String ofReference = lab().isProject() ? "mutants" : "solution";
+        return isReference ? ofReference : "mutants/variants/" + lab() + "/" + sources.name();
     }
 
     private String shown(String path) {

@@ -12,9 +12,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** A process of {@link PitWorkers}. */
 final class PitWorker {
+
+    private static final int FRAMES_SHOWN = 5;
 
     /** A correct class to mutate, from the mutant with that number on. */
     record Job(String lab, SortedMap<String, String> files, int first) {}
@@ -30,8 +33,8 @@ final class PitWorker {
     }
 
     private static Answer answer(Job job, WorkerPipe pipe) {
-        Lab lab = Labs.of(job.lab());
         try {
+            Lab lab = Labs.of(job.lab());
             PitRun.Stretch results = new PitRun(new Subjects(), new SubjectSources("it", lab, job.files()))
                     .run(
                             CheckCatalogue.of(lab),
@@ -42,6 +45,12 @@ final class PitWorker {
             return new Answer(Optional.empty(), Optional.of(why.reason()));
         } catch (GraderFault fault) {
             return new Answer(Optional.empty(), Optional.of(fault.getMessage()));
+        } catch (RuntimeException | LinkageError bug) {
+            // Nobody reads what a worker prints, and its death would be blamed on memory.
+            return new Answer(
+                    Optional.empty(),
+                    Optional.of(bug + " at "
+                            + Stream.of(bug.getStackTrace()).limit(FRAMES_SHOWN).toList()));
         }
     }
 }
