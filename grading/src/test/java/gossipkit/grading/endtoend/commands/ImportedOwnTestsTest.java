@@ -54,8 +54,7 @@ class ImportedOwnTestsTest {
                 """);
         write(
                 "in/Letters.java",
-                HEAD
-                        + "public abstract class Letters { static final int LIGHT = 10; @Before public void open() {} }");
+                HEAD + "public abstract class Letters { static final int LIGHT = 10; @Before public void open() {} }");
         write("in/price.txt", "3");
         write("in/StampTest.java", GIVEN);
         write(
@@ -174,18 +173,22 @@ class ImportedOwnTestsTest {
     }
 
     @Test
-void pitsSurvivorsCanBeExcluded() throws Exception {
-assertThat(kit(0, "report --lab post --with-pit --out report")).contains("written mutants killed: 0 / 0");
-Path page = folder.resolve("report/report.md");
-String survivor = Files.readAllLines(page).stream().filter(line -> line.contains("Stamp.untested")).findFirst().orElseThrow().split("`")[1];
+    void pitsSurvivorsCanBeExcluded() throws Exception {
+        assertThat(kit(0, "report --lab post --with-pit --out report")).contains("written mutants killed: 0 / 0");
+        Path page = folder.resolve("report/report.md");
+        String survivor = Files.readAllLines(page).stream()
+                .filter(line -> line.contains("Stamp.untested"))
+                .findFirst()
+                .orElseThrow()
+                .split("`")[1];
 
-write("course/labs/post/mutants/equivalent-mutations.txt", survivor + "\n    equivalent: nothing calls it\n");
-kit(0, "report --lab post --out report");
+        write("course/labs/post/mutants/equivalent-mutations.txt", survivor + "\n    equivalent: nothing calls it\n");
+        kit(0, "report --lab post --out report");
 
-assertThat(Files.readString(page)).doesNotContain("PIT: `" + survivor);
-}
+        assertThat(Files.readString(page)).doesNotContain("PIT: `" + survivor);
+    }
 
-private static void write(String path, String text) throws IOException {
+    private static void write(String path, String text) throws IOException {
         Files.createDirectories(folder.resolve(path).getParent());
         Files.writeString(folder.resolve(path), text);
     }

@@ -22,7 +22,7 @@ class GraderAnnotationsTest {
 
     /** None of these annotations is retained. */
     private static final String TESTS = """
-            import org.junit.jupiter.api.*;
+            import org.junit.jupiter.api.Tag; import org.junit.jupiter.api.Test; import org.junit.jupiter.api.TestInfo;
             @interface GradedTest { double max_score() default 1; String visibility() default "visible"; }
             @interface Grade { double value() default 1; }
             @interface GradeClass { double totalValue() default -1; double defaultValue() default 1; boolean allCorrect() default false; }
