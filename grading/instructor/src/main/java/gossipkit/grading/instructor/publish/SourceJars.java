@@ -26,7 +26,9 @@ final class SourceJars {
      * @param version of the jars with the classes
      */
     SourceJars(Path kit, Collection<Lab> labs, String version) throws IOException {
-        List<Path> roots = Stream.concat(Stream.of(kit), labs.stream().map(new KitFolder(kit)::rootOf))
+        List<Path> roots = Stream.concat(
+                        Stream.of(kit),
+                        labs.stream().filter(lab -> !lab.isProject()).map(new KitFolder(kit)::rootOf))
                 .distinct()
                 .toList();
         for (String module : MODULES) {
