@@ -137,7 +137,7 @@ final class BuiltGrader {
     }
 
     /** A handout has the libraries of its projects as files, and they need nothing of the built-in labs. */
-    private void trimForProjects() {
+    private void trimForProjects() throws IOException {
         String builtIn = ProjectJar.rootOf("(" + String.join("|", Labs.namesOfKit()) + ")") + ".*";
         modules.get("gossipkit-tests")
                 .keySet()
@@ -146,6 +146,11 @@ final class BuiltGrader {
                 .keySet()
                 .removeIf(path ->
                         path.matches("(io/prometheus|org/msgpack|commons-codec|org/apache/commons/commons-csv)/.*"));
+        for (Map.Entry<String, byte[]> jar : testLibraries.entrySet()) {
+            if (jar.getKey().startsWith("net/bytebuddy/")) {
+                jar.setValue(repacked(jar.getValue(), Deflater.BEST_COMPRESSION));
+            }
+        }
     }
 
     /** Whether a check of the lab names a class of JUnit Jupiter or AssertJ, or may do so in code that it calls. */
@@ -195,11 +200,15 @@ final class BuiltGrader {
         SortedMap<String, byte[]> jars = files();
         jars.keySet().removeIf(path -> !path.endsWith(".jar"));
         for (Map.Entry<String, byte[]> jar : jars.entrySet()) {
-            SortedMap<String, byte[]> entries = unpacked(jar.getValue());
-            entries.keySet().removeIf(path -> path.startsWith(BYTE_BUDDY_COPY));
-            jar.setValue(JarBytes.of(entries));
+            jar.setValue(repacked(jar.getValue(), Deflater.NO_COMPRESSION));
         }
         return jars;
+    }
+
+    private static byte[] repacked(byte[] jar, int level) throws IOException {
+        SortedMap<String, byte[]> entries = unpacked(jar);
+        entries.keySet().removeIf(path -> path.startsWith(BYTE_BUDDY_COPY));
+        return JarBytes.of(entries, level);
     }
 
     static SortedMap<String, byte[]> unpacked(byte[] jar) throws IOException {
