@@ -43,6 +43,24 @@ record ImportSummary(
         return String.format(Locale.ROOT, "%.1f", points);
     }
 
+    /** Why a reference may fail here although JUnit passes it. */
+    static String possibleCauses(Draft draft) {
+        String causes = "";
+        if (!draft.withoutRole().isEmpty()) {
+            causes += "\n  Tests cannot read these files until you add them with --given or --hidden: "
+                    + firstOf(draft.withoutRole());
+        }
+        if (!draft.roles().exercise().libraries().jars().isEmpty()) {
+            causes += "\n  Tests are compiled in memory, so a library cannot load them again from the class path.";
+        }
+        return causes.isEmpty() ? "" : "\nIf JUnit passes these tests, possible causes are:" + causes;
+    }
+
+    private static String firstOf(List<String> names) {
+        return names.stream().limit(NAMES_SHOWN).collect(Collectors.joining(", "))
+                + (names.size() > NAMES_SHOWN ? " and " + (names.size() - NAMES_SHOWN) + " more" : "");
+    }
+
     private String files() {
         SourceRoles roles = draft.roles();
         List<List<String>> rows = new ArrayList<>(List.of(List.of("file", "role", "learners get")));
@@ -113,11 +131,7 @@ record ImportSummary(
                 .filter(path -> !ofStarter.contains(path))
                 .toList();
         if (!unused.isEmpty()) {
-            notes.append(note(
-                    "Not handed out",
-                    unused.stream().limit(NAMES_SHOWN).collect(Collectors.joining(", "))
-                            + (unused.size() > NAMES_SHOWN ? " and " + (unused.size() - NAMES_SHOWN) + " more" : "")
-                            + ". --given FILE hands one out"));
+            notes.append(note("Not handed out", firstOf(unused) + ". --given FILE hands one out"));
         }
         if (draft.instructions().isEmpty()) {
             notes.append(note("Instructions", "none recognised. --given FILE hands yours out"));

@@ -121,7 +121,12 @@ public final class LabImport {
         ProjectSources sources = sourcesIn(folder);
         Lab tried = ProjectBuild.lab(sources, release);
         List<CheckInfo> checks = new ArrayList<>(checksOf(tried));
-        LabTrial.Result trial = LabTrial.run(tried, checks, sources.reference(), folder.resolve("starter"), progress);
+        LabTrial.Result trial;
+        try {
+            trial = LabTrial.run(tried, checks, sources.reference(), folder.resolve("starter"), progress);
+        } catch (UsageError failed) {
+            throw new UsageError(failed.getMessage() + ImportSummary.possibleCauses(draft), failed);
+        }
         checks.removeIf(check -> !trial.checks().contains(check.id()));
         if (checks.isEmpty()) {
             throw draft.roles()

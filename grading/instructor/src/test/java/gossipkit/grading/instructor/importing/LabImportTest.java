@@ -81,6 +81,14 @@ class LabImportTest {
     }
 
     @Test
+    void aRefusalNamesTheFilesThatTestsCouldNotRead() throws IOException {
+        SampleExercise exercise =
+                pile("", "assert new java.io.File(\"case\" + 1).exists();").with("in/case1", "");
+
+        assertThatThrownBy(() -> exercise.importWith(SampleExercise.DEFAULTS)).hasMessageContaining("--hidden: case1");
+    }
+
+    @Test
     void anExpressionOnSeveralLinesKeepsItsMutants() throws IOException {
         assertThat(pile("int f(int a) {\nreturn Math.abs(\na * 3\n+ 1); }", "assert new Pile().f(2) == 7;")
                         .importWith(SampleExercise.DEFAULTS))
@@ -107,13 +115,20 @@ class LabImportTest {
 
     @Tag("exhaustive")
     @Test
-    void testMyCodesLibraryFindsTheLearnersClass() throws IOException {
+    void testMyCodesLibraryWorksInEachRun() throws IOException {
         String library = "fi.helsinki.cs.tmc.edutestutils";
-        SampleExercise exercise = pile("", "assert " + library + ".Classes.loader() == Pile.class.getClassLoader();")
-                .with(
-                        "Classes.java",
-                        "package " + library
-                                + "; public class Classes { public static Object loader() { return ClassLoader.getSystemClassLoader(); } }");
+        SampleExercise exercise = pile(
+                        "", "Math.random(); assert " + library + ".MockStdio.loader() == Pile.class.getClassLoader();")
+                .with("MockStdio.java", "package " + library + ";" + """
+                public class MockStdio {
+                    static boolean initialized;
+                    public static Object loader() {
+                        if (initialized) throw new AssertionError("the streams are not replaced again");
+                        initialized = true;
+                        return ClassLoader.getSystemClassLoader();
+                    }
+                }
+                """);
         Path classes = folder.resolve("classes");
         ToolProvider.getSystemJavaCompiler()
                 .run(
@@ -124,7 +139,7 @@ class LabImportTest {
                         "17",
                         "-d",
                         classes.toString(),
-                        folder.resolve("Classes.java").toString());
+                        folder.resolve("MockStdio.java").toString());
         Files.write(folder.resolve("in/tmc.jar"), JarBytes.of(CodeSources.contents(classes, path -> true)));
 
         assertThat(exercise.importWith(SampleExercise.DEFAULTS)).containsPattern("pile.works +100.0");
