@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
+import gossipkit.grading.core.fixtures.Programs;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -31,6 +32,7 @@ class BadInputTest {
 
     @BeforeEach
     void readASubjectThatCanBeGraded() throws IOException {
+        Programs.requireSandbox();
         working = Files.readString(DO_NOTHING);
     }
 

@@ -96,7 +96,9 @@ public final class OldImport {
                 true,
                 // Release 1.2.0, whose labs had an interface, ran submissions without assertions.
                 exercise.find("implements").isEmpty(),
-                false);
+                false,
+                // These releases ran each test alone, and their labs keep their scores.
+                true);
     }
 
     /**

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param converted whether release 1.2.0 or 1.3.0 has imported the lab
  * @param assertions whether {@code assert} is on in submissions
  * @param includeDisabled whether tests run although they are marked as disabled
+ * @param isolateTests whether each test gets new static fields, unlike under JUnit
  */
 public record ProjectOutline(
         String mainClass,
@@ -22,7 +23,8 @@ public record ProjectOutline(
         List<String> otherPackages,
         boolean converted,
         boolean assertions,
-        boolean includeDisabled) {
+        boolean includeDisabled,
+        boolean isolateTests) {
 
     /** The package of the main class; empty if it is in none. */
     public String mainPackage() {

@@ -181,7 +181,8 @@ public final class ProjectFolder {
                 imported.texts("packages"),
                 false,
                 true,
-                imported.find("includeDisabled").map(CardNode::yesOrNo).orElse(false));
+                imported.find("includeDisabled").map(CardNode::yesOrNo).orElse(false),
+                imported.find("isolateTests").map(CardNode::yesOrNo).orElse(false));
     }
 
     private List<String> types(Role... wanted) {

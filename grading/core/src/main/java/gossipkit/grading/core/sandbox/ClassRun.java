@@ -42,9 +42,9 @@ public final class ClassRun {
         this.known = subject.answers(seed);
     }
 
-    /** Whether a check runs with others. Earlier releases ran each alone, and their labs keep their scores. */
+    /** Whether a check runs with the others of its class. */
     public static boolean isShared(CheckInfo check) {
-        return check.lab().isImported() && !check.lab().project().isConverted() && !check.isOfJqwik();
+        return check.lab().isImported() && !check.lab().project().outline().isolateTests() && !check.isOfJqwik();
     }
 
     /** The answer, if it takes no run. */

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 public final class Relocation {
 
     private static final ProjectOutline NO_PROJECT =
-            new ProjectOutline("", List.of(), List.of(), List.of(), false, false, false);
+            new ProjectOutline("", List.of(), List.of(), List.of(), false, false, false, false);
 
     private final ProjectOutline project;
     private final NavigableSet<String> from;

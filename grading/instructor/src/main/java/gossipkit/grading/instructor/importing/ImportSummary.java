@@ -151,6 +151,10 @@ record ImportSummary(
                 one -> notes.append(note("Not read", one + " looks like points: set weights in lab.yaml if it is")));
         overruledPoints.forEach((id, points) ->
                 notes.append(note("Other weight", id + " has " + points + " by its annotation, but lab.yaml counts")));
+        if (checks.lab().project().outline().isolateTests()) {
+            notes.append(note(
+                    "Unlike JUnit", "each test runs alone (isolateTests), so that tests do not disturb each other"));
+        }
         notes.append(note("Starter", draft.starterOrigin()));
         trial.missingInStarter().forEach(missing -> notes.append(note("On the starter", missing)));
         notes.append(note(

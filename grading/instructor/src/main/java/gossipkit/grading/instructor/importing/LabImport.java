@@ -118,15 +118,9 @@ public final class LabImport {
             throws IOException {
         LabYaml yaml = draft.yaml();
         excludeChecks(options.excluded(), draft, folder);
-        ProjectSources sources = sourcesIn(folder);
-        Lab tried = ProjectBuild.lab(sources, release);
+        Lab tried = ProjectBuild.lab(sourcesIn(folder), release);
         List<CheckInfo> checks = new ArrayList<>(checksOf(tried));
-        LabTrial.Result trial;
-        try {
-            trial = LabTrial.run(tried, checks, sources.reference(), folder.resolve("starter"), progress);
-        } catch (UsageError failed) {
-            throw new UsageError(failed.getMessage() + ImportSummary.possibleCauses(draft), failed);
-        }
+        LabTrial.Result trial = trial(tried, draft, folder);
         checks.removeIf(check -> !trial.checks().contains(check.id()));
         if (checks.isEmpty()) {
             throw draft.roles()
@@ -164,6 +158,20 @@ public final class LabImport {
             }
         }
         return summary;
+    }
+
+    /** Tests that disturb each other on the reference get a second trial, in which each runs alone. */
+    private LabTrial.Result trial(Lab tried, Draft draft, Path folder) throws IOException {
+        try {
+            return LabTrial.run(
+                    tried, checksOf(tried), sourcesIn(folder).reference(), folder.resolve("starter"), progress);
+        } catch (LabTrial.InterferingTests e) {
+            draft.yaml().imported().put("isolateTests", true);
+            draft.writeCard(folder);
+            return trial(ProjectBuild.lab(sourcesIn(folder), release), draft, folder);
+        } catch (UsageError failed) {
+            throw new UsageError(failed.getMessage() + ImportSummary.possibleCauses(draft), failed);
+        }
     }
 
     private ProjectSources sourcesIn(Path folder) {

@@ -77,6 +77,15 @@ public final class LabTrial {
             int limitFactor,
             MutantSearch.Result mutants) {}
 
+    /** The reference fails tests, but only after other tests of their class. */
+    static final class InterferingTests extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        InterferingTests(Set<String> problems) {
+            super(String.join("\n", problems));
+        }
+    }
+
     private LabTrial(Lab lab, TrialBench bench) {
         this.lab = lab;
         this.bench = bench;
@@ -86,7 +95,12 @@ public final class LabTrial {
     public static Result repeat(Lab lab, KitFolder kit) throws IOException {
         SortedMap<String, String> reference = new TreeMap<>();
         CodeSources.filesIn(kit.solution(lab)).forEach((path, file) -> reference.put(path, TextFile.read(file)));
-        return run(lab, CheckCatalogue.of(lab).checks(), reference, kit.exercise(lab), what -> {});
+        try {
+            return run(lab, CheckCatalogue.of(lab).checks(), reference, kit.exercise(lab), what -> {});
+        } catch (InterferingTests e) {
+            throw new UsageError(
+                    e.getMessage() + "\nEach passes alone: correct the tests, or set isolateTests in lab.yaml", e);
+        }
     }
 
     /** @throws UsageError if the reference fails one of the checks */
@@ -135,11 +149,17 @@ public final class LabTrial {
 
     private void tryReference(LinkedSubject reference, List<CheckInfo> all, int seeds) {
         Set<String> problems = new LinkedHashSet<>();
+        CallLimits limits = CallLimits.times(LIMIT_FACTOR_MAX);
+        boolean passAlone = true;
         for (int seed = 1; seed <= seeds && problems.isEmpty(); seed++) {
             for (CheckInfo check : all) {
-                CheckAnswer answer = bench.run(reference, check, seed, CallLimits.times(LIMIT_FACTOR_MAX));
+                CheckAnswer answer = bench.run(reference, check, seed, limits);
                 rows.putIfAbsent(check.id(), Math.max(1, answer.rows().ended()));
-                switch (answer.ending().kind()) {
+                Kind kind = answer.ending().kind();
+                if (passAlone && kind != Kind.PASSED && kind != Kind.SKIPPED) {
+                    passAlone = !kind.isCutOff() && bench.passesAlone(reference, check, seed, limits);
+                }
+                switch (kind) {
                     case PASSED -> checks.putIfAbsent(check, answer.usage());
                     case SKIPPED -> leftOut.put(check.id(), "it is skipped, or does not run to its end");
                     case FORBIDDEN -> problems.add(answer.ending().message());
@@ -150,7 +170,9 @@ public final class LabTrial {
             }
         }
         checks.keySet().removeIf(check -> leftOut.containsKey(check.id()));
-        if (!problems.isEmpty()) {
+        if (!problems.isEmpty() && passAlone) {
+            throw new InterferingTests(problems);
+        } else if (!problems.isEmpty()) {
             int more = problems.size() - PROBLEMS_SHOWN;
             throw new UsageError(
                     "the exercise cannot be imported:"

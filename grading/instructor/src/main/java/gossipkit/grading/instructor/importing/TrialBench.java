@@ -20,6 +20,17 @@ record TrialBench(Subjects subjects, LinkedSubject.Sandbox sandbox) {
         return new LinkedSubject(compiled, Optional.of(sandbox));
     }
 
+    /** Whether a check that runs with its class passes without the others. */
+    boolean passesAlone(LinkedSubject subject, CheckInfo check, long seed, CallLimits limits) {
+        return ClassRun.isShared(check)
+                && subject.notCompiled(check).isEmpty()
+                && new ClassRun(check, subject, sandbox, seed, limits)
+                                .alone(0)
+                                .ending()
+                                .kind()
+                        == Kind.PASSED;
+    }
+
     /** A run that loses its process counts as endless. */
     CheckAnswer run(LinkedSubject subject, CheckInfo check, long seed, CallLimits limits) {
         try {

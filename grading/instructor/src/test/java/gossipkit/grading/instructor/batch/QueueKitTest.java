@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.cli.Kit;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.fixtures.Checkout;
+import gossipkit.grading.core.fixtures.Programs;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -40,6 +41,7 @@ class QueueKitTest {
 
     @BeforeEach
     void handIn() throws IOException {
+        Programs.requireSandbox();
         submissions = Files.createDirectory(folder.resolve("homework"));
         Files.copy(DO_NOTHING, submissions.resolve("alice.java"));
         Files.writeString(submissions.resolve("bob.java"), "class {");

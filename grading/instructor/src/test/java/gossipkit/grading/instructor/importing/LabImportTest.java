@@ -150,6 +150,7 @@ class LabImportTest {
     void anImportedLabGivesTheSameReportAtHomeAndInTheSandbox() throws IOException, InterruptedException {
         assertThat(importFrom(SHELF))
                 .contains("filling.is-not-ready: it is skipped", "filling.a-new-book-is-there: it passes without")
+                .contains("each test runs alone (isolateTests)")
                 .containsPattern("[1-9]\\d of \\d+ mutants");
         Files.writeString(folder.resolve("course/course.yaml"), "");
         Path submission = Files.createDirectory(folder.resolve("ada"));
