@@ -122,12 +122,8 @@ class LabUpdateTest {
     @Tag("exhaustive")
     @Tag("weekly")
     @ParameterizedTest
-    @CsvSource({
-        "1.2.0, shelf, --exclude filling.shelves-are-numbered --exclude lending.with-a-listener-tells-of-each-loan",
-        "1.3.0, till, ''"
-    })
-    void aLabOfAnEarlierReleaseKeepsItsChecks(String release, String lab, String testsThatMustRunAlone)
-            throws IOException {
+    @CsvSource({"1.2.0, shelf", "1.3.0, till"})
+    void aLabOfAnEarlierReleaseKeepsItsChecks(String release, String lab) throws IOException {
         CodeSources.write(
                 CodeSources.contents(
                         Path.of("../src/test/resources/releases/" + release + "/imported.zip"), path -> true),
@@ -145,7 +141,7 @@ class LabUpdateTest {
             }
         }
 
-        assertThat(update(lab, Optional.of(folder.resolve("in")), testsThatMustRunAlone))
+        assertThat(update(lab, Optional.of(folder.resolve("in")), ""))
                 .contains("New layout", "hidden")
                 .doesNotContain("New check", "In no task");
         Schemas.assertValid(old.resolve("lab.yaml"));
