@@ -158,7 +158,7 @@ class BuiltHandoutTest {
         assertThat(tests.all())
                 .contains("bootstrap.", "not written yet: TODO 1: bootstrap")
                 .contains("replay    grading/kit replay bootstrap.")
-                .contains("at gossipkit.exercise.swim.GossipProtocol.here(GossipProtocol.java:")
+                .contains("at gossipkit.exercise.swim.GossipProtocol.bootstrap(GossipProtocol.java:")
                 .contains("Tests run: 8, Failures: 8, Errors: 0")
                 .doesNotContain("at gossipkit.grading.", "probe_cycle.");
     }
