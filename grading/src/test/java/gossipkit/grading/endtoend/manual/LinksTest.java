@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.fixtures.Checkout;
+import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +64,8 @@ class LinksTest {
                     .forEach(named::add);
         }
 
+        // The handout of a project generates this page.
+        named.removeIf(KitFolder.GRADING_PAGE::equals);
         assertThat(named)
                 .isNotEmpty()
                 .allSatisfy(page -> assertThat(KIT.resolve(page)).exists());

@@ -1,2 +1,18 @@
-/** Holds this kit against what each release offered, which {@code src/test/resources/releases} records. */
+/**
+ * Holds this kit against what each release offered, which {@code src/test/resources/releases} records.
+ *
+ * <p>Each release has a record in {@code src/test/resources/releases}, and this must hold for its files:
+ *
+ * <ul>
+ *   <li>{@code commands.txt}, {@code checks.txt}: each command, option, exit code and check exists.
+ *   <li>{@code sources.zip}: the old checks compile in a course, and the reference passes them.
+ *   <li>{@code signature.jar}: uses of the old public types compile, except for the first release's
+ *       {@code known-changes.txt}.
+ *   <li>{@code batch.zip}, {@code printed.txt}: each file, key and column is still written.
+ *   <li>{@code imported.zip}: an imported lab keeps its scores, hints, exclusions and tokens.
+ *   <li>{@code handout.bundle}: the handout, with emptied jars, updates. A learner's pull keeps their work.
+ *   <li>{@code marks.zip}, {@code clones.zip}: exported marks are recognised, and git clones get the same marks.
+ *   <li>{@code tokens.txt}: each token still shows its mutant's bug.
+ * </ul>
+ */
 package gossipkit.grading.endtoend.releases;
