@@ -68,7 +68,7 @@ class ShownCallsTest {
             """;
     private static final String TEST = """
             package shop; import org.junit.jupiter.api.*; import static org.junit.jupiter.api.Assertions.*;
-            import org.junit.jupiter.params.*; import org.junit.jupiter.params.provider.*;
+            import org.junit.jupiter.params.ParameterizedTest; import org.junit.jupiter.params.provider.ValueSource;
             class ShelfTest {
                 Shelf shelf = new Shelf(3);
                 @Test void secret() {
