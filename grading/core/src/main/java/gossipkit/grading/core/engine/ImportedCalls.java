@@ -23,7 +23,7 @@ import java.util.Optional;
 /** Repeats a test of an imported lab to see its calls. No score depends on these runs. */
 public record ImportedCalls(LoadedSubject subject, KillSwitch killSwitch) {
 
-    /** The same result with the calls of its test, unless that is hidden or ends differently this time. */
+    /** Adds the calls that a rerun of the test records. A hidden test, or one that ends differently, gets none. */
     CheckResult addTo(CheckResult shown) {
         if (shown.check().hidden()) {
             return shown;

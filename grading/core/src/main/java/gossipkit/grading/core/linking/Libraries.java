@@ -62,7 +62,7 @@ public final class Libraries {
         return READ.computeIfAbsent(lab.project(), first -> new Libraries(lab));
     }
 
-    /** Those classes, with the gated classes that they use. The gate must see both to know what is inherited. */
+    /** The given classes and the library classes that they use. The gate needs both to find inherited members. */
     public SortedMap<String, byte[]> with(Map<String, byte[]> classes) {
         SortedMap<String, byte[]> all = gatedFor(classes);
         all.putAll(classes);

@@ -13,7 +13,7 @@ import javax.lang.model.util.ElementFilter;
 /** An annotation in a source. Its name and its elements are asked for by regular expressions. */
 record Annotation(AnnotationMirror mirror) {
 
-    /** Those on a symbol, and then those on their types. Repeated tags come one by one. */
+    /** The annotations on a symbol, then their meta-annotations. Each repeated JUnit tag is a separate element. */
     static Stream<Annotation> on(Element symbol) {
         return Stream.concat(directlyOn(symbol), directlyOn(symbol).flatMap(one -> directlyOn(one.type())));
     }

@@ -23,7 +23,7 @@ public record GradedLabs(List<String> names, int java) {
         return new GradedLabs(List.of(lab.id()), lab.java().number());
     }
 
-    /** Those of the handout in that folder, whatever course it came from; empty if it is no handout. */
+    /** The labs of the handout in a folder, from any course; empty if the folder is not a handout. */
     public static Optional<GradedLabs> ofHandout(Path folder) {
         if (!Files.exists(folder.resolve("grading/jars/kit.jar"))) {
             return Optional.empty();
