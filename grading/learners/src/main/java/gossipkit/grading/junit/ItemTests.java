@@ -5,6 +5,7 @@ import gossipkit.grading.cli.Starters;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.StepwiseGrader;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
@@ -57,6 +58,7 @@ public final class ItemTests {
     private final Subject starter;
     private final SubjectLoader loader;
     private final Grader grader;
+    private final StepwiseGrader steps;
     private final LastGrades lastGrades;
     private final SortedMap<CheckInfo, CheckReport> red;
 
@@ -65,6 +67,7 @@ public final class ItemTests {
         this.starter = starter;
         this.loader = loader;
         this.grader = new Grader(checks, SuiteSettings.explaining());
+        this.steps = new StepwiseGrader(grader);
         this.lastGrades = lastGrades;
         List<CheckInfo> order = Stream.concat(lab.items().stream(), Stream.of(Item.GUARANTEES))
                 .flatMap(item -> checks.of(item).stream())
@@ -115,7 +118,7 @@ public final class ItemTests {
     /** A check runs only when its test does: an editor may have selected just one. */
     Stream<DynamicTest> tests(Item item) {
         LoadedSubject subject = load(item);
-        grader.begin(subject);
+        steps.begin(subject);
         return grader.catalogue().of(item).stream()
                 .filter(check -> lab.laterTask(check.id()).isEmpty())
                 .map(check -> DynamicTest.dynamicTest(check.id(), () -> run(subject, check)))
@@ -131,7 +134,7 @@ public final class ItemTests {
     }
 
     private void run(LoadedSubject subject, CheckInfo check) throws Ungradable {
-        GradeReport report = grader.gradeCheck(subject, SEED, check);
+        GradeReport report = steps.gradeCheck(subject, SEED, check);
         if (report.verdict() != Verdict.GRADED) {
             throw failure(NotGraded.text(report));
         }

@@ -3,6 +3,7 @@ package gossipkit.grading.watch;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.StepwiseGrader;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;
@@ -126,10 +127,13 @@ public final class Watch {
         job.ifPresent(Job::abandon);
         try {
             Grader grader = graders.get();
-            if (job.filter(last -> last.grader == grader).isEmpty()) {
+            Optional<StepwiseGrader> warm =
+                    job.filter(last -> last.grader == grader).map(last -> last.steps);
+            if (warm.isEmpty()) {
                 show(new Event.CourseRead(grader.lab().terms()), display);
             }
-            job = Optional.of(new Job(grader, plan.apply(grader.lab())));
+            StepwiseGrader steps = warm.orElseGet(() -> new StepwiseGrader(grader));
+            job = Optional.of(new Job(grader, steps, plan.apply(grader.lab())));
             job.ifPresent(worker::execute);
         } catch (UsageError wrong) {
             show(new Event.CourseRefused(wrong.getMessage()), display);
@@ -151,13 +155,15 @@ public final class Watch {
     private final class Job implements Runnable {
 
         private final Grader grader;
+        private final StepwiseGrader steps;
         private final Plan plan;
         private final Set<String> failed = new HashSet<>();
         /** Nobody wants to know any more: it ends after the check that it is at. */
         private volatile boolean abandoned;
 
-        Job(Grader grader, Plan plan) {
+        Job(Grader grader, StepwiseGrader steps, Plan plan) {
             this.grader = grader;
+            this.steps = steps;
             this.plan = plan;
         }
 
@@ -191,14 +197,14 @@ public final class Watch {
         }
 
         private void grade(LoadedSubject subject) {
-            grader.begin(subject);
+            steps.begin(subject);
             for (Item item : plan.items()) {
                 if (grade(subject, item).filter(report -> !isTheEnd(report)).isEmpty()) {
                     return;
                 }
             }
-            grader.itemToRepeat(subject)
-                    .flatMap(item -> grader.gradeNext(subject, seed, item, () -> abandoned))
+            steps.itemToRepeat(subject)
+                    .flatMap(item -> steps.gradeNext(subject, seed, item, () -> abandoned))
                     .filter(report -> report.failures().stream().anyMatch(check -> !failed.contains(check.id())))
                     .ifPresent(this::graded);
             if (!grader.lab().guarantees().isEmpty()) {
@@ -208,7 +214,7 @@ public final class Watch {
 
         private Optional<GradeReport> grade(LoadedSubject subject, Item item) {
             tell(new Event.Began(item));
-            Optional<GradeReport> report = grader.gradeNext(subject, seed, item, () -> abandoned);
+            Optional<GradeReport> report = steps.gradeNext(subject, seed, item, () -> abandoned);
             report.ifPresent(this::graded);
             return report;
         }

@@ -3,6 +3,7 @@ package gossipkit.grading.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.core.engine.StepwiseGrader;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
@@ -71,8 +72,7 @@ class LowWindowTest {
     private static GradeReport grade(String subject, String item) throws Ungradable {
         Equipment equipment = Equipment.ofKit();
         try (LoadedSubject loaded = equipment.subjects().load(subject)) {
-            return equipment
-                    .grader(Swim.LAB)
+            return new StepwiseGrader(equipment.grader(Swim.LAB))
                     .gradeNext(loaded, 1, Swim.item(item), () -> false)
                     .orElseThrow();
         }

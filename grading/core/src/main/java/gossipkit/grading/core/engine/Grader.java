@@ -18,13 +18,9 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Grades subjects, one after another; nothing else knows how to. */
@@ -39,10 +35,6 @@ public final class Grader {
     private final BonusRun bonusRun;
     private final SuspectSearch suspects;
     private final ShownStates states;
-
-    /** By check. An item alone has too few passing runs to compare with, and those of older sources can be tried. */
-    private final Map<String, List<Sample>> passedInSteps = new TreeMap<>();
-
     private final String version = KitVersion.text();
 
     /**
@@ -120,65 +112,12 @@ public final class Grader {
         return Optional.empty();
     }
 
-    /** From now on {@link #gradeNext} grades another subject: what an earlier one did counts no longer. */
-    public void begin(LoadedSubject subject) {
-        suite.newSubjectInSteps(subject, catalogue.base());
+    Suite suite() {
+        return suite;
     }
 
-    /** The item to grade again after all others: its check of determinism sees only the calls that came before it. */
-    public Optional<Item> itemToRepeat(LoadedSubject subject) {
-        return catalogue.base().stream()
-                .filter(check -> OtherOrderRun.isNamed(check, lab().exercise()))
-                .filter(check -> subject.instances().observations().usedOrder())
-                .map(CheckInfo::item)
-                .findFirst();
-    }
-
-    /**
-     * Grades one item more of the subject, for those who do not wait for all: a check at a time.
-     *
-     * @param stopped asked before each check whether anybody still wants to know
-     * @return as {@link #grade} with that item; empty if it was stopped
-     */
-    public Optional<GradeReport> gradeNext(LoadedSubject subject, long seed, Item item, BooleanSupplier stopped) {
-        Optional<Item> only = Optional.of(item);
-        GradeReport report = grade(
-                subject,
-                seed,
-                only,
-                Progress.NONE,
-                () -> withEarlierRuns(SuiteResult.of(runnable(subject, only).stream()
-                        .takeWhile(check -> !stopped.getAsBoolean())
-                        .map(check -> suite.runMore(subject, seed, List.of(check), Progress.NONE))
-                        .toList())));
-        return Optional.of(report).filter(whole -> !stopped.getAsBoolean());
-    }
-
-    /**
-     * Grades one more check of the subject, and looks for no suspicious lines. The check of determinism repeats the calls
-     * of other checks, so its whole task runs with it.
-     */
-    public GradeReport gradeCheck(LoadedSubject subject, long seed, CheckInfo check) {
-        List<CheckInfo> checks =
-                OtherOrderRun.isNamed(check, lab().exercise()) ? catalogue.of(check.item()) : List.of(check);
-        return grade(
-                subject.withoutOrigin(),
-                seed,
-                Optional.of(check.item()),
-                Progress.NONE,
-                () -> suite.runMore(subject, seed, checks, Progress.NONE));
-    }
-
-    private SuiteResult withEarlierRuns(SuiteResult step) {
-        passedInSteps.putAll(step.passed().stream()
-                .collect(Collectors.groupingBy(sample -> sample.check().id())));
-        return new SuiteResult(
-                step.checks(),
-                step.printed(),
-                passedInSteps.values().stream().flatMap(List::stream).toList());
-    }
-
-    private GradeReport grade(
+    /** Calls {@code run} with a fresh budget, scores its results, and explains the failures. */
+    GradeReport grade(
             LoadedSubject subject, long seed, Optional<Item> item, Progress progress, Supplier<SuiteResult> run) {
         subject.budget().renew();
         try {
@@ -215,7 +154,7 @@ public final class Grader {
     }
 
     /** Those that were asked for; of the bonus only if there is one. */
-    private List<CheckInfo> runnable(LoadedSubject subject, Optional<Item> item) {
+    List<CheckInfo> runnable(LoadedSubject subject, Optional<Item> item) {
         boolean missing =
                 item.map(Item::bonus).orElse(false) && subject.bonus().usable().isEmpty();
         return missing ? List.of() : checks(item);

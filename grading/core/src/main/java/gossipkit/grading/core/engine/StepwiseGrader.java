@@ -1,0 +1,89 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.submission.LoadedSubject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/** Grades a subject one task or one check at a time, for {@code watch} and for an editor's test runner. */
+public final class StepwiseGrader {
+
+    private final Grader grader;
+    private final CheckCatalogue catalogue;
+    private final Suite suite;
+
+    /** By check. An item alone has too few passing runs to compare with, and those of older sources can be tried. */
+    private final Map<String, List<Sample>> passedInSteps = new TreeMap<>();
+
+    /** The grader must grade nothing else between the steps of a subject. */
+    public StepwiseGrader(Grader grader) {
+        this.grader = grader;
+        this.catalogue = grader.catalogue();
+        this.suite = grader.suite();
+    }
+
+    /** From now on {@link #gradeNext} grades another subject: what an earlier one did counts no longer. */
+    public void begin(LoadedSubject subject) {
+        suite.newSubjectInSteps(subject, catalogue.base());
+    }
+
+    /** The item to grade again after all others: its check of determinism sees only the calls that came before it. */
+    public Optional<Item> itemToRepeat(LoadedSubject subject) {
+        return catalogue.base().stream()
+                .filter(check -> OtherOrderRun.isNamed(check, grader.lab().exercise()))
+                .filter(check -> subject.instances().observations().usedOrder())
+                .map(CheckInfo::item)
+                .findFirst();
+    }
+
+    /**
+     * Grades one item more of the subject, for those who do not wait for all: a check at a time.
+     *
+     * @param stopped asked before each check whether anybody still wants to know
+     * @return as {@link Grader#grade} with that item; empty if it was stopped
+     */
+    public Optional<GradeReport> gradeNext(LoadedSubject subject, long seed, Item item, BooleanSupplier stopped) {
+        Optional<Item> only = Optional.of(item);
+        GradeReport report = grader.grade(
+                subject,
+                seed,
+                only,
+                Progress.NONE,
+                () -> withEarlierRuns(SuiteResult.of(grader.runnable(subject, only).stream()
+                        .takeWhile(check -> !stopped.getAsBoolean())
+                        .map(check -> suite.runMore(subject, seed, List.of(check), Progress.NONE))
+                        .toList())));
+        return Optional.of(report).filter(whole -> !stopped.getAsBoolean());
+    }
+
+    /**
+     * Grades one more check of the subject, and looks for no suspicious lines. The check of determinism repeats the calls
+     * of other checks, so its whole task runs with it.
+     */
+    public GradeReport gradeCheck(LoadedSubject subject, long seed, CheckInfo check) {
+        List<CheckInfo> checks =
+                OtherOrderRun.isNamed(check, grader.lab().exercise()) ? catalogue.of(check.item()) : List.of(check);
+        return grader.grade(
+                subject.withoutOrigin(),
+                seed,
+                Optional.of(check.item()),
+                Progress.NONE,
+                () -> suite.runMore(subject, seed, checks, Progress.NONE));
+    }
+
+    private SuiteResult withEarlierRuns(SuiteResult step) {
+        passedInSteps.putAll(step.passed().stream()
+                .collect(Collectors.groupingBy(sample -> sample.check().id())));
+        return new SuiteResult(
+                step.checks(),
+                step.printed(),
+                passedInSteps.values().stream().flatMap(List::stream).toList());
+    }
+}
