@@ -7,6 +7,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.linking.Effects;
 import gossipkit.grading.core.linking.JunitFiles;
 import gossipkit.grading.core.linking.Libraries;
+import gossipkit.grading.core.linking.Linker;
 import gossipkit.grading.core.linking.Simulated;
 import gossipkit.grading.remote.testrunner.Trap;
 import gossipkit.net.Address;
@@ -53,10 +54,12 @@ public final class OwnTestsCompiler {
         SortedMap<String, byte[]> classes = new TreeMap<>(compiled.classes());
         Lab lab = sources.lab();
         classes.replaceAll((name, bytes) -> simulated(lab).in(ofTeacher(lab).in(bytes)));
-        SortedMap<String, byte[]> rewritten = gate(lab).rewrite(withLibraries(classes, lab));
-        rewritten
-                .keySet()
-                .removeIf(name -> lab.isImported() && Libraries.of(lab).has(name));
+        SortedMap<String, byte[]> ofLab = classesOfLab(classes, lab);
+        classes.putAll(ofLab);
+        SortedMap<String, byte[]> rewritten = gate(lab).rewrite(classes);
+        // The tests may need the same placeholder for a forbidden type as a library.
+        ofLab.keySet().removeIf(name -> Gate.namesForbiddenType(name.replace('.', '/')));
+        rewritten.keySet().removeAll(ofLab.keySet());
         CompiledTests gated = new CompiledTests(compiled.name(), compiled.leftOut(), rewritten);
         requireAllowed(gated, lab);
         return gated;
@@ -100,7 +103,9 @@ public final class OwnTestsCompiler {
 
     /** @throws Ungradable if the tests have forbidden code that is not behind a trap */
     public static void requireAllowed(CompiledTests tests, Lab lab) throws Ungradable {
-        List<Violation> violations = gate(lab).violations(withLibraries(tests.classes(), lab));
+        SortedMap<String, byte[]> all = gate(lab).rewrite(classesOfLab(tests.classes(), lab));
+        all.putAll(tests.classes());
+        List<Violation> violations = gate(lab).violations(all);
         if (!violations.isEmpty()) {
             throw new Ungradable(
                     Verdict.FORBIDDEN,
@@ -128,12 +133,21 @@ public final class OwnTestsCompiler {
         return lab.isImported() ? Simulated.STREAMS : Simulated.CLOCK;
     }
 
-    /** A library runs as it does for submissions. This gate needs its classes only to know what they inherit. */
-    private static SortedMap<String, byte[]> withLibraries(Map<String, byte[]> tests, Lab lab) {
-        SortedMap<String, byte[]> all = new TreeMap<>(
-                lab.isImported() ? gate(lab).rewrite(Libraries.of(lab).gatedFor(tests)) : Map.of());
-        all.putAll(tests);
-        return all;
+    /**
+     * The declarations and libraries of an imported lab, under the names that they have beside these tests. They run as
+     * they do for submissions, so this gate needs them only to know what they declare and inherit.
+     */
+    private static SortedMap<String, byte[]> classesOfLab(Map<String, byte[]> tests, Lab lab) {
+        if (!lab.isImported()) {
+            return new TreeMap<>();
+        }
+        SortedMap<String, byte[]> classes =
+                Linker.withFreeNames(lab, lab.project().declarations(), tests::containsKey);
+        Simulated simulated = Effects.of(lab).ofSubmissions();
+        classes.replaceAll((name, bytes) -> simulated.in(bytes));
+        classes.putAll(Libraries.of(lab).gatedFor(classes));
+        classes.putAll(Libraries.of(lab).gatedFor(tests));
+        return classes;
     }
 
     private static MemoryFiles world(StandardJavaFileManager files, Lab lab) throws IOException {
