@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What one grade costs. By default it is of the reference of swim with its bonus, in the sandbox. */
@@ -54,10 +57,7 @@ class GradeBenchmark {
     /** A handout grades in its own process. The submissions have no bonus. */
     @Test
     void handout() throws Exception {
-        List<Launcher> handouts = new ArrayList<>();
-        for (Launcher kit : Launcher.all()) {
-            handouts.add(kit.handout(Files.createTempDirectory(folder, "handout")));
-        }
+        List<Launcher> handouts = handouts();
         compare(handouts, "solution", "grade", "swim");
         compare(handouts, "solution", "grade", "swim", "--item", "bootstrap");
         compare(handouts, "mutant:no-indirect-probe", "grade", "swim");
@@ -72,6 +72,35 @@ class GradeBenchmark {
         }
         grades.measure(Sizes.ROUNDS)
                 .print("Seconds of " + String.join(" ", command) + ", " + subject, MeasuredCommand::wallSeconds);
+    }
+
+    /** The whole grade follows one with the same bug. The grade of a task needs no earlier one. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void firstFailure() throws Exception {
+        List<Launcher> handouts = handouts();
+        compareFirstFailure(handouts, "swim", "grade swim --item bootstrap");
+        compareFirstFailure(handouts, "mutant:no-indirect-probe", "grade swim --item indirect_probe");
+        compareFirstFailure(handouts, "mutant:no-indirect-probe", "grade swim");
+    }
+
+    private static void compareFirstFailure(List<Launcher> handouts, String subject, String command) throws Exception {
+        Pattern failure = Pattern.compile("FAILED|not written yet");
+        Comparison<Double> waits = new Comparison<>();
+        for (Launcher handout : handouts) {
+            SubjectCopy.asLearners(subject, new KitFolder(handout.root()).exercise(Swim.LAB));
+            handout.prepared();
+            waits.with(handout.name(), () -> handout.secondsOnTerminalUntil(failure, command));
+        }
+        waits.measure(Sizes.ROUNDS).print("Seconds until " + command + " shows a failure", Double::doubleValue);
+    }
+
+    private List<Launcher> handouts() throws Exception {
+        List<Launcher> handouts = new ArrayList<>();
+        for (Launcher kit : Launcher.all()) {
+            handouts.add(kit.handout(Files.createTempDirectory(folder, "handout")));
+        }
+        return handouts;
     }
 
     /** The loop wants as many different peers as the fanout, even if there are fewer. */

@@ -3,10 +3,14 @@ package gossipkit.grading.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.submission.KitFolder;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -47,6 +51,23 @@ record Launcher(String name, Path root) {
                 .directory(root.toFile())
                 .redirectErrorStream(true)
                 .start();
+    }
+
+    /** Runs a command to its end on the terminal that Linux's {@code script} gives it, and times the first such line. */
+    double secondsOnTerminalUntil(Pattern wanted, String command) throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        Process process = MeasuredCommand.builder(
+                        Stream.of("script", "-qfc", "bash grading/kit " + command, "/dev/null"))
+                .directory(root.toFile())
+                .start();
+        try (BufferedReader screen = process.inputReader(StandardCharsets.UTF_8)) {
+            boolean shown = screen.lines().anyMatch(wanted.asPredicate());
+            double seconds = (System.nanoTime() - start) / 1e9;
+            screen.transferTo(Writer.nullWriter());
+            process.waitFor();
+            assertThat(shown).as("%s shows %s", command, wanted).isTrue();
+            return seconds;
+        }
     }
 
     /** Writes a handout into an empty folder, and returns its script. */

@@ -10,10 +10,13 @@ import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.LikelyFailures;
+import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.LearnersView;
+import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subject;
 import gossipkit.grading.core.submission.SubjectLoader;
@@ -53,6 +56,7 @@ import picocli.CommandLine.Parameters;
 final class GradeCommand extends Subcommand {
 
     private Predicate<Item> hasTodo = task -> false;
+    private int hintSteps;
 
     @Parameters(
             paramLabel = "SUBJECT",
@@ -103,7 +107,7 @@ final class GradeCommand extends Subcommand {
         Subject subject = argument.map(equipment.subjects()::parse)
                 .orElseGet(() -> itemId == null ? labs.usual() : labs.forItem(itemId));
         Lab lab = subject.lab();
-        int hintSteps = hint.steps(lab);
+        hintSteps = hint.steps(lab);
         Optional<Item> item = Optional.ofNullable(itemId).map(id -> item(lab, id));
         Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);
         Seed seed = seedOption.seed();
@@ -120,9 +124,9 @@ final class GradeCommand extends Subcommand {
                 : report;
         // Files keep their tokens: they are read later and elsewhere, where this grade is not stored.
         if (folder.isPresent()) {
-            write(folder.get(), report, subject, hintSteps);
+            write(folder.get(), report, subject);
         }
-        show(json ? report : local, subject, hintSteps);
+        show(json ? report : local, subject);
         if (subject instanceof Subject.Starter && !json) {
             terminal.print(new Starters(equipment.kit()).pointer(report));
             terminal.print(item.isEmpty() ? new Debrief(lab).pointer(equipment.kit(), report) : "");
@@ -134,7 +138,7 @@ final class GradeCommand extends Subcommand {
         return ExitStatus.of(report);
     }
 
-    private void write(OutputFolder folder, GradeReport report, Subject subject, int hintSteps) throws IOException {
+    private void write(OutputFolder folder, GradeReport report, Subject subject) throws IOException {
         List<String> omissions = new MarkCoverage(report.lab().terms(), false, false).omissions();
         ReportFiles.of(report, subject.atHome(), hintSteps, omissions).forEach(folder::write);
         if (subject instanceof Subject.Starter own && equipment.kit().isLearners()) {
@@ -167,24 +171,36 @@ final class GradeCommand extends Subcommand {
             long seed,
             Optional<Item> item) {
         Optional<FileSelection> files = Optional.empty();
-        try (ProgressLine progress = terminal.progress("checks")) {
+        try (ProgressLine line = terminal.progress("checks")) {
             SubjectSources sources = subject.sources();
             hasTodo = sources::hasTodo;
             if (!(subject instanceof Subject.Reference)) {
                 files = sources.selection();
             }
-            boolean withBonus = item.map(Item::bonus).orElse(true);
-            try (LoadedSubject loaded = loader.loadLast(withBonus ? sources : sources.base())) {
-                return AsItIs.resultOf(grader)
-                        .grade(loaded, seed, item, progress)
-                        .withFiles(files);
+            SubjectSources graded = item.map(Item::bonus).orElse(true) ? sources : sources.base();
+            if (json || !terminal.isInteractive()) {
+                return grade(grader, loader.loadLast(graded), seed, item, line).withFiles(files);
             }
+            List<Token> earlier = LastGrades.of(equipment.kit()).mistakes(subject);
+            CompletableFuture<LikelyFailures> likely = grader.thenApplyAsync(
+                    ready -> new LikelyFailures(ready.catalogue(), equipment.settings(), seed, item, earlier));
+            EarlyFailure early = new EarlyFailure(terminal, line, likely, hintSteps);
+            GradeReport report = grade(grader, early.load(loader, graded), seed, item, early);
+            early.noteIfPassedIn(report);
+            return report.withFiles(files);
         } catch (Ungradable why) {
             return AsItIs.resultOf(grader).ungradable(why, where, seed, item).withFiles(files);
         }
     }
 
-    private void show(GradeReport report, Subject subject, int hintSteps) {
+    private static GradeReport grade(
+            CompletableFuture<Grader> grader, LoadedSubject loaded, long seed, Optional<Item> item, Progress progress) {
+        try (loaded) {
+            return AsItIs.resultOf(grader).grade(loaded, seed, item, progress);
+        }
+    }
+
+    private void show(GradeReport report, Subject subject) {
         Paint paint = terminal.paint();
         if (json) {
             terminal.print(JsonReport.of(report));

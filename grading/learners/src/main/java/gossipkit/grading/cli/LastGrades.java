@@ -72,8 +72,24 @@ public record LastGrades(Path file) {
 
     /** The run in which that check failed when its item was last graded. */
     Optional<Token> failure(Subject subject, String checkId) {
-        return all().stream()
-                .filter(grade -> grade.isOf(subject))
+        return newestFailure(gradesOf(subject), checkId);
+    }
+
+    /** The runs in which written code failed when their tasks were last graded, those of the newest grade first. */
+    List<Token> mistakes(Subject subject) {
+        List<Grade> grades = gradesOf(subject);
+        return grades.stream()
+                .flatMap(grade -> grade.mistakes().stream())
+                .filter(run -> newestFailure(grades, run.checkId()).equals(Optional.of(run)))
+                .toList();
+    }
+
+    private List<Grade> gradesOf(Subject subject) {
+        return all().stream().filter(grade -> grade.isOf(subject)).toList();
+    }
+
+    private static Optional<Token> newestFailure(List<Grade> grades, String checkId) {
+        return grades.stream()
                 .filter(grade -> grade.items().contains(LabChoice.itemOf(checkId))
                         || grade.items().contains(checkId))
                 .findFirst()

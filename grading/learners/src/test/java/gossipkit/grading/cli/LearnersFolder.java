@@ -16,6 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import picocli.CommandLine.Help;
 
 /** A learner's repository with the starters of all labs, and the kit's commands in it. */
 final class LearnersFolder {
@@ -23,6 +25,7 @@ final class LearnersFolder {
     static final Lab RUMOUR = Labs.of("rumour");
 
     private final KitFolder kit;
+    private Function<Lab, CheckCatalogue> checks = CheckCatalogue::of;
 
     LearnersFolder(Path root) throws IOException {
         kit = new KitFolder(root);
@@ -36,6 +39,10 @@ final class LearnersFolder {
 
     KitFolder kit() {
         return kit;
+    }
+
+    void gradeWith(CheckCatalogue own) {
+        checks = lab -> own;
     }
 
     Path source(Lab lab) {
@@ -57,11 +64,23 @@ final class LearnersFolder {
     }
 
     KitRun run(String command, Writer out) {
+        return run(command, out, Help.defaultColorScheme(Help.Ansi.AUTO));
+    }
+
+    KitRun runOnTerminal(String command) {
+        KitRun run = run(command, new StringWriter(), Help.defaultColorScheme(Help.Ansi.ON));
+        String colours = "\u001b\\[\\d+m";
+        return new KitRun(
+                run.status(), run.out().replaceAll(colours, ""), run.err().replaceAll(colours, ""));
+    }
+
+    private KitRun run(String command, Writer out, Help.ColorScheme colours) {
         StringWriter err = new StringWriter();
         Subjects subjects = new Subjects(kit);
         Equipment equipment = new Equipment(
-                subjects, subjects, IsolatedSubjects::start, CheckCatalogue::of, SuiteSettings.explaining(), List::of);
+                subjects, subjects, IsolatedSubjects::start, checks, SuiteSettings.explaining(), List::of);
         int status = Kit.commandLine(equipment)
+                .setColorScheme(colours)
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))
                 .execute(command.split(" "));

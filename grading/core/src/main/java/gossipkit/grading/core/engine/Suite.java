@@ -105,6 +105,7 @@ public final class Suite {
                 if (settings.explain() && results.get(check).passed()) {
                     passed.add(new Sample(check, List.of(), GuardedObject.calls() - calls));
                 }
+                progress.tested(results.get(check));
                 progress.ended(results.size(), checks.size());
             }
             List<CheckInfo> rest =

@@ -1,5 +1,7 @@
 package gossipkit.grading.core.submission;
 
+import java.util.function.Consumer;
+
 /** Compiles and loads sources where they are to run. */
 @FunctionalInterface
 public interface SubjectLoader {
@@ -10,5 +12,10 @@ public interface SubjectLoader {
     /** The same for a caller that loads nothing else: the loader may free what it keeps for later subjects. */
     default LoadedSubject loadLast(SubjectSources sources) throws Ungradable {
         return load(sources);
+    }
+
+    /** As {@link #loadLast(SubjectSources)}. A loader may hand the base to {@code early} before it compiles the bonus. */
+    default LoadedSubject loadLast(SubjectSources sources, Consumer<Origin> early) throws Ungradable {
+        return loadLast(sources);
     }
 }

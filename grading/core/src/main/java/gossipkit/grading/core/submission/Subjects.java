@@ -7,6 +7,7 @@ import gossipkit.tests.purity.Gate;
 import gossipkit.tests.purity.Violation;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -74,6 +75,13 @@ public final class Subjects implements SubjectLoader {
         return LoadedSubject.from(new Origin(sources, compile(sources), this::load));
     }
 
+    @Override
+    public LoadedSubject loadLast(SubjectSources sources, Consumer<Origin> early) throws Ungradable {
+        CompiledSubject base = compileTogether(sources.base());
+        early.accept(new Origin(sources.base(), base, this::load));
+        return LoadedSubject.from(new Origin(sources, withBonus(base, sources), this::load));
+    }
+
     /** Parses, reads and loads. */
     public LoadedSubject load(String argument) throws Ungradable {
         return load(find(argument));
@@ -106,7 +114,10 @@ public final class Subjects implements SubjectLoader {
      * @throws Ungradable if the base does not compile, lies in the wrong package, or cannot be checked
      */
     public CompiledSubject compile(SubjectSources sources) throws Ungradable {
-        CompiledSubject base = compileTogether(sources.base());
+        return withBonus(compileTogether(sources.base()), sources);
+    }
+
+    private CompiledSubject withBonus(CompiledSubject base, SubjectSources sources) throws Ungradable {
         return base.with(Bonus.in(sources).then(this::compileTogether));
     }
 

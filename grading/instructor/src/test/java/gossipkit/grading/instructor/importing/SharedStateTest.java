@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.KillSwitch;
+import gossipkit.grading.core.engine.LikelyFailures;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.engine.Replay;
 import gossipkit.grading.core.engine.Suite;
@@ -15,7 +17,9 @@ import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.project.ProjectBuild;
 import gossipkit.grading.core.project.ProjectFolder;
 import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.sandbox.CheckSandbox;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.LinkedSubject;
@@ -178,6 +182,25 @@ class SharedStateTest {
                 .extracting(result -> result.check().id() + " " + result.outcome())
                 .containsExactly("story.rings " + outcome);
         assertThat(message(failed.get(0))).doesNotContain("alone");
+    }
+
+    @Test
+    void tryingALaterFailureFirstChangesNoResult() throws Ungradable {
+        String counting = TILL.replace("private", "static").replace("return", "System.out.println(sum); return");
+        SubjectSources sources = new SubjectSources("ada", checks.lab(), new TreeMap<>(Map.of("Till.java", counting)));
+        Grader grader = new Grader(checks, SuiteSettings.explaining());
+        List<Token> earlier = List.of(new Token("three.test-b", 1, "[]"));
+        try (LoadedSubject plain = new Subjects().load(sources);
+                LoadedSubject tried = new Subjects().load(sources)) {
+            GradeReport report = grader.grade(plain, 1, Optional.empty());
+
+            Optional<CheckResult> early = new LikelyFailures(
+                            checks, SuiteSettings.explaining(), 1, Optional.empty(), earlier)
+                    .first(tried.origin().orElseThrow());
+
+            assertThat(message(early.orElseThrow())).contains("passes when it runs alone");
+            assertThat(grader.grade(tried, 1, Optional.empty())).isEqualTo(report);
+        }
     }
 
     @Test

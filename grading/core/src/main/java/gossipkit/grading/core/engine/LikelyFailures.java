@@ -1,0 +1,106 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.result.SampleJson;
+import gossipkit.grading.core.result.Token;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Origin;
+import gossipkit.grading.core.submission.Ungradable;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Tries the runs that are most likely to fail, before a grade starts: earlier failures, and then the example tests of
+ * the task. They run on a copy of the subject, which has its own classes, process and budget, so the grade is the same
+ * with and without them. Hidden checks take no part.
+ */
+public final class LikelyFailures {
+
+    /** No further run starts after so many calls, since the grade of a correct submission waits for all of them. */
+    private static final int CALLS_MAX = 2_000;
+
+    private final Replay replay;
+    private final Optional<Item> task;
+    private final Map<Token, CheckInfo> untried = new LinkedHashMap<>();
+
+    /**
+     * Chooses the runs for a grade with that seed, of one task or else of the whole lab.
+     *
+     * @param earlier failing runs of any age; a run of another seed, task or unknown check is left out
+     */
+    public LikelyFailures(
+            CheckCatalogue catalogue, SuiteSettings settings, long seed, Optional<Item> task, List<Token> earlier) {
+        this.replay = new Replay(catalogue, new KillSwitch(settings.tryLimit()));
+        this.task = task;
+        String noArguments = SampleJson.write(List.of());
+        Stream<Token> examples = task.map(catalogue::of).orElse(List.of()).stream()
+                .filter(check -> check.method().getParameterCount() == 0)
+                .map(check -> new Token(check.id(), seed, noArguments));
+        Stream.concat(earlier.stream().filter(run -> run.seed() == seed), examples)
+                .forEach(run -> catalogue
+                        .check(run.checkId())
+                        .filter(this::takesPart)
+                        .ifPresent(check -> untried.put(run, check)));
+    }
+
+    /** The first result that is worth showing. Runs of the bonus are kept for a later call if the subject has none. */
+    public Optional<CheckResult> first(Origin subject) {
+        if (untried.isEmpty()) {
+            return Optional.empty();
+        }
+        // The grade's own runs show what the subject prints.
+        PrintedOutput dropped = new PrintedOutput();
+        try (dropped;
+                LoadedSubject copy = subject.loader().load(subject.compiled())) {
+            return firstOn(copy);
+        } catch (Ungradable | UsageError | GraderFault leftToTheGrade) {
+            // A stored run may no longer fit its check. The grade meets any other fault again, and reports it.
+            return Optional.empty();
+        }
+    }
+
+    /** Whether a result is a visible failure. A TODO counts only if one task is graded, and cannot do without it. */
+    public boolean isWorthShowing(CheckResult result) {
+        if (result.passed()
+                || result.outcome() == Outcome.NOT_RUN
+                || result.check().hidden()) {
+            return false;
+        }
+        return result.failure()
+                .flatMap(Failure::todo)
+                .map(todo -> task.isPresent()
+                        && (todo.isOf(task.get()) || result.check().essential()))
+                .orElse(true);
+    }
+
+    private Optional<CheckResult> firstOn(LoadedSubject copy) {
+        boolean hasBonus = copy.bonus().usable().isPresent();
+        List<Token> runs = untried.keySet().stream()
+                .filter(run -> hasBonus || !untried.get(run).item().bonus())
+                .toList();
+        runs.forEach(untried::remove);
+        long before = GuardedObject.calls();
+        return runs.stream()
+                .takeWhile(run -> GuardedObject.calls() - before < CALLS_MAX)
+                .map(run -> replay.run(copy, run))
+                .filter(this::isWorthShowing)
+                .findFirst();
+    }
+
+    /** The grade of a task starts with its ordinary tests anyway, and tells {@link Progress#tested} of each. */
+    private boolean takesPart(CheckInfo check) {
+        return !check.hidden()
+                && task.map(only -> only.equals(check.item()) && !check.isPlain())
+                        .orElse(true);
+    }
+}

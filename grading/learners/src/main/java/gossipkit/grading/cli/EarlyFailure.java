@@ -1,0 +1,77 @@
+package gossipkit.grading.cli;
+
+import gossipkit.grading.core.engine.LikelyFailures;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Origin;
+import gossipkit.grading.core.submission.SubjectLoader;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.remote.host.AsItIs;
+import gossipkit.grading.report.text.FailureText;
+import gossipkit.grading.report.text.Paint;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** Shows one failure while the grade is still running. Standard error gets it, so the report stays the same. */
+final class EarlyFailure implements Progress {
+
+    private final Terminal terminal;
+    private final ProgressLine line;
+    private final CompletableFuture<LikelyFailures> likely;
+    private final int hintSteps;
+    private Optional<String> shown = Optional.empty();
+
+    EarlyFailure(Terminal terminal, ProgressLine line, CompletableFuture<LikelyFailures> likely, int hintSteps) {
+        this.terminal = terminal;
+        this.line = line;
+        this.likely = likely;
+        this.hintSteps = hintSteps;
+    }
+
+    /** Loads a subject for its grade, and tries the likely failures as soon as their classes are compiled. */
+    LoadedSubject load(SubjectLoader loader, SubjectSources sources) throws Ungradable {
+        LoadedSubject loaded = loader.loadLast(sources, this::search);
+        loaded.origin().ifPresent(this::search);
+        return loaded;
+    }
+
+    private void search(Origin subject) {
+        if (shown.isEmpty()) {
+            AsItIs.resultOf(likely).first(subject).ifPresent(this::tested);
+        }
+    }
+
+    @Override
+    public void ended(int done, int total) {
+        line.ended(done, total);
+    }
+
+    @Override
+    public void tested(CheckResult result) {
+        if (shown.isPresent() || !AsItIs.resultOf(likely).isWorthShowing(result)) {
+            return;
+        }
+        shown = Optional.of(result.check().id());
+        line.close();
+        Paint paint = terminal.paint();
+        CheckReport check = CheckReport.of(result).withoutSeed().withoutDiagram();
+        terminal.err()
+                .append(paint.weak("Found so far (the full report follows):") + "\n")
+                .append(new FailureText(paint, "", hintSteps).full(check) + "\n")
+                .flush();
+    }
+
+    /** A stored run was shortened, so it may find a bug that the grade's own runs miss. */
+    void noteIfPassedIn(GradeReport report) {
+        line.close();
+        Stream.concat(report.allItems().stream().flatMap(task -> task.checks().stream()), report.guarantees().stream())
+                .filter(check -> check.passed() && shown.equals(Optional.of(check.id())))
+                .forEach(check -> terminal.notice(check.id()
+                        + " failed in the extra run above, but passes in the runs that count for this grade"));
+    }
+}
