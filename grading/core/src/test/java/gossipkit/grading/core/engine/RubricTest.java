@@ -7,7 +7,10 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.CheckResult;
@@ -127,6 +130,63 @@ class RubricTest {
         assertThat(half.maxScore()).isEqualTo(15);
         assertThat(half.passed()).isFalse();
         assertThat(more.passed()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"80, true", "81, false"})
+    void exactlyThePassMarkIsEnough(int passMark, boolean passed) {
+        GradeReport report = versions("passMark: " + passMark, "conflict\\..*");
+
+        assertThat(report.score().value()).isEqualTo(80);
+        assertThat(report.passed()).isEqualTo(passed);
+    }
+
+    @Test
+    void onlyTheRunsOfAGuaranteeWithoutALaterTaskDecideThePass() {
+        assertThat(versions("hints: 1", "guarantee.no-write-is-lost").passed()).isFalse();
+        assertThat(versions("hints: 1", "guarantee.no-write-is-lost.+"))
+                .matches(GradeReport::passed)
+                .matches(report -> !report.guarantees().stream().allMatch(CheckReport::passed));
+    }
+
+    @Test
+    void aCachedGradeLosesWhatTheCourseHasDropped() {
+        GradeReport report = versions("points: {merge: 35, restart: 0}", "");
+
+        assertThat(report.maxScore()).isEqualTo(100);
+        assertThat(report.score()).hasToString("100.0");
+        assertThat(report.guarantees()).map(CheckReport::id).isNotEmpty().noneMatch(id -> id.contains("restart"));
+        assertThat(versions("guarantees: false", "guarantee.*").passed()).isTrue();
+    }
+
+    @Test
+    void theBonusGetsItsPointsInTheSameWayAndNeverChangesTheScore() {
+        List<CheckResult> results = Swim.LAB.bonusItems().stream()
+                .flatMap(item -> results(item, "E S2").stream())
+                .toList();
+        List<ItemReport> tasks = Rubric.items(Swim.LAB, all("E S2"), Optional.empty());
+
+        GradeReport report = report(tasks).with(tasks, Rubric.bonus(Swim.LAB, results));
+
+        assertThat(report.score()).hasToString("100.0");
+        assertThat(report.bonus()).hasToString("100.0");
+        assertThat(report.xp()).isEqualTo(600);
+        assertThat(report.isPerfect()).isTrue();
+    }
+
+    /** A cached grade of the whole lab, as a course scores it. The checks whose ids match have crashed. */
+    private static GradeReport versions(String course, String crashed) {
+        Lab whole = Labs.whole("versions");
+        CheckCatalogue checks = CheckCatalogue.of(whole);
+        List<CheckResult> results = Stream.concat(whole.exercise().items().stream(), Stream.of(Item.GUARANTEES))
+                .flatMap(item -> checks.of(item).stream())
+                .map(check -> CheckResult.of(check, check.id().matches(crashed) ? Outcome.CRASHED : Outcome.PASSED))
+                .toList();
+        GradeHeader header =
+                new GradeHeader("1", CourseLabs.of("versions", course), "x", OptionalLong.of(1), Isolation.NONE);
+        List<ItemReport> tasks = Rubric.items(whole, results, Optional.empty());
+        return Rubric.scoredAnew(new GradeReport(header, Verdict.GRADED, Optional.empty(), tasks, "")
+                .withGuarantees(Rubric.guarantees(results)));
     }
 
     private static ItemReport item(String checks) {

@@ -34,6 +34,7 @@ class DeadlineTest {
     @CsvSource(delimiter = '|', textBlock = """
             12:00 AM                           | the start or the end
             12:00 midnight                     | no time zone
+            1:00 nachmittags                   | no time zone
             8:00 abends                        | no time zone
             11:59 PM-ET                        | no time zone
             13:00 AM                           | a time that exists

@@ -10,10 +10,14 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.LatePolicy;
 import gossipkit.grading.core.result.Points;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -63,6 +67,25 @@ class GradescopeMetadataTest {
         json.putObject("assignment").put("total_points", total);
 
         assertThat(metadata.scale(new Points(833))).isEqualTo(score);
+    }
+
+    @Test
+    void theAssignmentsDueDateCountsOnlyForAnAuthorWithoutTheirOwn() {
+        json.put("created_at", "2027-03-04T12:00:00Z").putObject("assignment").put("due_date", "2027-03-05T00:00:00Z");
+        ObjectNode author = json.putArray("users").addObject();
+        assertThat(lateDays(BERLIN)).isZero();
+
+        author.putObject("assignment").put("due_date", "2027-03-04T00:00:00Z");
+        assertThat(lateDays(BERLIN)).isEqualTo(1);
+    }
+
+    @Test
+    void theFileGivesTheTotalAndWithoutItMarksAreOutOf100(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("submission_metadata.json");
+        assertThat(GradescopeMetadata.read(file).scale(Points.of(50))).isEqualTo(50);
+
+        Files.writeString(file, "{\"assignment\": {\"total_points\": \"20.0\"}}");
+        assertThat(GradescopeMetadata.read(file).scale(Points.of(50))).isEqualTo(10);
     }
 
     private long lateDays(String deadline) {

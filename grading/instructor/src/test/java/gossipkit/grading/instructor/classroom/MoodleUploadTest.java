@@ -190,7 +190,7 @@ class MoodleUploadTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"retry   fine,fine", "Pass   Fail,Pass", "-   +,+"})
+    @CsvSource({"retry   fine,fine", "Pass   Fail,Pass", "-   +,+", "-redo   +done,+done"})
     void aScaleGetsTheVerdictAndARegradeKnowsItsOwn(String scale, String passed) throws IOException {
         String failed = scale.replace(passed, "").strip();
         TestCourse course = course("Identifier|Full name|Grade|Scale|Feedback comments\n"

@@ -29,7 +29,17 @@ class SpreadsheetDateTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"03/04/2027", "03-04-27 12:00", "46450", "4-Mar", "31.02.2027", "4 Jui 2027", "14/3/27 or so"})
+            strings = {
+                "03/04/2027",
+                "12/03/2027",
+                "03/12/2027",
+                "03-04-27 12:00",
+                "46450",
+                "4-Mar",
+                "31.02.2027",
+                "4 Jui 2027",
+                "14/3/27 or so"
+            })
     void anyOtherIsRefused(String cell) {
         assertThatThrownBy(() -> SpreadsheetDate.parse(cell, UsageError::new)).isInstanceOf(UsageError.class);
     }

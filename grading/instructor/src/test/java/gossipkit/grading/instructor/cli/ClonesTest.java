@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The repositories are made by git itself. Each commit's source says what it scores. */
@@ -231,6 +233,26 @@ class ClonesTest {
         mark(COURSE, "--at-deadline", "--roster=" + roster, "--adjust=" + table);
 
         assertThat(marks()).containsExactly("90.0", "90.0");
+    }
+
+    @Test
+    void aWorkingTreeWithADamagedHistoryCountsAsOnTimeAndIsListed() {
+        edit("ann", 60);
+        write("ann/.git/HEAD", "?");
+
+        assertThat(mark(COURSE)).contains("check ann", "cannot be read");
+        assertThat(marks()).containsExactly("60.0");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aLinkToAnotherLearnersCloneGetsNoMark() throws Exception {
+        commit("ann", 60, IN_TIME);
+        Files.createSymbolicLink(folder.resolve("in/bob"), folder.resolve("in/ann"));
+
+        mark(COURSE, "--at-deadline");
+
+        assertThat(marks()).containsExactly("60.0", "");
     }
 
     /** Leaves the starter checked out, and returns the punctual commit of the branch {@code work}. */

@@ -123,6 +123,7 @@ class FinalMarkTest {
                 "name,essay~Emmy,1~Emmy,2|earlier line",
                 "name,until~Emmy,3/4/27|write 2027-04-03 or 2027-03-04",
                 "name,until~Emmy,2026-03-04|before the deadline",
+                "name,until~Emmy,14/3/100|before the deadline",
                 "name,until~Emmy,2027-03-04 9:00 UTC|another time zone",
                 "name,until,days~Emmy,2027-03-04,1|both late days and an extension",
                 "name,days,reason~Emmy,,ill|only a reason",

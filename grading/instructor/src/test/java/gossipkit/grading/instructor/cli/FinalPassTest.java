@@ -5,8 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.GradeHeader;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.instructor.classroom.Gradebook.Problem;
 import gossipkit.grading.instructor.classroom.MarkingScheme.Work;
@@ -18,12 +23,17 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who does not pass in the end, and where the instructor reads why. */
 class FinalPassTest {
 
+    private static final GradeHeader HEADER =
+            new GradeHeader("1.0.0", Swim.LAB, MarksDesk.EMMY, OptionalLong.of(1), Isolation.NONE);
     private static final Score NOT_COMPILED = Score.of(new GradeReport(
-            new GradeHeader("1.0.0", Swim.LAB, MarksDesk.EMMY, OptionalLong.of(1), Isolation.NONE),
+            HEADER,
             Verdict.NOT_COMPILED,
             Optional.of("A.java:3: ';' expected\n    return x\n            ^"),
             List.of(),
@@ -81,5 +91,38 @@ class FinalPassTest {
     @Test
     void aRemarkHasTheCompilersMessageWithoutTheQuotedCode() {
         assertThat(desk.run(Work.CODE, NOT_COMPILED)).contains("A.java:3: ';' expected\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, -5})
+    void onlyAddedPointsPassCodeThatDoesNotCompile(int points) {
+        desk.course("parts: {code: 20, essay: 80}");
+
+        desk.run(Work.CODE, NOT_COMPILED, desk.table("adjust", "name,essay,points,reason~Emmy,80," + points + ",seen"));
+
+        assertThat(desk.account()).startsWith("final mark: " + (80 + points) + ".0 of 100, not passed");
+    }
+
+    @Test
+    void codeThatIsNoPartOfTheMarkCannotCostThePass() {
+        desk.course("parts: {tests: 20, essay: 80}");
+
+        desk.run(Work.CODE, NOT_COMPILED, desk.table("adjust", "name,essay~Emmy,80"));
+
+        assertThat(desk.account()).startsWith("final mark: 90.0 of 100, passed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GRADED, PASSED, true", "GRADED, FAILED, false", "FORBIDDEN, PASSED, false"})
+    void aFinalPassNeedsAGradeWhoseGuaranteesHold(Verdict verdict, Outcome outcome, boolean passed) {
+        CheckResult guarantee =
+                CheckResult.of(CheckCatalogue.of(Swim.LAB).of(Item.GUARANTEES).get(0), outcome);
+        GradeReport report = new GradeReport(HEADER, verdict, Optional.of("a reason"), List.of(), "")
+                .withGuarantees(List.of(CheckReport.of(guarantee)));
+        desk.course("parts: {code: 20, essay: 80}");
+
+        desk.run(Work.CODE, Score.of(report), desk.table("adjust", "name,essay~Emmy,80"));
+
+        assertThat(desk.out("final.csv")).content().contains(",80.0," + passed);
     }
 }

@@ -111,6 +111,36 @@ class WorksheetTimesTest {
         assertThat(marks()).containsExactly("70.0");
     }
 
+    @Test
+    void moodlesStatusAloneCostsNothingAfterAnExtension() throws IOException {
+        upload("Ann", 80);
+        Path table = Files.writeString(folder.resolve("adjust.csv"), "name,until\nAnn,2027-03-09\n");
+
+        assertThat(mark("Group", row("Submitted - 2 days late;", "-"), "--adjust=" + table))
+                .contains("hand-in time is unknown");
+        assertThat(marks()).containsExactly("80.0");
+    }
+
+    @Test
+    void reopeningAnAttemptDoesNotMakeItLate() {
+        upload("Ann", 80);
+
+        mark("Group", row("Reopened;", "5 March 2027, 9:00 AM"));
+
+        assertThat(marks()).containsExactly("80.0");
+    }
+
+    @Test
+    void aTimeIsNotRecordedIfItMayBelongToEitherOfTwoSubmissions() {
+        upload("Ann", 80);
+        upload("Owls", 60);
+
+        mark("Group", row("Submitted;Owls", "1 March 2027, 9:00 AM"));
+
+        assertThat(marks()).containsOnly("");
+        assertThat(folder.resolve("out/hand-ins.csv")).doesNotExist();
+    }
+
     private static String row(String statusAndMore, String time) {
         return "Participant 7;Ann;" + statusAndMore + ";;100;" + time + "\n";
     }

@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.importing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.JavaRelease;
@@ -67,6 +68,12 @@ class WeightsTest {
                     practice: {class: PracticeTest, category: Core, points: 0}
                 """.formatted(keys));
         return new ProjectFolder(folder).sources();
+    }
+
+    @Test
+    void aWeightOfZeroIsAllowedBesideAnother() {
+        assertThatCode(() -> project("weights: {each: 1, most: 0}").build(JavaRelease.DEFAULT))
+                .doesNotThrowAnyException();
     }
 
     private GradeReport grade(String keys, String code) throws IOException, Ungradable {
