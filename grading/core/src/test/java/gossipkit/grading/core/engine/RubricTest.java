@@ -174,6 +174,17 @@ class RubricTest {
         assertThat(report.isPerfect()).isTrue();
     }
 
+    /** A batch reads this list to decide whether a cached grade still holds after a task is dropped. */
+    @Test
+    void theFailuresOfTasksAndBonusAreListedTogether() {
+        List<CheckResult> bonus = results(Swim.LAB.bonusItems().get(0), "e");
+
+        GradeReport report = report(List.of()).with(List.of(item("E s2")), Rubric.bonus(Swim.LAB, bonus));
+
+        assertThat(report.failures()).hasSize(1);
+        assertThat(report.allFailures()).hasSize(2);
+    }
+
     /** A cached grade of the whole lab, as a course scores it. The checks whose ids match have crashed. */
     private static GradeReport versions(String course, String crashed) {
         Lab whole = Labs.whole("versions");
