@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.engine.KillSwitch;
 import gossipkit.grading.remote.host.Limits;
+import gossipkit.grading.remote.wire.Lists;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ class LimitsTest {
                         + Limits.COMPUTING_OF_GRADE.toSeconds() + " s in all |")
                 .contains("| " + KillSwitch.limit().toSeconds() + " s for one run of a check |")
                 .contains("| " + Limits.MEMORY_MEGABYTES + " MB |")
-                .contains("| " + number(Limits.LIST_ELEMENTS) + " elements |")
+                .contains("| " + number(Lists.ELEMENTS_MAX) + " elements |")
                 .contains("| " + number(Limits.PRINTED_BYTES) + " bytes are kept, ")
                 .contains("| " + Limits.SOURCE_FILES + ", of " + number(Limits.SOURCE_FILE_BYTES) + " bytes each and "
                         + number(Limits.SOURCE_BYTES) + " together; compiled within " + Limits.COMPILING.toSeconds()

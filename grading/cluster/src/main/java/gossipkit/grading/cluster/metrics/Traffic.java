@@ -1,7 +1,7 @@
 package gossipkit.grading.cluster.metrics;
 
-import gossipkit.grading.remote.host.Codec;
-import gossipkit.grading.remote.host.Encoder;
+import gossipkit.grading.remote.wire.Codec;
+import gossipkit.grading.remote.wire.Encoder;
 import gossipkit.tests.TracedRun;
 import gossipkit.tests.simulation.Envelope;
 import java.util.Collections;

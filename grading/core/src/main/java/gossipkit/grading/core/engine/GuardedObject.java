@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** An object of the subject whose calls are stopped when they take too many steps, also where it runs in this process. */
-final class GuardedObject implements InvocationHandler {
+public final class GuardedObject implements InvocationHandler {
 
     private static Crash lastCrash;
     private static String lastNull;
@@ -47,7 +47,7 @@ final class GuardedObject implements InvocationHandler {
 
     /** A call of the subject. */
     @FunctionalInterface
-    interface Call<T> {
+    public interface Call<T> {
         T make() throws Throwable;
     }
 
@@ -101,7 +101,7 @@ final class GuardedObject implements InvocationHandler {
     }
 
     /** How many calls all objects have got so far, their constructors included. */
-    static long calls() {
+    public static long calls() {
         return calls;
     }
 

@@ -74,7 +74,7 @@ public final class KillSwitch {
     }
 
     /** Whether a thread of this subject was abandoned, and may still run. */
-    boolean hasAbandonedThread() {
+    public boolean hasAbandonedThread() {
         return timeOuts > 0;
     }
 

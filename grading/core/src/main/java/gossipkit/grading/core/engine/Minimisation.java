@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Plays the histories that the {@link Minimiser} tries for one run of a check. */
-final class Minimisation {
+public final class Minimisation {
 
     /** Counted in calls, since a limit in seconds would give other reports on other machines. */
     private static final int CALLS_MAX = 60_000;
@@ -28,9 +28,9 @@ final class Minimisation {
      *
      * @param awkward what is awkward in them, and needed for the failure
      */
-    record Shortest(List<Object> arguments, List<String> awkward) {}
+    public record Shortest(List<Object> arguments, List<String> awkward) {}
 
-    Minimisation(SamplePlayer player, CheckInfo check, List<Object> arguments) {
+    public Minimisation(SamplePlayer player, CheckInfo check, List<Object> arguments) {
         this.player = player;
         this.check = check;
         this.arguments = new ArrayList<>(arguments);
@@ -56,7 +56,7 @@ final class Minimisation {
     }
 
     /** @param isWanted asked after each run, with its failure */
-    Shortest shortest(Predicate<Optional<Diagnosis>> isWanted) {
+    public Shortest shortest(Predicate<Optional<Diagnosis>> isWanted) {
         for (int index = 0; index < arguments.size(); index++) {
             if (Minimiser.isHistory(arguments.get(index))) {
                 minimise(index, (List<?>) arguments.get(index), isWanted);

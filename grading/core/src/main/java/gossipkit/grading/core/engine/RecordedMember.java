@@ -3,13 +3,13 @@ package gossipkit.grading.core.engine;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.remote.host.CallName;
-import gossipkit.grading.remote.host.Codec;
-import gossipkit.grading.remote.host.Contract;
-import gossipkit.grading.remote.host.Contract.Operation;
-import gossipkit.grading.remote.host.Decoder;
-import gossipkit.grading.remote.host.Encoder;
 import gossipkit.grading.remote.host.Footprint;
-import gossipkit.grading.remote.host.Protocol;
+import gossipkit.grading.remote.wire.Codec;
+import gossipkit.grading.remote.wire.Contract;
+import gossipkit.grading.remote.wire.Contract.Operation;
+import gossipkit.grading.remote.wire.Decoder;
+import gossipkit.grading.remote.wire.Encoder;
+import gossipkit.grading.remote.wire.Protocol;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationHandler;
@@ -23,7 +23,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /** The constructor arguments and the first calls of a member, kept so that they can be made again on another. */
-final class RecordedMember {
+public final class RecordedMember {
 
     private static final int CALLS_MAX = 200;
 
@@ -66,7 +66,7 @@ final class RecordedMember {
         callsLeft.decrementAndGet();
     }
 
-    static Object repeatable(Object argument) {
+    public static Object repeatable(Object argument) {
         if (argument instanceof RandomGenerator random) {
             long seed = random.nextLong();
             return (RandomGenerator) () -> seed;

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Takes down a run that is repeated for a reader: its calls, what each printed, and what the member held at the end. */
-final class RunRecorder implements AutoCloseable {
+public final class RunRecorder implements AutoCloseable {
 
     private static final int PRINTS_MAX = 500;
 
@@ -46,7 +46,7 @@ final class RunRecorder implements AutoCloseable {
     /** @param run a check may begin several, and only the last one is shown */
     private record Taken(Run run, Supplier<Moment> moment, String object, String call, String text) {}
 
-    RunRecorder() {
+    public RunRecorder() {
         this(Integer.MAX_VALUE);
     }
 
@@ -131,7 +131,7 @@ final class RunRecorder implements AutoCloseable {
     }
 
     /** The run up to the answer of the call that is under way. Ask the result once the run is over. */
-    Supplier<Story> untilAnswer() {
+    public Supplier<Story> untilAnswer() {
         Run run = run();
         boolean notedOnReturn = run == calls;
         Supplier<Moment> bookmark = run.bookmark();

@@ -47,7 +47,7 @@ public record Sample(CheckInfo check, List<Object> arguments, long calls) {
     }
 
     /** Whether the run is a generated history, and not a scene. */
-    boolean playsHistory() {
+    public boolean playsHistory() {
         return arguments.stream().anyMatch(Minimiser::isHistory);
     }
 

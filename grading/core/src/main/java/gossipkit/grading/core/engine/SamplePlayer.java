@@ -6,20 +6,20 @@ import java.util.List;
 import java.util.Optional;
 
 /** Repeats runs of checks on a subject, without generating them again. */
-record SamplePlayer(LoadedSubject subject, long seed, KillSwitch killSwitch) {
+public record SamplePlayer(LoadedSubject subject, long seed, KillSwitch killSwitch) {
 
     /**
      * The next runs are about the subject. A history that several checks judge is then played once.
      *
      * @param recorder null if nobody wants to know of the calls
      */
-    Binding bind(RunRecorder recorder) {
+    public Binding bind(RunRecorder recorder) {
         subject.budget().renew();
         return Binding.bind(subject, seed, recorder);
     }
 
     /** Why the run does not pass; empty if it does. A run that hangs counts as a loss. */
-    Optional<Diagnosis> play(CheckInfo check, List<Object> arguments, RunRecorder recorder) {
+    public Optional<Diagnosis> play(CheckInfo check, List<Object> arguments, RunRecorder recorder) {
         try {
             return check.isPlain()
                     ? new PlainRun(check, 0, recorder).on(subject, seed, killSwitch)

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param message its message, if it has one
  * @param place the newest line of the subject on the stack, if there is one
  */
-record Thrown(String type, Optional<String> message, Optional<Place> place) {
+public record Thrown(String type, Optional<String> message, Optional<Place> place) {
 
     private static final int CHARS_MAX = 300;
     private static final int CAUSES_MAX = 20;
@@ -50,7 +50,7 @@ record Thrown(String type, Optional<String> message, Optional<Place> place) {
     }
 
     /** The full name of its class, where it was thrown. */
-    static String typeOf(Throwable arrived) {
+    public static String typeOf(Throwable arrived) {
         Throwable thrown = asThrown(arrived);
         return thrown instanceof SubjectThrew elsewhere
                 ? elsewhere.type()

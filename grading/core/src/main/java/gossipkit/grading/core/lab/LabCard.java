@@ -2,7 +2,7 @@ package gossipkit.grading.core.lab;
 
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.remote.host.Contract;
+import gossipkit.grading.remote.wire.Contract;
 import gossipkit.tests.RuleBroken;
 import java.lang.reflect.Method;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package gossipkit.grading.core.lab;
 
-import gossipkit.grading.remote.host.Contract;
+import gossipkit.grading.remote.wire.Contract;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

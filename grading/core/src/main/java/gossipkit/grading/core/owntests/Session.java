@@ -2,7 +2,7 @@ package gossipkit.grading.core.owntests;
 
 import gossipkit.grading.core.sandbox.TestProcess;
 import gossipkit.grading.remote.host.Limits;
-import gossipkit.grading.remote.host.Protocol;
+import gossipkit.grading.remote.wire.Protocol;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;

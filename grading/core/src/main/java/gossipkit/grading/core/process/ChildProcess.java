@@ -1,10 +1,10 @@
 package gossipkit.grading.core.process;
 
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.remote.host.Decoder;
-import gossipkit.grading.remote.host.Encoder;
-import gossipkit.grading.remote.host.Frames;
-import gossipkit.grading.remote.host.Protocol;
+import gossipkit.grading.remote.wire.Decoder;
+import gossipkit.grading.remote.wire.Encoder;
+import gossipkit.grading.remote.wire.Frames;
+import gossipkit.grading.remote.wire.Protocol;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,7 @@ package gossipkit.grading.core.process;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.TemporaryFolder;
-import gossipkit.grading.remote.host.Frames;
+import gossipkit.grading.remote.wire.Frames;
 import java.io.EOFException;
 import java.io.IOException;
 

@@ -2,9 +2,9 @@ package gossipkit.grading.core.process;
 
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.WireText;
-import gossipkit.grading.remote.host.Decoder;
-import gossipkit.grading.remote.host.Encoder;
-import gossipkit.grading.remote.host.Frames;
+import gossipkit.grading.remote.wire.Decoder;
+import gossipkit.grading.remote.wire.Encoder;
+import gossipkit.grading.remote.wire.Frames;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

@@ -6,6 +6,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.remote.host.Host;
 import gossipkit.grading.remote.host.jdk.MemberJvm;
+import gossipkit.grading.remote.wire.Frames;
 import gossipkit.net.Bytes;
 import gossipkit.tests.purity.jdk.ConcurrentTreeMap;
 import java.io.IOException;
@@ -43,6 +44,7 @@ final class HostJar {
     static void addHost(JarOutputStream jar) throws IOException {
         addVocabularies(jar);
         add(jar, Host.class);
+        add(jar, Frames.class);
 
         add(jar, MemberJvm.class);
         add(jar, ConcurrentTreeMap.class);

@@ -2,9 +2,9 @@ package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.remote.client.Recording;
 import gossipkit.grading.remote.client.Recording.Exchange;
-import gossipkit.grading.remote.host.Decoder;
-import gossipkit.grading.remote.host.Encoder;
 import gossipkit.grading.remote.host.ForbiddenCall;
+import gossipkit.grading.remote.wire.Decoder;
+import gossipkit.grading.remote.wire.Encoder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,9 +1,9 @@
 package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.remote.client.SubjectThrew;
-import gossipkit.grading.remote.host.Decoder;
-import gossipkit.grading.remote.host.Lists;
-import gossipkit.grading.remote.host.Protocol;
+import gossipkit.grading.remote.wire.Decoder;
+import gossipkit.grading.remote.wire.Lists;
+import gossipkit.grading.remote.wire.Protocol;
 import java.io.IOException;
 
 /**

@@ -1,8 +1,8 @@
 package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.result.Outcome;
-import gossipkit.grading.remote.host.Decoder;
 import gossipkit.grading.remote.testrunner.TestProtocol;
+import gossipkit.grading.remote.wire.Decoder;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,5 +1,8 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.archive.UnpackException;
+import gossipkit.grading.core.archive.UnpackLimit;
+import gossipkit.grading.core.archive.UnpackProcess;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -20,11 +23,15 @@ final class ArchiveTree implements SourceTree {
      */
     ArchiveTree(String name, String path, byte[] archive, boolean isNested, UnpackLimit limit)
             throws IOException, Ungradable {
-        limit.countBytes(archive.length);
-        if (!isNested) {
-            limit.allowTimeFor(archive.length);
+        try {
+            limit.countBytes(archive.length);
+            if (!isNested) {
+                limit.allowTimeFor(archive.length);
+            }
+            files = UnpackProcess.unpack(name, path, archive, limit);
+        } catch (UnpackException refused) {
+            throw new Ungradable(name, refused);
         }
-        files = UnpackProcess.unpack(name, path, archive, limit);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.archive.UnpackLimit;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
@@ -40,7 +41,7 @@ final class Copies {
      */
     Copies(String subject, String type, List<SourceFile> files) throws Ungradable {
         if (files.size() > Limits.SOURCE_FILES) {
-            throw new UnpackLimit(subject).tooMuch(files.size() + " copies of " + type);
+            throw new Ungradable(subject, new UnpackLimit(subject).tooMuch(files.size() + " copies of " + type));
         }
         this.subject = subject;
         this.type = type;

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.archive.FileKinds;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
@@ -40,11 +41,11 @@ public final class EditedSubject {
             SourceTree tree = new FolderTree(argument, path());
             Sha256 all = new Sha256();
             for (String file : tree.files()) {
-                if (file.isEmpty() || ArchiveReader.isArchive(file)) {
+                if (file.isEmpty() || FileKinds.isArchive(file)) {
                     return Optional.empty();
                 }
                 all.addPart(file);
-                if (SourceTree.mayBeSource(file)) {
+                if (FileKinds.mayBeSource(file)) {
                     all.addPart(tree.read(file, Limits.SOURCE_FILE_BYTES + 1));
                 }
             }

@@ -1,5 +1,7 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.archive.FileKinds;
+import gossipkit.grading.core.archive.UnpackLimit;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Verdict;
 import java.io.IOException;
@@ -39,9 +41,11 @@ final class FolderTree implements SourceTree {
     public List<String> files() throws IOException, Ungradable {
         Walk walk = new Walk();
         Files.walkFileTree(root, walk);
-        if (walk.seen > FILES_MAX) {
+        if (walk.seen > UnpackLimit.FILES_MAX) {
             throw new Ungradable(
-                    Verdict.UNREADABLE, name, name + " holds more than " + FILES_MAX + " files: name a smaller folder");
+                    Verdict.UNREADABLE,
+                    name,
+                    name + " holds more than " + UnpackLimit.FILES_MAX + " files: name a smaller folder");
         }
         return List.copyOf(walked.keySet());
     }
@@ -71,22 +75,22 @@ final class FolderTree implements SourceTree {
         @Override
         public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
             boolean skipped = !folder.equals(root)
-                    && SourceTree.isLeftover(folder.getFileName().toString());
+                    && FileKinds.isLeftover(folder.getFileName().toString());
             return skipped ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
         }
 
         @Override
         public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
             String path = PathOrder.nameIn(root, file);
-            if (SourceTree.isAuthored(path)) {
+            if (FileKinds.isAuthored(path)) {
                 walked.put(path, file);
             }
-            return ++seen > FILES_MAX ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
+            return ++seen > UnpackLimit.FILES_MAX ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
         }
 
         @Override
         public FileVisitResult visitFileFailed(Path file, IOException why) throws IOException {
-            if (file.equals(root) || !SourceTree.isLeftover(file.getFileName().toString())) {
+            if (file.equals(root) || !FileKinds.isLeftover(file.getFileName().toString())) {
                 throw why;
             }
             return FileVisitResult.CONTINUE;

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.archive.UnpackLimit;
 import gossipkit.grading.core.lab.Lab;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,5 +1,8 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.archive.FileKinds;
+import gossipkit.grading.core.archive.UnpackException;
+import gossipkit.grading.core.archive.UnpackLimit;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.remote.host.Limits;
@@ -156,9 +159,9 @@ final class Inventory {
 
     private void add(SourceTree tree, int depth) throws IOException, Ungradable {
         for (String path : withoutTheKitsOwn(tree.files())) {
-            if (ArchiveReader.isArchive(path)) {
+            if (FileKinds.isArchive(path)) {
                 closed.put(path, tree);
-            } else if (SourceTree.mayBeSource(path)) {
+            } else if (FileKinds.mayBeSource(path)) {
                 scan(tree, path, depth);
             } else {
                 others.add(path);
@@ -174,16 +177,20 @@ final class Inventory {
             problems.put(path, why);
             return;
         }
-        scanned.countBytes(bytes.length);
+        try {
+            scanned.countBytes(bytes.length);
+        } catch (UnpackException tooMuch) {
+            throw new Ungradable(name, tooMuch);
+        }
         byte[] beginning = Arrays.copyOf(bytes, Math.min(bytes.length, BEGINNING_BYTES));
-        if (!SourceTree.isJava(path) && !outline(beginning).beginsLikeJava()) {
+        if (!FileKinds.isJava(path) && !outline(beginning).beginsLikeJava()) {
             others.add(path);
             return;
         }
         Outline outline = outline(bytes);
         types += outline.types().size();
         if (types > TYPES_MAX) {
-            throw scanned.tooMuch("more than " + TYPES_MAX + " classes");
+            throw new Ungradable(name, scanned.tooMuch("more than " + TYPES_MAX + " classes"));
         }
         sources.add(new SourceFile(path, tree, depth, outline));
     }
@@ -191,7 +198,7 @@ final class Inventory {
     private Outline outline(byte[] bytes) throws Ungradable {
         outlinedBytes += bytes.length;
         if (outlinedBytes > JAVA_BYTES_MAX) {
-            throw scanned.tooMuch("more than " + JAVA_BYTES_MAX / 1_000_000 + " MB of sources");
+            throw new Ungradable(name, scanned.tooMuch("more than " + JAVA_BYTES_MAX / 1_000_000 + " MB of sources"));
         }
         return outlines.computeIfAbsent(ByteBuffer.wrap(bytes), first -> Outline.of(TextFile.decode(bytes)));
     }

@@ -1,5 +1,7 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.archive.FileKinds;
+import gossipkit.grading.core.archive.UnpackLimit;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.remote.host.Limits;
@@ -9,21 +11,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 
 /** Somewhere that sources may lie: a folder, an archive, a commit, or single files. */
 public interface SourceTree {
 
-    /** More files than any submission has: whoever names such a folder meant another one. */
-    int FILES_MAX = 20_000;
-
     /**
      * Files in it, as relative paths with {@code /} between the parts, sorted; what build tools, editors and operating
      * systems leave behind is no part of it, nor is what its archives hold.
      *
-     * @throws Ungradable if there are more than {@link #FILES_MAX} files
+     * @throws Ungradable if there are more than {@link UnpackLimit#FILES_MAX} files
      * @throws IOException if it cannot be read
      */
     List<String> files() throws IOException, Ungradable;
@@ -31,7 +29,7 @@ public interface SourceTree {
     /**
      * The first bytes of a file.
      *
-     * @param path one of {@link #files} that is an archive or {@link #mayBeSource may be a source}
+     * @param path one of {@link #files} that is an archive or {@link FileKinds#mayBeSource may be a source}
      * @param bytesMax how many to read at most
      * @throws Ungradable if it is a link or a pipe
      * @throws IOException if it cannot be read
@@ -59,11 +57,11 @@ public interface SourceTree {
         }
         // Nothing that blocks its reader, or never ends.
         if (Files.isRegularFile(path)) {
-            if (ArchiveReader.isArchive(name)) {
+            if (FileKinds.isArchive(name)) {
                 return new ArchiveTree(name, "", firstBytes(path, limit.bytesLeft() + 1), false, limit);
             }
             FileTree file = new FileTree(name, Map.of(name, path));
-            if (isJava(name) || mayBeSource(name) && beginsLikeJava(file, name)) {
+            if (FileKinds.isJava(name) || FileKinds.mayBeSource(name) && beginsLikeJava(file, name)) {
                 return file;
             }
         }
@@ -82,36 +80,5 @@ public interface SourceTree {
             int read = in.readNBytes(bytes, 0, bytes.length);
             return read == bytes.length ? bytes : Arrays.copyOf(bytes, read);
         }
-    }
-
-    /** Whether that folder holds nothing that its author wrote. */
-    static boolean isLeftover(String folder) {
-        return folder.equals("target") || folder.equals("__MACOSX") || folder.startsWith(".");
-    }
-
-    /** Whether a file of that name holds Java. */
-    static boolean isJava(String path) {
-        return path.toLowerCase(Locale.ROOT).endsWith(".java");
-    }
-
-    /** Whether a file of that name is worth a look: editors, browsers and mail programs change endings. */
-    static boolean mayBeSource(String path) {
-        String file = path.substring(path.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);
-        return !ArchiveReader.isArchive(file)
-                && (file.contains(".jav") || file.endsWith(".txt") || !file.contains("."));
-    }
-
-    /** Whether a file of that name may be a source, or an archive with sources. */
-    static boolean mayHoldSource(String path) {
-        return mayBeSource(path) || ArchiveReader.isArchive(path);
-    }
-
-    /** Whether that relative path is a file that its author made. */
-    static boolean isAuthored(String path) {
-        String[] parts = path.split("/");
-        String[] folders = Arrays.copyOf(parts, parts.length - 1);
-        String file = parts[parts.length - 1];
-        // A dot in front is also how macOS names the shadow that it keeps of a file ("._GossipProtocol.java").
-        return !file.startsWith(".") && Arrays.stream(folders).noneMatch(SourceTree::isLeftover);
     }
 }

@@ -121,7 +121,7 @@ public final class SubjectFinder {
     }
 
     /** The sources at that path. */
-    static SubjectSources at(Path path) throws Ungradable {
+    public static SubjectSources at(Path path) throws Ungradable {
         // Whoever hands in several labs, or nothing, means the flagship.
         List<Lab> labs = Stream.concat(Stream.of(Labs.flagship()), Labs.all().stream())
                 .distinct()

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.archive.FileKinds;
 import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.SourceCode;
 import gossipkit.grading.core.base.TextFile;
@@ -102,7 +103,7 @@ final class TestSearch {
     private void requireSome(List<SourceFile> files, Lab lab) throws Ungradable {
         // The tests may be in what cannot be opened.
         Optional<Ungradable> problem = inventory.problems().entrySet().stream()
-                .filter(one -> files.isEmpty() || SourceTree.isJava(one.getKey()))
+                .filter(one -> files.isEmpty() || FileKinds.isJava(one.getKey()))
                 .map(Map.Entry::getValue)
                 .findFirst();
         if (problem.isPresent()) {
@@ -151,7 +152,7 @@ final class TestSearch {
         return file.outline()
                 .publicType()
                 .map(type -> file.folder() + type + ".java")
-                .orElse(SourceTree.isJava(file.path()) ? file.path() : file.path() + ".java");
+                .orElse(FileKinds.isJava(file.path()) ? file.path() : file.path() + ".java");
     }
 
     /** The files that use a library for tests, and those that may inherit tests from one of these. */

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.archive.UnpackException;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Verdict;
 
@@ -20,6 +21,10 @@ public final class Ungradable extends Exception {
         super(reason);
         this.verdict = verdict;
         this.subject = subject;
+    }
+
+    Ungradable(String subject, UnpackException refused) {
+        this(Verdict.UNREADABLE, subject, refused.getMessage());
     }
 
     /** Why. */

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.archive.FileKinds;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -72,7 +73,7 @@ final class UploadOrder {
         // In a project, "Gate.java" is what its author compiles, and "Gate (1).java" is a stray download.
         boolean inProject = index > 0 || !top.holdsUploads();
         boolean isOriginal =
-                index == otherParts.size() - 1 && SourceTree.isJava(other) && otherName.numbers().length == 0;
+                index == otherParts.size() - 1 && FileKinds.isJava(other) && otherName.numbers().length == 0;
         return !(inProject && isOriginal)
                 && name.stem().equals(otherName.stem())
                 && Arrays.compare(name.numbers(), otherName.numbers()) > 0;

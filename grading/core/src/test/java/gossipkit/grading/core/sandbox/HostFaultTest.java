@@ -16,7 +16,7 @@ import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.remote.host.Protocol;
+import gossipkit.grading.remote.wire.Protocol;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -16,13 +16,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Builds a submission of the lab "seal" in a folder. */
-record HandIn(Path folder) {
+public record HandIn(Path folder) {
 
     static final Lab LAB = Labs.of("seal");
     static final String PACKAGE = "package gossipkit.exercise.seal;\n";
 
     /** A class Gate that differs from each with other members. */
-    static String gate(String members) {
+    public static String gate(String members) {
         return PACKAGE + "public class Gate { " + members + " }\n";
     }
 
@@ -30,26 +30,26 @@ record HandIn(Path folder) {
         return Files.readString(Checkout.KIT.exercise(LAB).resolve("Gate.java"));
     }
 
-    static byte[] zipOf(String path, String text) throws IOException {
+    public static byte[] zipOf(String path, String text) throws IOException {
         return Archives.zip(Map.of(path, text.getBytes(UTF_8)));
     }
 
     /** Why each file was passed over, by its path. */
-    static Map<String, String> passedOver(SubjectSources sources) {
+    public static Map<String, String> passedOver(SubjectSources sources) {
         Map<String, String> reasons = new LinkedHashMap<>();
         sources.selection().orElseThrow().passedOver().forEach(file -> reasons.put(file.file(), file.reason()));
         return reasons;
     }
 
-    static String graded(SubjectSources sources) {
+    public static String graded(SubjectSources sources) {
         return sources.selection().map(FileSelection::graded).orElseThrow();
     }
 
-    HandIn with(String path, String text) throws IOException {
+    public HandIn with(String path, String text) throws IOException {
         return with(path, text.getBytes(UTF_8));
     }
 
-    HandIn with(String path, byte[] bytes) throws IOException {
+    public HandIn with(String path, byte[] bytes) throws IOException {
         Path file = folder.resolve(path);
         Files.createDirectories(file.getParent());
         Files.write(file, bytes);
@@ -61,11 +61,11 @@ record HandIn(Path folder) {
         return new Submission("kim", Optional.empty(), "kim", new TreeMap<>(Map.of("kim", folder)));
     }
 
-    SubjectSources read() throws Ungradable {
+    public SubjectSources read() throws Ungradable {
         return submission().read(LAB);
     }
 
-    Ungradable refusal() {
+    public Ungradable refusal() {
         return catchThrowableOfType(Ungradable.class, this::read);
     }
 

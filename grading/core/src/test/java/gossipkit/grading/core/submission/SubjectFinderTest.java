@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assertions.entry;
 
+import gossipkit.grading.core.archive.UnpackLimit;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Labs;

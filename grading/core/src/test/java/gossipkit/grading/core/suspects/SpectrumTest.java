@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import gossipkit.grading.core.result.Failure.Place;
 import gossipkit.grading.remote.host.Coverage;
-import gossipkit.grading.remote.host.Decoder;
+import gossipkit.grading.remote.wire.Decoder;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.List;

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.batch;
 
+import gossipkit.grading.core.archive.FileKinds;
 import gossipkit.grading.core.submission.GradedCode;
 import gossipkit.grading.core.submission.SourceTree;
 import gossipkit.grading.instructor.batch.GitHistory.Commit;
@@ -122,8 +123,7 @@ final class CodeHistory {
         @Override
         public List<String> files() {
             return blobs.keySet().stream()
-                    .filter(path ->
-                            blobs.get(path).isPresent() && SourceTree.isAuthored(path) && !path.endsWith(".jar"))
+                    .filter(path -> blobs.get(path).isPresent() && FileKinds.isAuthored(path) && !path.endsWith(".jar"))
                     .toList();
         }
 
@@ -131,7 +131,7 @@ final class CodeHistory {
         public byte[] read(String path, int bytesMax) throws IOException {
             ObjectId blob = blobs.get(path).orElseThrow();
             byte[] bytes = git.firstBytes(blob, bytesMax);
-            if (!SourceTree.mayBeSource(path)) {
+            if (!FileKinds.mayBeSource(path)) {
                 git.charge(WORK_PER_ARCHIVE);
             } else if (parsed.add(blob)) {
                 git.charge((long) WORK_PER_NEW_BYTE * bytes.length);

@@ -1,6 +1,6 @@
 package gossipkit.grading.instructor.batch;
 
-import gossipkit.grading.core.submission.SourceTree;
+import gossipkit.grading.core.archive.FileKinds;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -188,7 +188,7 @@ final class GitHistory implements AutoCloseable {
                 if (seen > FILES_MAX || walk.getPathLength() > PATH_BYTES_MAX) {
                     throw new UnusableException("has more than " + FILES_MAX + " files, or too long a path");
                 }
-                if (walk.isSubtree() && !SourceTree.isLeftover(walk.getNameString())) {
+                if (walk.isSubtree() && !FileKinds.isLeftover(walk.getNameString())) {
                     bytesLeft -= count(walk.getObjectId(0), Math.min(bytesLeft, METADATA_BYTES_MAX));
                     walk.enterSubtree();
                 } else if ((walk.getRawMode(0) & FileMode.TYPE_MASK) == FileMode.TYPE_FILE) {

@@ -1,11 +1,11 @@
 package gossipkit.grading.instructor.batch;
 
+import gossipkit.grading.core.archive.FileKinds;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.submission.SourceTree;
 import gossipkit.grading.core.submission.Submission;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -124,7 +124,7 @@ public final class Unpacked implements AutoCloseable {
             if (file.equals(folder) || file.getParent().equals(folder) && !Files.exists(file)) {
                 throw e;
             }
-            if (SourceTree.mayHoldSource(name)) {
+            if (FileKinds.mayHoldSource(name)) {
                 damaged.put(file, failure(name, e) + ": download it again, or unpack the download yourself");
             }
         }

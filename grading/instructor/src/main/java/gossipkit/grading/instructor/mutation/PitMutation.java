@@ -1,8 +1,8 @@
 package gossipkit.grading.instructor.mutation;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
-import gossipkit.grading.core.engine.MutationAnalysis;
-import gossipkit.grading.core.engine.Witness;
+import gossipkit.grading.core.analysis.MutationAnalysis;
+import gossipkit.grading.core.analysis.Witness;
 import gossipkit.grading.core.result.Outcome;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package gossipkit.grading.instructor.mutation;
 
-import gossipkit.grading.core.engine.MutationAnalysis;
+import gossipkit.grading.core.analysis.MutationAnalysis;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.submission.Bonus;

@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.mutation;
 
+import gossipkit.grading.core.analysis.Witness;
 import gossipkit.grading.core.base.KitCommand;
-import gossipkit.grading.core.engine.Witness;
 import java.util.Locale;
 import java.util.Optional;
 

@@ -2,8 +2,8 @@ package gossipkit.grading.instructor.mutation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.analysis.Witness;
 import gossipkit.grading.core.base.WireText;
-import gossipkit.grading.core.engine.Witness;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;

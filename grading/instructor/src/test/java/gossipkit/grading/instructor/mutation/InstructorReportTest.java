@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import gossipkit.grading.core.engine.Witness;
+import gossipkit.grading.core.analysis.Witness;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.result.Mismatch;
 import gossipkit.grading.instructor.fixtures.Schemas;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.cli.KitRun;
+import gossipkit.grading.core.analysis.Witness;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.engine.Progress;
-import gossipkit.grading.core.engine.Witness;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;

@@ -1,6 +1,6 @@
 package gossipkit.grading.remote.client;
 
-import gossipkit.grading.remote.host.Codec;
+import gossipkit.grading.remote.wire.Codec;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

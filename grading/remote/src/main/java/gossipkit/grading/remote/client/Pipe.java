@@ -1,7 +1,7 @@
 package gossipkit.grading.remote.client;
 
-import gossipkit.grading.remote.host.Decoder;
-import gossipkit.grading.remote.host.Encoder;
+import gossipkit.grading.remote.wire.Decoder;
+import gossipkit.grading.remote.wire.Encoder;
 import java.util.function.Supplier;
 
 /** The way to the process that members live in: a frame of calls goes there, a frame of results comes back. */

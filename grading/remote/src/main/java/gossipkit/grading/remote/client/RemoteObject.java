@@ -1,14 +1,14 @@
 package gossipkit.grading.remote.client;
 
 import gossipkit.grading.remote.host.CallName;
-import gossipkit.grading.remote.host.Codec;
-import gossipkit.grading.remote.host.Contract;
-import gossipkit.grading.remote.host.Contract.Operation;
-import gossipkit.grading.remote.host.Decoder;
-import gossipkit.grading.remote.host.Encoder;
 import gossipkit.grading.remote.host.Footprint;
 import gossipkit.grading.remote.host.ObjectMethods;
-import gossipkit.grading.remote.host.Protocol;
+import gossipkit.grading.remote.wire.Codec;
+import gossipkit.grading.remote.wire.Contract;
+import gossipkit.grading.remote.wire.Contract.Operation;
+import gossipkit.grading.remote.wire.Decoder;
+import gossipkit.grading.remote.wire.Encoder;
+import gossipkit.grading.remote.wire.Protocol;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;

@@ -1,10 +1,10 @@
 package gossipkit.grading.remote.client;
 
 import gossipkit.grading.remote.host.AsItIs;
-import gossipkit.grading.remote.host.Contract;
-import gossipkit.grading.remote.host.Decoder;
 import gossipkit.grading.remote.host.EndlessCall;
-import gossipkit.grading.remote.host.Protocol;
+import gossipkit.grading.remote.wire.Contract;
+import gossipkit.grading.remote.wire.Decoder;
+import gossipkit.grading.remote.wire.Protocol;
 import java.io.IOException;
 import java.util.function.Supplier;
 

@@ -1,9 +1,9 @@
 package gossipkit.grading.remote.client;
 
-import gossipkit.grading.remote.host.Decoder;
-import gossipkit.grading.remote.host.Lists;
 import gossipkit.grading.remote.host.ThrownCopy;
 import gossipkit.grading.remote.host.ThrownKind;
+import gossipkit.grading.remote.wire.Decoder;
+import gossipkit.grading.remote.wire.Lists;
 import java.io.IOException;
 
 /** What a call on a member threw in another process, if no copy of it can be made here. */

@@ -1,8 +1,8 @@
 package gossipkit.grading.remote.disguise;
 
-import gossipkit.grading.remote.host.Contract;
 import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.Wrapper;
+import gossipkit.grading.remote.wire.Contract;
 import java.lang.reflect.Constructor;
 import java.util.NoSuchElementException;
 import java.util.SplittableRandom;

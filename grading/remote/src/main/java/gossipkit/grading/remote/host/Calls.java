@@ -1,6 +1,11 @@
 package gossipkit.grading.remote.host;
 
-import gossipkit.grading.remote.host.Contract.Operation;
+import gossipkit.grading.remote.wire.Codec;
+import gossipkit.grading.remote.wire.Contract;
+import gossipkit.grading.remote.wire.Contract.Operation;
+import gossipkit.grading.remote.wire.Decoder;
+import gossipkit.grading.remote.wire.Encoder;
+import gossipkit.grading.remote.wire.Protocol;
 import java.io.IOException;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;

@@ -1,5 +1,7 @@
 package gossipkit.grading.remote.host;
 
+import gossipkit.grading.remote.wire.Decoder;
+import gossipkit.grading.remote.wire.Encoder;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.Optional;

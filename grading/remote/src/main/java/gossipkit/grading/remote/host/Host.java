@@ -1,5 +1,11 @@
 package gossipkit.grading.remote.host;
 
+import gossipkit.grading.remote.wire.Codec;
+import gossipkit.grading.remote.wire.Contract;
+import gossipkit.grading.remote.wire.Decoder;
+import gossipkit.grading.remote.wire.Encoder;
+import gossipkit.grading.remote.wire.Frames;
+import gossipkit.grading.remote.wire.Protocol;
 import java.io.EOFException;
 import java.io.IOException;
 

@@ -1,6 +1,8 @@
 package gossipkit.grading.remote.host;
 
-import gossipkit.grading.remote.host.Contract.Operation;
+import gossipkit.grading.remote.wire.Codec;
+import gossipkit.grading.remote.wire.Contract.Operation;
+import gossipkit.grading.remote.wire.Encoder;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;

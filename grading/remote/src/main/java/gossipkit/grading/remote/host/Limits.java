@@ -31,9 +31,6 @@ public final class Limits {
     /** How many megabytes of objects a submission may keep. */
     public static final int MEMORY_MEGABYTES = 128;
 
-    /** How many elements a list may have that is returned or sent. */
-    public static final int LIST_ELEMENTS = 100_000;
-
     /** How much of what a submission prints is kept. */
     public static final int PRINTED_BYTES = 20_000;
 

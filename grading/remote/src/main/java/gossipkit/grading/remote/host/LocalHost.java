@@ -1,5 +1,9 @@
 package gossipkit.grading.remote.host;
 
+import gossipkit.grading.remote.wire.Contract;
+import gossipkit.grading.remote.wire.Decoder;
+import gossipkit.grading.remote.wire.Encoder;
+import gossipkit.grading.remote.wire.Protocol;
 import java.io.IOException;
 import java.util.Map;
 

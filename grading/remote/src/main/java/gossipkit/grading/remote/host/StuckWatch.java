@@ -1,5 +1,9 @@
 package gossipkit.grading.remote.host;
 
+import gossipkit.grading.remote.wire.Encoder;
+import gossipkit.grading.remote.wire.Frames;
+import gossipkit.grading.remote.wire.Lists;
+import gossipkit.grading.remote.wire.Protocol;
 import java.io.IOException;
 
 /**

@@ -1,5 +1,11 @@
 package gossipkit.grading.remote.host;
 
+import gossipkit.grading.remote.wire.Codec;
+import gossipkit.grading.remote.wire.Codecs;
+import gossipkit.grading.remote.wire.Decoder;
+import gossipkit.grading.remote.wire.Encoder;
+import gossipkit.grading.remote.wire.Lists;
+import gossipkit.grading.remote.wire.Protocol;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;

@@ -1,5 +1,7 @@
 package gossipkit.grading.remote.host;
 
+import gossipkit.grading.remote.wire.Encoder;
+import gossipkit.grading.remote.wire.Lists;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,5 +1,7 @@
 package gossipkit.grading.remote.host;
 
+import gossipkit.grading.remote.wire.Contract;
+
 /** Stands between the pipe and the objects of the loaded class. By default it changes nothing. */
 public interface Wrapper {
 

@@ -1,7 +1,7 @@
 package gossipkit.grading.remote.testrunner;
 
 import gossipkit.grading.remote.client.RemoteObject;
-import gossipkit.grading.remote.host.Contract;
+import gossipkit.grading.remote.wire.Contract;
 import java.lang.reflect.Proxy;
 import java.time.InstantSource;
 import java.util.List;

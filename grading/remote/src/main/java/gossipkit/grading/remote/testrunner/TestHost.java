@@ -1,15 +1,15 @@
 package gossipkit.grading.remote.testrunner;
 
 import gossipkit.grading.remote.files.CheckFiles;
-import gossipkit.grading.remote.host.Codec;
-import gossipkit.grading.remote.host.Decoder;
-import gossipkit.grading.remote.host.Encoder;
-import gossipkit.grading.remote.host.Frames;
-import gossipkit.grading.remote.host.Lists;
 import gossipkit.grading.remote.host.Printed;
-import gossipkit.grading.remote.host.Protocol;
 import gossipkit.grading.remote.host.SetOrder;
 import gossipkit.grading.remote.host.jdk.MemberJvm;
+import gossipkit.grading.remote.wire.Codec;
+import gossipkit.grading.remote.wire.Decoder;
+import gossipkit.grading.remote.wire.Encoder;
+import gossipkit.grading.remote.wire.Frames;
+import gossipkit.grading.remote.wire.Lists;
+import gossipkit.grading.remote.wire.Protocol;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package gossipkit.grading.remote.testrunner;
 
-import gossipkit.grading.remote.host.Encoder;
 import gossipkit.grading.remote.host.EndlessCall;
+import gossipkit.grading.remote.wire.Encoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

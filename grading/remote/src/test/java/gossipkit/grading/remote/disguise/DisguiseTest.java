@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.broadcast.BroadcastAction;
 import gossipkit.broadcast.BroadcastProtocol;
-import gossipkit.grading.remote.host.Contract;
+import gossipkit.grading.remote.wire.Contract;
 import gossipkit.net.Bytes;
 import gossipkit.net.TimerRequest;
 import gossipkit.swim.GossipAction;

@@ -1,4 +1,4 @@
-package gossipkit.grading.core.submission;
+package gossipkit.grading.core.archive;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

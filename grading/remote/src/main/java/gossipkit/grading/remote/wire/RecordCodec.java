@@ -1,4 +1,4 @@
-package gossipkit.grading.remote.host;
+package gossipkit.grading.remote.wire;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;

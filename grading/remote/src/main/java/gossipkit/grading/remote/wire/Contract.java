@@ -1,4 +1,4 @@
-package gossipkit.grading.remote.host;
+package gossipkit.grading.remote.wire;
 
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -131,7 +131,7 @@ public final class Contract {
     }
 
     /** The contract that another process has written. */
-    static Contract read(Decoder from) throws IOException {
+    public static Contract read(Decoder from) throws IOException {
         return new Contract(type(from), Lists.read(from, Contract::type), Lists.nullable(from, Decoder::text));
     }
 
@@ -195,7 +195,7 @@ public final class Contract {
     }
 
     /** Reads what {@link #writeNew} wrote. */
-    Object[] readNew(Decoder from, InstantSource clock) throws IOException {
+    public Object[] readNew(Decoder from, InstantSource clock) throws IOException {
         Object[] arguments = new Object[constructor.size()];
         for (int i = 0; i < arguments.length; i++) {
             Class<?> parameter = constructor.get(i);

@@ -1,4 +1,4 @@
-package gossipkit.grading.remote.host;
+package gossipkit.grading.remote.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

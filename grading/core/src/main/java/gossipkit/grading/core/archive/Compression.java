@@ -1,4 +1,4 @@
-package gossipkit.grading.core.submission;
+package gossipkit.grading.core.archive;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -35,7 +35,7 @@ enum Compression {
     }
 
     /** Parallel compressors write one stream after another. Each costs time, even if empty, so it counts as a file. */
-    byte[] expand(byte[] file, UnpackLimit limit) throws IOException, Ungradable {
+    byte[] expand(byte[] file, UnpackLimit limit) throws IOException, UnpackException {
         List<InputStream> parts = new ArrayList<>();
         ByteArrayInputStream rest = new ByteArrayInputStream(file);
         while (beginsAt(file, file.length - rest.available())) {

@@ -1,6 +1,16 @@
-package gossipkit.grading.core.engine;
+package gossipkit.grading.core.analysis;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.engine.Diagnosis;
+import gossipkit.grading.core.engine.GuardedObject;
+import gossipkit.grading.core.engine.KillSwitch;
+import gossipkit.grading.core.engine.PrintedOutput;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.engine.Sample;
+import gossipkit.grading.core.engine.SamplePlayer;
+import gossipkit.grading.core.engine.Suite;
+import gossipkit.grading.core.engine.SuiteResult;
+import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.CheckResult;

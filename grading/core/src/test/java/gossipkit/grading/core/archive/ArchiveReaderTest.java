@@ -1,4 +1,4 @@
-package gossipkit.grading.core.submission;
+package gossipkit.grading.core.archive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,6 +7,10 @@ import static org.assertj.core.api.Assertions.entry;
 
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.process.ImitatedSystem;
+import gossipkit.grading.core.submission.Archives;
+import gossipkit.grading.core.submission.HandIn;
+import gossipkit.grading.core.submission.SubjectFinder;
+import gossipkit.grading.core.submission.Ungradable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -201,7 +205,7 @@ class ArchiveReaderTest {
 
         for (byte[] archive : List.of(slow, packed("a.tar"))) {
             assertThatThrownBy(() -> UnpackProcess.unpack("kim", "a.tar", archive, limit))
-                    .isInstanceOf(Ungradable.class)
+                    .isInstanceOf(UnpackException.class)
                     .hasMessageStartingWith("kim takes too long to unpack");
         }
         assertThat(new HandIn(folder).with("a.tar", packed("a.tar")).read().files())
@@ -229,7 +233,7 @@ class ArchiveReaderTest {
         byte[] slow = Archives.tarWithGlobalFields(60_000, 10_000);
 
         assertThatThrownBy(() -> new UnpackProcess(system.cpuTime()).limited("kim", "a.tar", slow, limit))
-                .isInstanceOf(Ungradable.class)
+                .isInstanceOf(UnpackException.class)
                 .hasMessageStartingWith("kim takes too long to unpack");
     }
 }

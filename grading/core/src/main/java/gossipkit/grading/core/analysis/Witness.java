@@ -1,4 +1,4 @@
-package gossipkit.grading.core.engine;
+package gossipkit.grading.core.analysis;
 
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.Mismatch;

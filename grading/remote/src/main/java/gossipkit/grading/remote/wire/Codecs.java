@@ -1,4 +1,4 @@
-package gossipkit.grading.remote.host;
+package gossipkit.grading.remote.wire;
 
 import java.io.IOException;
 import java.lang.reflect.Array;
@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /** Finds or makes the {@link Codec} of a type; each is made once. */
-final class Codecs {
+public final class Codecs {
 
     private static final Map<Type, Codec> KNOWN = new HashMap<>();
 
@@ -95,7 +95,7 @@ final class Codecs {
         return known;
     }
 
-    static boolean exists(Type type) {
+    public static boolean exists(Type type) {
         try {
             return of(type) != null;
         } catch (IllegalArgumentException refused) {
@@ -233,7 +233,7 @@ final class Codecs {
         return map;
     }
 
-    /** Most maps are empty, and a host does not compile the iterators of {@code Map.of}: see {@link SetOrder}. */
+    /** Most maps are empty, and a host does not compile the iterators of {@code Map.of}: see {@code SetOrder}. */
     private static Collection<? extends Map.Entry<?, ?>> entriesOf(Map<?, ?> map) {
         return map == Map.of() ? Collections.emptyList() : map.entrySet();
     }

@@ -1,22 +1,24 @@
-package gossipkit.grading.core.submission;
+package gossipkit.grading.core.archive;
 
-import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.remote.host.Decoder;
-import gossipkit.grading.remote.host.Encoder;
+import gossipkit.grading.remote.wire.Decoder;
+import gossipkit.grading.remote.wire.Encoder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 
 /** How much is unpacked of one submission, archives in archives included: a small file can hold very much. */
-final class UnpackLimit {
+public final class UnpackLimit {
 
-    static final int BYTES_MAX = 100_000_000;
+    /** More files than any submission has: whoever names such a folder meant another one. */
+    public static final int FILES_MAX = 20_000;
+
+    public static final int BYTES_MAX = 100_000_000;
 
     /** What a decoder may allocate. It is enough for the highest level of xz, whose dictionary has 64 MiB. */
     static final int MEMORY_KIB_MAX = BYTES_MAX / 1024;
 
     /** Real paths have less than half of this on average. */
-    private static final int NAME_CHARS_MAX = 200 * SourceTree.FILES_MAX;
+    private static final int NAME_CHARS_MAX = 200 * FILES_MAX;
 
     /** Processor time for unpacking. An ordinary submission needs less than a tenth of it. */
     private static final Duration TIME_MIN = Duration.ofSeconds(4);
@@ -25,33 +27,33 @@ final class UnpackLimit {
     private static final Duration TIME_PER_UPLOADED_BYTE = Duration.ofNanos(500);
 
     private final String name;
-    private int files = SourceTree.FILES_MAX;
+    private int files = FILES_MAX;
     private long bytes = BYTES_MAX;
     private int nameChars = NAME_CHARS_MAX;
     private Duration time = TIME_MIN;
 
     /** @param name the subject's name */
-    UnpackLimit(String name) {
+    public UnpackLimit(String name) {
         this.name = name;
     }
 
-    /** @throws Ungradable if that was one file too many */
-    void countFile() throws Ungradable {
+    /** @throws UnpackException if that was one file too many */
+    void countFile() throws UnpackException {
         if (--files < 0) {
             throw tooManyFiles();
         }
     }
 
-    /** @throws Ungradable if that is too much, together with what was counted before */
-    void countBytes(long count) throws Ungradable {
+    /** @throws UnpackException if that is too much, together with what was counted before */
+    public void countBytes(long count) throws UnpackException {
         bytes = count < 0 || count > bytes ? -1 : bytes - count;
         if (bytes < 0) {
             throw tooMuch("more than " + BYTES_MAX / 1_000_000 + " MB");
         }
     }
 
-    /** @throws Ungradable if the paths that are kept are too long in all */
-    void countName(String path) throws Ungradable {
+    /** @throws UnpackException if the paths that are kept are too long in all */
+    void countName(String path) throws UnpackException {
         nameChars = Math.max(-1, nameChars - path.length());
         if (nameChars < 0) {
             throw tooMuch("too many long file names");
@@ -59,7 +61,7 @@ final class UnpackLimit {
     }
 
     /** Adds the time for an archive of that size, which does not lie in another one. */
-    void allowTimeFor(int uploadedBytes) {
+    public void allowTimeFor(int uploadedBytes) {
         time = time.isNegative() ? time : time.plus(TIME_PER_UPLOADED_BYTE.multipliedBy(uploadedBytes));
     }
 
@@ -91,43 +93,39 @@ final class UnpackLimit {
         nameChars = in.i32();
     }
 
-    int bytesLeft() {
+    public int bytesLeft() {
         return (int) Math.max(0, bytes);
     }
 
     /**
      * All that is left in a stream.
      *
-     * @throws Ungradable if that is too much, together with what was read before
+     * @throws UnpackException if that is too much, together with what was read before
      */
-    byte[] readAll(InputStream in) throws IOException, Ungradable {
+    byte[] readAll(InputStream in) throws IOException, UnpackException {
         return read(in, BYTES_MAX + 1);
     }
 
     /** As {@link #readAll}, but at most so many bytes. */
-    byte[] read(InputStream in, int bytesMax) throws IOException, Ungradable {
+    byte[] read(InputStream in, int bytesMax) throws IOException, UnpackException {
         byte[] read = in.readNBytes(Math.min(bytesMax, bytesLeft() + 1));
         countBytes(read.length);
         return read;
     }
 
-    Ungradable tooManyFiles() {
-        return tooMuch("more than " + SourceTree.FILES_MAX + " files");
+    UnpackException tooManyFiles() {
+        return tooMuch("more than " + FILES_MAX + " files");
     }
 
-    Ungradable tooSlow() {
-        return new Ungradable(
-                Verdict.UNREADABLE, name, name + " takes too long to unpack: hand in a zip with only your sources");
+    UnpackException tooSlow() {
+        return new UnpackException(name + " takes too long to unpack: hand in a zip with only your sources");
     }
 
-    Ungradable tooMuchMemory() {
-        return new Ungradable(
-                Verdict.UNREADABLE,
-                name,
-                name + " needs too much memory to unpack: hand in a zip with only your sources");
+    UnpackException tooMuchMemory() {
+        return new UnpackException(name + " needs too much memory to unpack: hand in a zip with only your sources");
     }
 
-    Ungradable tooMuch(String what) {
-        return new Ungradable(Verdict.UNREADABLE, name, name + " holds " + what + ": hand in only your sources");
+    public UnpackException tooMuch(String what) {
+        return new UnpackException(name + " holds " + what + ": hand in only your sources");
     }
 }

@@ -1,4 +1,4 @@
-package gossipkit.grading.remote.host;
+package gossipkit.grading.remote.wire;
 
 /** What is to be sent is larger than anything that anybody needs. */
 public final class TooMuch extends RuntimeException {

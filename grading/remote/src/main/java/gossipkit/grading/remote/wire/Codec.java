@@ -1,4 +1,4 @@
-package gossipkit.grading.remote.host;
+package gossipkit.grading.remote.wire;
 
 import java.io.IOException;
 import java.lang.reflect.Type;

@@ -1,8 +1,8 @@
-package gossipkit.grading.remote.host;
+package gossipkit.grading.remote.wire;
 
 /**
  * What goes over the pipe. The grader sends {@link #LOAD} once and then frames of calls; each frame is answered by one
- * frame with a result for each call, in order, how many steps they took, the {@link Observations}, and what the submission printed meanwhile.
+ * frame with a result for each call, in order, how many steps they took, the {@code Observations}, and what the submission printed meanwhile.
  */
 public final class Protocol {
 
@@ -29,7 +29,7 @@ public final class Protocol {
     /** Calls, until the frame ends. */
     public static final int CALLS = 1;
 
-    /** Asks for the {@link Coverage} since it was last asked for. */
+    /** Asks for the {@code Coverage} since it was last asked for. */
     public static final int COVERAGE = 2;
 
     /** How a result begins: a value follows. */
@@ -52,13 +52,13 @@ public final class Protocol {
     /** A caller empties a collection that was returned earlier. */
     public static final int CLEAR = 3;
 
-    /** What {@link Branches#turn} takes follows. It has no result. */
+    /** What {@code Branches.turn} takes follows. It has no result. */
     public static final int TURN = 4;
 
     /** The constructor, for a member that sees sets and maps in the other order. */
     public static final int NEW_IN_OTHER_ORDER = 5;
 
-    /** Asks for the {@link Footprint} of an object. */
+    /** Asks for the {@code Footprint} of an object. */
     public static final int FOOTPRINT = 6;
 
     /** The first method of the {@link Contract}; the others follow. */

@@ -1,13 +1,12 @@
-package gossipkit.grading.core.submission;
+package gossipkit.grading.core.archive;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.ThisJava;
-import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.process.ChildProcess;
 import gossipkit.grading.core.process.CpuTimeSource;
-import gossipkit.grading.remote.host.Decoder;
-import gossipkit.grading.remote.host.Encoder;
-import gossipkit.grading.remote.host.Protocol;
+import gossipkit.grading.remote.wire.Decoder;
+import gossipkit.grading.remote.wire.Encoder;
+import gossipkit.grading.remote.wire.Protocol;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +22,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * Unpacks archives in an {@link UnpackHost}, which can be killed. A few bytes can make a library allocate or compute
  * without end, where no count of files or bytes notices it. Archives that follow each other share one process.
  */
-final class UnpackProcess {
+public final class UnpackProcess {
 
     /** Enough for the largest submission, the copies made while reading it, and a decoder. */
     private static final int HEAP_MEGABYTES = 512;
@@ -48,16 +47,16 @@ final class UnpackProcess {
      *
      * @param name the subject's name
      * @param path where the archive is in the subject; empty if it is the subject
-     * @throws Ungradable also if it needs too much time or memory
+     * @throws UnpackException also if it needs too much time or memory
      * @throws IOException if the process cannot be started, or was ended by somebody else
      */
-    static SortedMap<String, byte[]> unpack(String name, String path, byte[] archive, UnpackLimit limit)
-            throws IOException, Ungradable {
+    public static SortedMap<String, byte[]> unpack(String name, String path, byte[] archive, UnpackLimit limit)
+            throws IOException, UnpackException {
         return SHARED.limited(name, path, archive, limit);
     }
 
     synchronized SortedMap<String, byte[]> limited(String name, String path, byte[] archive, UnpackLimit limit)
-            throws IOException, Ungradable {
+            throws IOException, UnpackException {
         if (limit.timeLeft().isNegative()) {
             throw limit.tooSlow();
         }
@@ -85,7 +84,7 @@ final class UnpackProcess {
 
     private static SortedMap<String, byte[]> exchange(
             ChildProcess host, String name, String path, byte[] archive, UnpackLimit limit)
-            throws IOException, Ungradable {
+            throws IOException, UnpackException {
         Encoder request = new Encoder(Protocol.FRAME_BYTES_MAX);
         request.text(name);
         request.text(path);
@@ -97,7 +96,7 @@ final class UnpackProcess {
         Decoder answer = host.receive();
         limit.readFrom(answer);
         if (!answer.bool()) {
-            throw new Ungradable(Verdict.UNREADABLE, name, answer.text());
+            throw new UnpackException(answer.text());
         }
         SortedMap<String, byte[]> files = new TreeMap<>();
         while (answer.hasMore()) {

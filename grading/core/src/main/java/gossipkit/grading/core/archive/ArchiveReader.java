@@ -1,6 +1,5 @@
-package gossipkit.grading.core.submission;
+package gossipkit.grading.core.archive;
 
-import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.remote.host.Limits;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -8,12 +7,10 @@ import java.io.InputStream;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import org.apache.commons.compress.MemoryLimitException;
@@ -33,10 +30,6 @@ import org.tukaani.xz.BasicArrayCache;
 
 /** Unpacks one zip, jar, 7z or tar into memory. Only an {@link UnpackHost} may do so. */
 final class ArchiveReader {
-
-    /** The endings of archives, including formats that the kit cannot open: their authors are told so. */
-    private static final Pattern ENDING =
-            Pattern.compile("\\.(zip|jar|7z|tar|t?gz|t?bz2?|t?xz|rar|zipx|t?zst|lz|lzma|lz4|cab|7z\\.001)$");
 
     /** Other methods of compression need a library that the kit lacks, or allocate what the archive asks for. */
     private static final Set<ZipMethod> ZIP_METHODS =
@@ -70,17 +63,12 @@ final class ArchiveReader {
         this.limit = limit;
     }
 
-    /** Whether a file of that name is an archive. */
-    static boolean isArchive(String file) {
-        return ENDING.matcher(file.toLowerCase(Locale.ROOT)).find();
-    }
-
     /**
      * The files by their paths in the subject. Only archives and what may be sources have content.
      *
-     * @throws Ungradable if it cannot be unpacked, or holds too much
+     * @throws UnpackException if it cannot be unpacked, or holds too much
      */
-    SortedMap<String, byte[]> read(byte[] archive) throws Ungradable {
+    SortedMap<String, byte[]> read(byte[] archive) throws UnpackException {
         if (archive.length == 0) {
             throw unreadable("is empty: pack your sources again");
         }
@@ -103,7 +91,7 @@ final class ArchiveReader {
         }
     }
 
-    private void unpack(byte[] archive) throws IOException, Ungradable {
+    private void unpack(byte[] archive) throws IOException, UnpackException {
         switch (format(archive)) {
             case ArchiveStreamFactory.ZIP -> unzip(archive);
             case ArchiveStreamFactory.SEVEN_Z -> unpackSevenZip(archive);
@@ -121,16 +109,16 @@ final class ArchiveReader {
     }
 
     /** Adds one compressed source file, such as {@code Gate.java.gz}. */
-    private void addSingleSource(byte[] content) throws Ungradable {
+    private void addSingleSource(byte[] content) throws UnpackException {
         String own = path.isEmpty() ? name : path.substring(path.lastIndexOf('/') + 1);
         String file = own.substring(0, own.lastIndexOf('.'));
-        if (!SourceTree.isJava(file)) {
+        if (!FileKinds.isJava(file)) {
             throw unreadable("is not a zip, jar, 7z or tar archive: hand in a zip");
         }
         files.put(inSubject(file), content);
     }
 
-    private void unzip(byte[] archive) throws IOException, Ungradable {
+    private void unzip(byte[] archive) throws IOException, UnpackException {
         requireSmallDirectory(archive);
         try (ZipFile zip = ZipFile.builder()
                 .setSeekableByteChannel(new SeekableInMemoryByteChannel(archive))
@@ -144,17 +132,17 @@ final class ArchiveReader {
     }
 
     /** The library makes an object for each entry before any can be counted. Stored jars add their own entries. */
-    private void requireSmallDirectory(byte[] zip) throws Ungradable {
+    private void requireSmallDirectory(byte[] zip) throws UnpackException {
         int entries = 0;
         for (int i = 0; i + 3 < zip.length; i++) {
             entries += zip[i] == 'P' && zip[i + 1] == 'K' && zip[i + 2] == 1 && zip[i + 3] == 2 ? 1 : 0;
         }
-        if (entries > 10 * SourceTree.FILES_MAX) {
+        if (entries > 10 * UnpackLimit.FILES_MAX) {
             throw limit.tooManyFiles();
         }
     }
 
-    private void unzip(ZipFile zip, ZipArchiveEntry entry) throws IOException, Ungradable {
+    private void unzip(ZipFile zip, ZipArchiveEntry entry) throws IOException, UnpackException {
         if (entry.getGeneralPurposeBit().usesEncryption()) {
             throw new PasswordRequiredException(name);
         }
@@ -169,7 +157,7 @@ final class ArchiveReader {
         }
     }
 
-    private void unpackSevenZip(byte[] archive) throws IOException, Ungradable {
+    private void unpackSevenZip(byte[] archive) throws IOException, UnpackException {
         limit.countBytes(SevenZipIndex.expandedSize(archive));
         try (SevenZFile seven = SevenZFile.builder()
                 .setSeekableByteChannel(new SeekableInMemoryByteChannel(archive))
@@ -200,7 +188,7 @@ final class ArchiveReader {
         return content;
     }
 
-    private void untar(byte[] archive) throws IOException, Ungradable {
+    private void untar(byte[] archive) throws IOException, UnpackException {
         try (TarArchiveInputStream tar = new BoundedTar(archive)) {
             for (ArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 if (register(entry)) {
@@ -211,25 +199,27 @@ final class ArchiveReader {
     }
 
     /** Counts and lists the entry, and says whether its content is wanted. */
-    private boolean register(ArchiveEntry entry) throws Ungradable {
+    private boolean register(ArchiveEntry entry) throws UnpackException {
         limit.countFile();
         if (entry.isDirectory() || path.length() + entry.getName().length() > PATH_CHARS_MAX) {
             return false;
         }
         String file = pathOf(entry);
         boolean isLibrary = file.endsWith(".jar") && entry.getSize() > JAR_BYTES_MAX;
-        if (isLibrary || climbsOut(file) || !SourceTree.isAuthored(file)) {
+        if (isLibrary || climbsOut(file) || !FileKinds.isAuthored(file)) {
             return false;
         }
         limit.countName(inSubject(file));
         files.put(inSubject(file), NOT_READ);
-        return SourceTree.mayBeSource(file) || isArchive(file);
+        return FileKinds.mayBeSource(file) || FileKinds.isArchive(file);
     }
 
-    private void add(ArchiveEntry entry, InputStream in) throws IOException, Ungradable {
+    private void add(ArchiveEntry entry, InputStream in) throws IOException, UnpackException {
         String file = pathOf(entry);
         // One byte more than a source may have shows that it has too many.
-        files.put(inSubject(file), isArchive(file) ? limit.readAll(in) : limit.read(in, Limits.SOURCE_FILE_BYTES + 1));
+        files.put(
+                inSubject(file),
+                FileKinds.isArchive(file) ? limit.readAll(in) : limit.read(in, Limits.SOURCE_FILE_BYTES + 1));
     }
 
     private static String pathOf(ArchiveEntry entry) {
@@ -245,7 +235,7 @@ final class ArchiveReader {
         return path.isEmpty() ? file : path + "/" + file;
     }
 
-    private Ungradable unreadable(String problem) {
-        return new Ungradable(Verdict.UNREADABLE, name, (path.isEmpty() ? "" : path + " in ") + name + " " + problem);
+    private UnpackException unreadable(String problem) {
+        return new UnpackException((path.isEmpty() ? "" : path + " in ") + name + " " + problem);
     }
 }

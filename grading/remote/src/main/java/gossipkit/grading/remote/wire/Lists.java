@@ -1,4 +1,4 @@
-package gossipkit.grading.remote.host;
+package gossipkit.grading.remote.wire;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -7,6 +7,9 @@ import java.util.function.BiConsumer;
 
 /** Lists in frames, of elements that may be null: a submission may return anything. */
 public final class Lists {
+
+    /** How many elements a list may have that is returned or sent. */
+    public static final int ELEMENTS_MAX = 100_000;
 
     private Lists() {}
 
@@ -22,8 +25,8 @@ public final class Lists {
         to.i32(0);
         int count = 0;
         for (T element : list) {
-            if (++count > Limits.LIST_ELEMENTS) {
-                throw new TooMuch("more than " + Limits.LIST_ELEMENTS + " elements in a list");
+            if (++count > ELEMENTS_MAX) {
+                throw new TooMuch("more than " + ELEMENTS_MAX + " elements in a list");
             }
             nullable(to, element, writer);
         }
@@ -34,7 +37,7 @@ public final class Lists {
     /** A list that may hold null. */
     public static <T> List<T> read(Decoder from, Decoder.Reader<T> reader) throws IOException {
         int count = from.count(1);
-        if (count > Limits.LIST_ELEMENTS) {
+        if (count > ELEMENTS_MAX) {
             throw new IOException("a list of " + count + " elements");
         }
         List<T> list = new ArrayList<>(count);

@@ -1,5 +1,7 @@
-package gossipkit.grading.core.engine;
+package gossipkit.grading.core.analysis;
 
+import gossipkit.grading.core.engine.GuardedObject;
+import gossipkit.grading.core.engine.RecordedMember;
 import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.remote.host.CallName;

@@ -1,9 +1,9 @@
-package gossipkit.grading.core.submission;
+package gossipkit.grading.core.archive;
 
-import gossipkit.grading.remote.host.Decoder;
-import gossipkit.grading.remote.host.Encoder;
-import gossipkit.grading.remote.host.Frames;
-import gossipkit.grading.remote.host.Protocol;
+import gossipkit.grading.remote.wire.Decoder;
+import gossipkit.grading.remote.wire.Encoder;
+import gossipkit.grading.remote.wire.Frames;
+import gossipkit.grading.remote.wire.Protocol;
 import java.io.IOException;
 import java.util.SortedMap;
 
@@ -40,10 +40,10 @@ final class UnpackHost {
             for (byte[] content : files.values()) {
                 frames.sendBytes(content);
             }
-        } catch (Ungradable why) {
+        } catch (UnpackException why) {
             limit.writeTo(answer);
             answer.bool(false);
-            answer.text(why.reason());
+            answer.text(why.getMessage());
             frames.send(answer);
         }
     }

@@ -1,8 +1,13 @@
-package gossipkit.grading.core.engine;
+package gossipkit.grading.core.analysis;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Legible;
 import gossipkit.grading.core.diagram.Diagram;
+import gossipkit.grading.core.engine.Minimisation;
+import gossipkit.grading.core.engine.RunRecorder;
+import gossipkit.grading.core.engine.Sample;
+import gossipkit.grading.core.engine.SamplePlayer;
+import gossipkit.grading.core.engine.Thrown;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.Mismatch;
 import gossipkit.grading.core.result.SampleJson;
