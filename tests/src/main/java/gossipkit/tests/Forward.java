@@ -24,7 +24,7 @@ public final class Forward {
      *     class itself {@code this}
      */
     public static Object call(Class<?> standIn, Object target, String signature, Object[] arguments) {
-        if (!(Subject.maker() instanceof Receiver receiver)) {
+        if (!(RunState.current().maker() instanceof Receiver receiver)) {
             throw new IllegalStateException(standIn.getSimpleName() + " is a stand-in: run its tests with kit grade");
         }
         try {

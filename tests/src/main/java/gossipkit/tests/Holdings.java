@@ -18,9 +18,6 @@ public record Holdings(
         Optional<Map<String, String>> expected,
         Map<String, String> notes) {
 
-    private static Supplier<Holdings> offered;
-    private static Run offeredIn;
-
     /**
      * The holdings of a member that a model watches. Where the rules allow several states, pass the member's own as
      * expected.
@@ -49,15 +46,11 @@ public record Holdings(
      * @param holdings is called only after a failure, and may call the member
      */
     public static void offer(Supplier<Holdings> holdings) {
-        offered = holdings;
-        offeredIn = Subject.lastRun().orElse(null);
+        RunState.current().offer(holdings);
     }
 
     /** Ends the offer that stands, and returns it. */
     public static Optional<Supplier<Holdings>> takeOffer() {
-        Optional<Supplier<Holdings>> offer = Optional.ofNullable(offered)
-                .filter(any -> offeredIn == Subject.lastRun().orElse(null));
-        offered = null;
-        return offer;
+        return RunState.current().takeOffer();
     }
 }

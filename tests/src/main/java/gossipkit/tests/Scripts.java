@@ -1,8 +1,6 @@
 package gossipkit.tests;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -26,14 +24,7 @@ public final class Scripts {
 
     private static final int TAME = 12;
 
-    private static final Map<String, List<?>> WRITTEN = new HashMap<>();
-
     private Scripts() {}
-
-    /** Another seed may be bound. */
-    static void forget() {
-        WRITTEN.clear();
-    }
 
     /**
      * The scripts of one name are the same in all checks of a grade.
@@ -85,9 +76,11 @@ public final class Scripts {
     private static <T> Shrinkable<List<T>> write(
             String name, int number, Function<Draw, List<T>> script, UnaryOperator<T> simpler) {
         @SuppressWarnings("unchecked") // The scripts of one name have steps of one type.
-        List<T> steps = (List<T>) WRITTEN.computeIfAbsent(
-                name + " " + number,
-                id -> new Script<>(script.apply(new Draw(number, new SplittableRandom(Subject.seedFor(id)))), simpler));
+        List<T> steps = (List<T>) RunState.current()
+                .script(
+                        name + " " + number,
+                        id -> new Script<>(
+                                script.apply(new Draw(number, new SplittableRandom(Subject.seedFor(id)))), simpler));
         return Shrinkable.unshrinkable(steps);
     }
 }

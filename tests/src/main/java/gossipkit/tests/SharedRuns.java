@@ -19,14 +19,7 @@ public final class SharedRuns {
      */
     public static final String MUTATING = "gossipkit.mutating";
 
-    /** Empty where nobody says when the class changes, as under a mutation tester. */
-    private static Optional<SharedRuns> current = Optional.empty();
-
     private final Map<Object, Set<?>> blamed = new HashMap<>();
-
-    static void use(Optional<SharedRuns> ofSubject) {
-        current = ofSubject;
-    }
 
     /**
      * Plays a run, unless it is known not to blame that part.
@@ -36,6 +29,7 @@ public final class SharedRuns {
      * @param play throws if the run blames that part, and else returns the parts that it blames
      */
     public static <P> void judge(P part, Object run, Supplier<Set<P>> play) {
+        Optional<SharedRuns> current = RunState.current().sharedRuns();
         Set<?> known = current.map(runs -> runs.blamed.get(run)).orElse(null);
         if (known == null || known.contains(part)) {
             Set<P> parts = play.get();

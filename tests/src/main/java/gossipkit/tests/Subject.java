@@ -19,9 +19,6 @@ public final class Subject {
      */
     public static final String PROPERTY = "gossipkit.subject";
 
-    private static Maker bound;
-    private static long seed;
-    private static Run lastRun;
     private static long rehearsals;
 
     private Subject() {}
@@ -55,11 +52,7 @@ public final class Subject {
      * @param newSeed rules everything that the checks choose at random
      */
     public static void bind(Maker maker, long newSeed) {
-        bound = maker;
-        seed = newSeed;
-        lastRun = null;
-        Scripts.forget();
-        SharedRuns.use(Optional.ofNullable(maker).map(Maker::sharedRuns));
+        RunState.begin(maker, newSeed);
     }
 
     /**
@@ -71,28 +64,22 @@ public final class Subject {
      * @throws IllegalStateException if none is bound, and none named that could be used
      */
     public static <T> T make(Class<T> type, Object... arguments) {
-        if (bound == null) {
-            bound = new NamedSubject(System.getProperty(PROPERTY));
-        }
+        Maker bound = RunState.current().requireMaker();
         T object = bound.copiesArguments()
                 ? type.cast(bound.make(type, arguments))
                 : Copies.passedTo(type.cast(bound.make(type, Copies.ofAll(arguments))), type);
         return CarelessCaller.inFrontOf(object, type);
     }
 
-    /** Null if none is bound. */
-    static Maker maker() {
-        return bound;
-    }
-
     /** Only the grader's maker copies arguments itself. */
     static boolean isInGrader() {
+        Maker bound = RunState.current().maker();
         return bound != null && bound.copiesArguments();
     }
 
     /** The seed of the grade. Nothing is drawn from it directly: see {@link #seedFor}. */
     public static long seed() {
-        return seed;
+        return RunState.current().seed();
     }
 
     /**
@@ -104,7 +91,7 @@ public final class Subject {
      */
     public static long seedFor(String purpose) {
         try {
-            byte[] text = (seed + " " + purpose).getBytes(StandardCharsets.UTF_8);
+            byte[] text = (seed() + " " + purpose).getBytes(StandardCharsets.UTF_8);
             return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(text))
                     .getLong();
         } catch (NoSuchAlgorithmException e) {
@@ -114,12 +101,12 @@ public final class Subject {
 
     /** A check that has more to tell than its calls says which run it begins. */
     public static void began(Run run) {
-        lastRun = run;
+        RunState.current().began(run);
     }
 
     /** The run that began last, if any has since {@link #bind}. */
     public static Optional<Run> lastRun() {
-        return Optional.ofNullable(lastRun);
+        return RunState.current().lastRun();
     }
 
     /** A history was played without failing the check. If more objects are made, a report leaves out its calls. */

@@ -9,6 +9,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.ProjectPlace;
+import gossipkit.grading.remote.host.StarterTodo;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,7 +32,7 @@ public record Starters(KitFolder kit) {
     /** Where a handout keeps the {@link #checksums} of its starters. */
     public static final String FILE = "grading/starters.properties";
 
-    private static final String FIRST_STUB = "Exception(\"TODO1:";
+    private static final String FIRST_STUB = code(List.of("Exception(\"" + StarterTodo.markOf("1") + ":"));
 
     /**
      * The content of {@link #FILE} for the sources as they are now.

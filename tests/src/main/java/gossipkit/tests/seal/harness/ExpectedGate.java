@@ -95,7 +95,7 @@ final class ExpectedGate {
                 next.due() == Verdict.ACCEPTED
                         ? "its origin has signed it"
                         : "its origin has not signed it"
-                                + scene.sourceOf(message).remark().replace(", signed by", "; the signer is");
+                                + scene.sourceOf(message).detail();
         };
     }
 

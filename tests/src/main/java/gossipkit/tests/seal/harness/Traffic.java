@@ -33,12 +33,17 @@ public final class Traffic {
             return switch (this) {
                 case ANY -> true;
                 case TRUTH -> mistake.refusesTrueMessage();
-                case TOKENS -> mistake.broken().rule().matches("A4|L\\d");
+                case TOKENS -> mistake.task() == gossipkit.tests.seal.harness.Concern.TOKENS.task();
             };
         }
     }
 
-    private record Mistake(RuleBroken broken, boolean refusesTrueMessage) {}
+    private record Mistake(RuleBroken broken, boolean refusesTrueMessage) {
+
+        int task() {
+            return gossipkit.tests.seal.harness.Concern.ofRule(broken.rule()).task();
+        }
+    }
 
     private Traffic(SealConfig config, long lowest) {
         this.lowest = lowest;
@@ -53,15 +58,10 @@ public final class Traffic {
      *     not the next message of its origin is a repetition
      */
     public static void demand(Referee referee, SealConfig config, long lowest, List<Delivery> deliveries) {
-        new Traffic(config, lowest)
-                .firstMistake(deliveries)
-                .map(Mistake::broken)
-                .ifPresent(wrong -> {
-                    int task = gossipkit.tests.seal.harness.Concern.ofRule(wrong.rule())
-                            .task();
-                    referee.note(task, wrong);
-                    Scene.demandBasics();
-                });
+        new Traffic(config, lowest).firstMistake(deliveries).ifPresent(mistake -> {
+            referee.note(mistake.task(), mistake.broken());
+            Scene.demandBasics();
+        });
     }
 
     /** The same for a check that blames its own rule, if the first wrong verdict is of that concern. */

@@ -56,7 +56,7 @@ public final class ChaosTrial {
     }
 
     private boolean agree(String what, String result) throws InterruptedException {
-        return tell(what, result, LocalCluster.await(cluster::agrees));
+        return tell(what, "", result, LocalCluster.await(cluster::agrees));
     }
 
     /**
@@ -96,9 +96,9 @@ public final class ChaosTrial {
         Optional<Duration> noticed = LocalCluster.await(() -> !cluster.allHold(member, MemberState.ALIVE));
         if (noticed.isPresent()) {
             Optional<Duration> dead = LocalCluster.await(() -> cluster.allHold(member, MemberState.DEAD));
-            tell(what, "suspected after " + seconds(noticed) + ", dead to all", dead.map(noticed.get()::plus));
+            tell(what, "suspected after " + seconds(noticed) + ", ", "dead to all", dead.map(noticed.get()::plus));
         } else {
-            tell(what, "suspected", noticed);
+            tell(what, "", "suspected", noticed);
         }
     }
 
@@ -111,10 +111,12 @@ public final class ChaosTrial {
         boolean dead = LocalCluster.await(buried, BROKEN_LINK).isPresent();
         one.cut();
         other.cut();
-        tell(
-                "no way from " + one.name() + " to " + other.name(),
-                dead ? "one of them was declared dead" : "both stayed alive; agreed",
-                dead ? Optional.empty() : LocalCluster.await(cluster::agrees));
+        String what = "no way from " + one.name() + " to " + other.name();
+        if (dead) {
+            line(false, what, "one of them was declared dead");
+        } else {
+            tell(what, "both stayed alive; ", "agreed", LocalCluster.await(cluster::agrees));
+        }
     }
 
     private void cutOff(MemberProcess member) throws InterruptedException {
@@ -123,9 +125,9 @@ public final class ChaosTrial {
         Optional<Duration> noticed = LocalCluster.await(() -> cluster.anybodyHolds(member, MemberState.SUSPECT));
         member.cut();
         if (noticed.isPresent()) {
-            tell(what, "suspected after " + seconds(noticed) + ", refuted", LocalCluster.await(cluster::agrees));
+            tell(what, "suspected after " + seconds(noticed) + ", ", "refuted", LocalCluster.await(cluster::agrees));
         } else {
-            tell(what, "suspected", noticed);
+            tell(what, "", "suspected", noticed);
         }
     }
 
@@ -133,18 +135,20 @@ public final class ChaosTrial {
         member.leave();
         tell(
                 member.name() + " leaves",
+                "",
                 "known to all",
                 LocalCluster.await(() -> cluster.allHold(member, MemberState.LEFT)));
     }
 
-    private boolean tell(String what, String result, Optional<Duration> after) {
+    private boolean tell(String what, String seen, String awaited, Optional<Duration> after) {
         String why = after.isPresent() ? "" : cluster.disagreement();
-        return line(
-                after.isPresent(),
-                what,
-                after.isPresent()
-                        ? result + " after " + seconds(after)
-                        : "after a long time still not " + result + (why.isEmpty() ? "" : ": " + why));
+        return line(after.isPresent(), what, account(seen, awaited, after) + (why.isEmpty() ? "" : ": " + why));
+    }
+
+    /** If the wait was in vain, only the awaited event is denied, and not the events seen before it. */
+    static String account(String seen, String awaited, Optional<Duration> after) {
+        return seen
+                + (after.isPresent() ? awaited + " after " + seconds(after) : "after a long time still not " + awaited);
     }
 
     private boolean line(boolean good, String what, String result) {

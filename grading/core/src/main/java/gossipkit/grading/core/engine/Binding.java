@@ -46,7 +46,6 @@ public final class Binding implements Subject.Maker {
     /** It can be bound again with the same seed, and then still has its sample and its shared runs. */
     Binding bind(long seed) {
         Subject.bind(this, seed);
-        GuardedObject.forgetRun();
         return this;
     }
 

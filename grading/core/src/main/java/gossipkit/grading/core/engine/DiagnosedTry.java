@@ -1,5 +1,6 @@
 package gossipkit.grading.core.engine;
 
+import gossipkit.tests.RunState;
 import java.util.List;
 import java.util.Optional;
 import net.jqwik.api.lifecycle.TryExecutionResult;
@@ -14,7 +15,7 @@ record DiagnosedTry(TryExecutionResult result, Optional<Diagnosis> diagnosis) {
     /** Runs the try: for the worker thread. */
     static DiagnosedTry of(TryExecutor executor, List<Object> sample) {
         long before = GuardedObject.calls();
-        GuardedObject.takeNull();
+        RunState.current().takeNull();
         try {
             TryExecutionResult result = executor.execute(sample);
             if (!result.isFalsified()) {

@@ -13,6 +13,7 @@ import gossipkit.sim.InvariantBroken;
 import gossipkit.sim.ProtocolCrash;
 import gossipkit.tests.GuaranteeBroken;
 import gossipkit.tests.RuleBroken;
+import gossipkit.tests.RunState;
 import java.util.Optional;
 import org.opentest4j.TestAbortedException;
 
@@ -86,14 +87,14 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
 
     private static Diagnosis byOrigin(Throwable thrown) {
         String kind = Thrown.typeOf(thrown);
-        Optional<String> call = GuardedObject.callThatThrew(thrown);
+        Optional<String> call = RunState.current().callThatThrew(thrown);
         if (call.isPresent() || thrown instanceof VirtualMachineError || Thrown.comesFromSubject(thrown)) {
             return of(
                     Outcome.CRASHED,
                     Thrown.of(thrown).failure(call.map(Legible::line).orElse("the submission")),
                     kind);
         }
-        Optional<String> returnedNull = GuardedObject.takeNull();
+        Optional<String> returnedNull = RunState.current().takeNull();
         if (thrown instanceof NullPointerException && returnedNull.isPresent()) {
             return of(Outcome.CRASHED, Failure.of(safe(Legible.line(returnedNull.get()) + " returned null")), "null");
         }

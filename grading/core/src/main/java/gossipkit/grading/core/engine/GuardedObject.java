@@ -1,7 +1,6 @@
 package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.result.Todo;
 import gossipkit.grading.core.sandbox.HostGone;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.remote.client.SubjectThrew;
@@ -10,27 +9,22 @@ import gossipkit.grading.remote.host.CallName;
 import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.ForbiddenCall;
 import gossipkit.grading.remote.host.ObjectMethods;
+import gossipkit.grading.remote.host.StarterTodo;
 import gossipkit.grading.remote.host.Steps;
+import gossipkit.tests.RunState;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /** An object of the subject whose calls are stopped when they take too many steps, also where it runs in this process. */
 public final class GuardedObject implements InvocationHandler {
 
-    private static Crash lastCrash;
-    private static String lastNull;
     private static long calls;
-    private static volatile Throwable firstStop;
 
     private final InvocationHandler object;
     private final String name;
     private final Budget budget;
     private final RunRecorder recorder;
-
-    /** A call that threw, and what. */
-    private record Crash(Throwable thrown, Supplier<String> call) {}
 
     /**
      * @param object what the calls go to
@@ -51,47 +45,16 @@ public final class GuardedObject implements InvocationHandler {
         T make() throws Throwable;
     }
 
-    /** Another run begins. */
-    static void forgetRun() {
-        lastCrash = null;
-        firstStop = null;
-        lastNull = null;
-    }
-
-    /** The last call that has returned null, since this was last asked. */
-    static Optional<String> takeNull() {
-        Optional<String> call = Optional.ofNullable(lastNull);
-        lastNull = null;
-        return call;
-    }
-
-    /**
-     * The first thing that a call has thrown since this was last asked, and that no test may take for an answer: an
-     * error, a lost process, or a TODO. An ordinary test may have caught it, as {@code assertThrows} does.
-     */
-    static Optional<Throwable> takeStop() {
-        Optional<Throwable> stop = Optional.ofNullable(firstStop);
-        firstStop = null;
-        return stop;
-    }
-
-    /** The run must fail with this, even if a test catches it. */
-    static <T extends Throwable> T stop(T thrown) {
-        firstStop = firstStop == null ? thrown : firstStop;
-        return thrown;
-    }
-
     /** That call of the subject has thrown this. */
-    static void threw(Throwable thrown, Supplier<String> call) {
-        lastCrash = new Crash(thrown, call);
+    private static void threw(Throwable thrown, Supplier<String> call) {
+        RunState.current().threw(thrown, call);
         boolean isError = thrown instanceof Error && !(thrown instanceof AssertionError);
         if (isError
                 || thrown instanceof SubjectThrew
                 || thrown instanceof HostGone
                 || thrown instanceof GraderFault
-                || thrown.getClass() == UnsupportedOperationException.class
-                        && Todo.in(String.valueOf(thrown.getMessage())).isPresent()) {
-            stop(thrown);
+                || StarterTodo.is(thrown)) {
+            RunState.current().stop(thrown);
         }
     }
 
@@ -103,13 +66,6 @@ public final class GuardedObject implements InvocationHandler {
     /** How many calls all objects have got so far, their constructors included. */
     public static long calls() {
         return calls;
-    }
-
-    /** The call that threw this, if it was one of the subject's, and the last that threw. */
-    static Optional<String> callThatThrew(Throwable thrown) {
-        return Optional.ofNullable(lastCrash)
-                .filter(crash -> crash.thrown() == thrown)
-                .map(crash -> crash.call().get());
     }
 
     @Override
@@ -134,7 +90,7 @@ public final class GuardedObject implements InvocationHandler {
         Supplier<String> call = () -> CallName.of(method, arguments) + " of " + name;
         Object result = guarded(() -> object.invoke(proxy, method, arguments), call, budget);
         if (result == null && method.getReturnType() != void.class) {
-            lastNull = call.get();
+            RunState.current().returnedNull(call.get());
         }
         return result;
     }
@@ -161,16 +117,16 @@ public final class GuardedObject implements InvocationHandler {
         WorkerThread.requireNotAbandoned();
         budget.spendSteps(Steps.end());
         if (thrown instanceof ForbiddenCall forbidden) {
-            throw stop(forbidden);
+            throw RunState.current().stop(forbidden);
         }
         EndlessCall endless = Steps.spent() != null ? Steps.spent() : EndlessCall.in(thrown);
         if (endless != null) {
-            throw stop(endless.of(name.get()));
+            throw RunState.current().stop(endless.of(name.get()));
         }
         try {
             budget.require();
         } catch (EndlessCall spent) {
-            throw stop(spent);
+            throw RunState.current().stop(spent);
         }
         if (thrown != null) {
             threw(thrown, name);

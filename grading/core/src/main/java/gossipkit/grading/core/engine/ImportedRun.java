@@ -13,6 +13,7 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.remote.host.Coverage;
 import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.ForbiddenCall;
+import gossipkit.grading.remote.host.StarterTodo;
 import gossipkit.grading.remote.host.ThrownCopy;
 import gossipkit.grading.remote.testrunner.CallLimits;
 import gossipkit.grading.remote.testrunner.CheckAnswer;
@@ -122,8 +123,11 @@ public final class ImportedRun {
         Optional<Failure.Place> place = Optional.of(
                         new Failure.Place(Harmless.line(ending.file(), Harmless.CHARS_MAX), ending.line()))
                 .filter(known -> known.line() > 0);
-        Optional<Todo> todo =
-                Todo.in(ending.message()).filter(any -> text.contains(" threw UnsupportedOperationException"));
+        // A stub that has stopped a static initialiser in an earlier test comes back as the JVM's record of that.
+        Optional<Todo> todo = ending.exception()
+                .filter(type ->
+                        StarterTodo.isType(type) || type.equals(ExceptionInInitializerError.class.getSimpleName()))
+                .flatMap(type -> Todo.in(ending.message()));
         Failure failure = Failure.thrown(text, todo, place);
         return new Diagnosis(
                 outcome, ending.exception().map(failure::causedBy).orElse(failure), outcome.name(), Optional.empty());

@@ -11,6 +11,7 @@ import gossipkit.grading.remote.testrunner.LinkedClasses;
 import gossipkit.grading.remote.testrunner.RepeatableJdk;
 import gossipkit.grading.remote.testrunner.TestLoader;
 import gossipkit.tests.Run;
+import gossipkit.tests.RunState;
 import gossipkit.tests.Subject;
 import java.io.IOException;
 import java.util.HashMap;
@@ -182,7 +183,8 @@ final class PlainRun implements TestExecutionListener {
     private Optional<Diagnosis> ended(Throwable thrown, String which) {
         stopwatch.lap();
         int calls = (int) (GuardedObject.calls() - callsBeforeTry);
-        Optional<Diagnosis> found = GuardedObject.takeStop()
+        Optional<Diagnosis> found = RunState.current()
+                .takeStop()
                 // The harness of a lab may put up with the TODO of a later task.
                 .filter(stop -> thrown != null || !(stop instanceof UnsupportedOperationException))
                 .map(Diagnosis::of)

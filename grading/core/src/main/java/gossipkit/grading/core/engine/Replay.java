@@ -14,6 +14,7 @@ import gossipkit.grading.core.result.StateTable;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.tests.Run;
+import gossipkit.tests.RunState;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -156,7 +157,7 @@ public final class Replay {
 
     /** One run of a check, for the worker thread. */
     static Optional<Diagnosis> invoke(CheckInfo check, List<Object> arguments) {
-        GuardedObject.takeNull();
+        RunState.current().takeNull();
         try {
             Constructor<?> constructor = check.type().getDeclaredConstructor();
             constructor.setAccessible(true);

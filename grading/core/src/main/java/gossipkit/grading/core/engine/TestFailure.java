@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.Outcome;
+import gossipkit.tests.RunState;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -53,7 +54,7 @@ final class TestFailure {
         Throwable meant = thrown instanceof AssertionError
                 ? thrown
                 : Thrown.chainOf(thrown)
-                        .filter(cause -> GuardedObject.callThatThrew(cause).isPresent())
+                        .filter(cause -> RunState.current().callThatThrew(cause).isPresent())
                         .findFirst()
                         .orElse(thrown);
         Diagnosis found = Diagnosis.of(meant);

@@ -5,6 +5,7 @@ import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.Failure.Place;
 import gossipkit.grading.core.result.Todo;
 import gossipkit.grading.remote.client.SubjectThrew;
+import gossipkit.grading.remote.host.StarterTodo;
 import gossipkit.grading.remote.host.ThrownCopy;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.Arrays;
@@ -104,7 +105,7 @@ public record Thrown(String type, Optional<String> message, Optional<Place> plac
 
     /** As the failure of a check. */
     Failure failure(String call) {
-        boolean open = type.equals(UnsupportedOperationException.class.getSimpleName());
+        boolean open = StarterTodo.isType(type);
         return Failure.thrown(call + " threw " + text(), open ? Todo.in(text()) : Optional.empty(), place)
                 .causedBy(type);
     }

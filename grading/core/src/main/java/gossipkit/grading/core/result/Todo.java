@@ -2,6 +2,7 @@ package gossipkit.grading.core.result;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.remote.host.StarterTodo;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -19,7 +20,7 @@ public record Todo(String task, String text) {
     public static final Comparator<Todo> IN_ORDER = Comparator.comparing((Todo todo) -> todo.task.startsWith("B"))
             .thenComparingInt(todo -> Integer.parseInt(todo.task.replace("B", "")));
 
-    private static final Pattern TODO = Pattern.compile("TODO (B?\\d{1,8})\\b.{0,100}");
+    private static final Pattern TODO = Pattern.compile(StarterTodo.MARK + "\\b.{0,100}");
 
     /** Makes the text safe to print. */
     public Todo {

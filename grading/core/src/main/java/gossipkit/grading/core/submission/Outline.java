@@ -3,6 +3,7 @@ package gossipkit.grading.core.submission;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.remote.host.StarterTodo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -100,8 +101,7 @@ public record Outline(
 
     private static int stubsIn(List<String> tokens) {
         return (int) IntStream.range(0, tokens.size())
-                .filter(i -> tokens.get(i).equals("UnsupportedOperationException")
-                        && JavaLexer.at(tokens, i + 2).startsWith("\"TODO"))
+                .filter(i -> StarterTodo.isStub(tokens.get(i), JavaLexer.at(tokens, i + 2)))
                 .count();
     }
 }

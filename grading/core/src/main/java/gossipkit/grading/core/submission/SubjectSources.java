@@ -4,13 +4,13 @@ import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.SourceCode;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.remote.host.StarterTodo;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * A subject as its author wrote it: the Java files that are compiled.
@@ -69,7 +69,6 @@ public record SubjectSources(String name, Lab lab, SortedMap<String, String> fil
 
     /** Whether a TODO of that task is left, in a comment or in an exception. */
     public boolean hasTodo(Item task) {
-        return files.values().stream()
-                .anyMatch(Pattern.compile("TODO " + task.task() + "\\b").asPredicate());
+        return files.values().stream().anyMatch(source -> StarterTodo.isIn(source, task.task()));
     }
 }

@@ -7,6 +7,7 @@ import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
+import gossipkit.grading.remote.host.StarterTodo;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -169,7 +170,7 @@ final class Skeleton {
         if (method.getBody() == null && owner.getKind() != Tree.Kind.ENUM) {
             return header + ";";
         }
-        String todo = "TODO " + taskOf.applyAsInt(name) + ": ";
+        String todo = StarterTodo.markOf(String.valueOf(taskOf.applyAsInt(name))) + ": ";
         String body = (isConstructor ? constructorCall(method, owner) : "") + "// " + todo
                 + "replace the next line.\nthrow new UnsupportedOperationException(\"" + todo + name + "\");";
         return header.replaceAll("\\b(abstract|synchronized)\\s+", "") + " {\n" + body.indent(INDENT) + "}";

@@ -6,6 +6,7 @@ import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
+import gossipkit.grading.remote.host.StarterTodo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,8 +16,8 @@ import java.util.regex.Pattern;
 /** The starter has a TODO for each task, and its exceptions name their tasks and methods: reports rely on that. */
 final class StarterReview {
 
-    private static final Pattern TODO = Pattern.compile("// TODO (B?\\d+): ");
-    private static final Pattern THROWN = Pattern.compile("\"TODO (B?\\d+): (\\w+)\"");
+    private static final Pattern TODO = Pattern.compile("// " + StarterTodo.MARK + ": ");
+    private static final Pattern THROWN = Pattern.compile("\"" + StarterTodo.MARK + ": (\\w+)\"");
     private static final Pattern METHOD = Pattern.compile("(?s)@Override\\s+public [^(]*?(\\w+)\\(.*?\n    }\n");
 
     private StarterReview() {}
@@ -63,6 +64,6 @@ final class StarterReview {
     }
 
     private static String comment(String task) {
-        return "// TODO " + task + ": ";
+        return "// " + StarterTodo.markOf(task) + ": ";
     }
 }

@@ -3,12 +3,12 @@ package gossipkit.grading.remote.testrunner;
 import gossipkit.grading.remote.host.AsItIs;
 import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.ForbiddenCall;
+import gossipkit.grading.remote.host.StarterTodo;
 import gossipkit.grading.remote.host.Steps;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Usage;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * Applies the limits to a submission that shares its JVM with a test. Each call that the test makes gets a new budget
@@ -16,8 +16,6 @@ import java.util.regex.Pattern;
  */
 public final class CallMeter {
     private static final Duration THREADS_END_WITHIN = Duration.ofSeconds(2);
-
-    private static final Pattern TODO = Pattern.compile("TODO B?\\d");
 
     private static volatile CallMeter current = new CallMeter(new CallLimits(Long.MAX_VALUE, Long.MAX_VALUE));
 
@@ -65,9 +63,7 @@ public final class CallMeter {
     /** The submission calls this before it throws. A starter's TODO must not pass for an exception that a test expects. */
     public static void beforeThrow(Throwable thrown) {
         CallTrace.threw(thrown, null);
-        if (thrown != null
-                && thrown.getClass() == UnsupportedOperationException.class
-                && TODO.matcher(String.valueOf(thrown.getMessage())).find()) {
+        if (StarterTodo.is(thrown)) {
             stop(thrown);
         }
     }

@@ -1,0 +1,39 @@
+package gossipkit.grading.remote.host;
+
+import java.util.regex.Pattern;
+
+/** Recognises the TODO that marks an unwritten task in a starter: in a comment, or in the exception of a stub. */
+public final class StarterTodo {
+
+    /** A regular expression for a mark. Its group is the task: {@code 3}, or {@code B4} for one of the bonus. */
+    public static final String MARK = "TODO (B?\\d{1,8})";
+
+    private static final Pattern ANY = Pattern.compile(MARK);
+
+    private StarterTodo() {}
+
+    public static String markOf(String task) {
+        return "TODO " + task;
+    }
+
+    /** Whether a stub has thrown this, which may be null. */
+    public static boolean is(Throwable thrown) {
+        return thrown != null
+                && thrown.getClass() == UnsupportedOperationException.class
+                && ANY.matcher(String.valueOf(thrown.getMessage())).find();
+    }
+
+    /** Whether stubs throw the exception with that simple name. */
+    public static boolean isType(String name) {
+        return name.equals(UnsupportedOperationException.class.getSimpleName());
+    }
+
+    /** Whether the code {@code new type(literal)} is a stub. A teacher's own starter may name no task. */
+    public static boolean isStub(String type, String literal) {
+        return isType(type) && literal.startsWith("\"TODO");
+    }
+
+    public static boolean isIn(String source, String task) {
+        return Pattern.compile(markOf(task) + "\\b").matcher(source).find();
+    }
+}
