@@ -21,6 +21,7 @@ public final class ActiveCourse {
     static final String FOLDER = "folder";
     static final String VOCABULARIES = "vocabularies";
     static final String CHECKS = "checks";
+    static final String SHARED = "shared";
     static final String REFERENCE = "reference.";
 
     private static final Properties ENTRIES = Resource.properties(text(INDEX).orElse(""));
@@ -56,13 +57,14 @@ public final class ActiveCourse {
         return Stream.concat(vocabularies().stream(), checks().stream()).toList();
     }
 
-    /** A hash for each lab to which it adds sources: none if it has neither hidden checks nor own labs. */
-    public static List<String> sourceHashes() {
-        return ENTRIES.stringPropertyNames().stream()
-                .filter(key -> key.startsWith(hashKey("", true)))
-                .sorted()
-                .map(ENTRIES::getProperty)
-                .toList();
+    /** Whether the course has hidden checks or own labs. */
+    public static boolean hasSources() {
+        return ENTRIES.stringPropertyNames().stream().anyMatch(key -> key.startsWith(hashKey("", true)));
+    }
+
+    /** A hash of the course's files that lie outside the packages of its labs; empty if there are none. */
+    public static Optional<String> sharedHash() {
+        return Optional.ofNullable(ENTRIES.getProperty(SHARED));
     }
 
     /** Whether that class was compiled from its sources. */

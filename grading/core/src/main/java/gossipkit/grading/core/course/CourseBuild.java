@@ -170,6 +170,7 @@ public final class CourseBuild {
     private String index(CourseSources sources, Path vocabularies, Path checks) throws IOException {
         index.setProperty(ActiveCourse.VOCABULARIES, vocabularies.toString());
         index.setProperty(ActiveCourse.CHECKS, checks.toString());
+        sources.sharedHash().ifPresent(hash -> index.setProperty(ActiveCourse.SHARED, hash));
         for (Source source : sources.all()) {
             String lab = source.lab();
             for (boolean hidden : source.isHidden() ? List.of(true) : List.of(true, false)) {

@@ -12,13 +12,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The files of a course that go onto the class path. Starters, references and mutants do not. */
 final class CourseSources {
+
+    private static final Pattern LAB_PACKAGE = Pattern.compile("gossipkit\\.(tests\\.[a-z]+(\\.hidden\\b)?|[a-z]+)");
 
     /**
      * A Java source or a resource.
@@ -36,6 +44,13 @@ final class CourseSources {
 
         boolean isHidden() {
             return name.startsWith("gossipkit/tests/" + lab + "/hidden/");
+        }
+
+        /** The package that its lab has for API types, checks or hidden checks; empty if it lies in none of these. */
+        Optional<String> labPackage() {
+            return Stream.of("gossipkit.tests." + lab + ".hidden", "gossipkit.tests." + lab, "gossipkit." + lab)
+                    .filter(one -> name.startsWith(one.replace('.', '/') + "/"))
+                    .findFirst();
         }
 
         String text() {
@@ -112,10 +127,36 @@ final class CourseSources {
         return hash.hex();
     }
 
-    /** A hash of the code that decides the grades of that lab. */
+    /** A hash of the code that decides the grades of that lab, with what it uses of other labs. */
     String hash(String lab, boolean withHiddenChecks) {
-        return SourceCode.hash(SourceCode.of(all().stream()
-                .filter(one -> one.lab().equals(lab) && (withHiddenChecks || !one.isHidden()))
-                .collect(Collectors.toMap(Source::name, Source::content, (vocabulary, check) -> check))));
+        return hashWithUsed(one -> one.lab().equals(lab) && (withHiddenChecks || !one.isHidden()));
+    }
+
+    /** A hash of the files outside the labs' packages. A library may load such a file for any lab. */
+    Optional<String> sharedHash() {
+        Predicate<Source> shared = one -> one.labPackage().isEmpty();
+        return all().stream().anyMatch(shared) ? Optional.of(hashWithUsed(shared)) : Optional.empty();
+    }
+
+    private String hashWithUsed(Predicate<Source> first) {
+        Map<String, byte[]> used = new TreeMap<>();
+        List<Source> added = all().stream().filter(first).toList();
+        while (!added.isEmpty()) {
+            added.forEach(one -> used.put(one.name(), one.content()));
+            Set<String> named =
+                    added.stream().flatMap(CourseSources::packagesIn).collect(Collectors.toSet());
+            added = all().stream()
+                    .filter(one -> !used.containsKey(one.name()))
+                    .filter(one -> one.labPackage().filter(named::contains).isPresent())
+                    .toList();
+        }
+        return SourceCode.hash(SourceCode.of(used));
+    }
+
+    private static Stream<String> packagesIn(Source source) {
+        String code = source.isJava() ? SourceCode.ofJava(source.text()) : source.text();
+        // A check may load a hidden resource by a relative name.
+        String absolute = code.replace("\"hidden/", "\"gossipkit/tests/" + source.lab() + "/hidden/");
+        return LAB_PACKAGE.matcher(absolute.replace('/', '.')).results().map(MatchResult::group);
     }
 }

@@ -72,15 +72,27 @@ public final class Fingerprint {
                 .hex();
     }
 
-    /**
-     * A hash of all that a kept grade of any lab depends on. That includes the kit's version and the texts of rules and
-     * hints, which its report holds, but not the points. A batch and the workers of its queue must have the same.
-     */
+    /** A hash of the suites of all labs. A batch and the workers of its queue must have the same. */
     public static String ofSuite() {
-        Sha256 hash = new Sha256().addPart(KitVersion.text()).addPart(ofKit());
-        ActiveCourse.sourceHashes().forEach(hash::addPart);
-        Labs.names().forEach(lab -> hash.addPart(hash(Labs.card(lab), MARKING)));
+        Sha256 hash = new Sha256();
+        Labs.names().forEach(lab -> hash.addPart(ofSuite(lab, true)));
         return hash.hex();
+    }
+
+    /**
+     * A hash of all that a cached grade of that lab depends on. That includes the kit's version and the texts of rules and
+     * hints, which its report holds, but not the points.
+     *
+     * @param withCourse whether the hidden checks of a course count
+     */
+    public static String ofSuite(String lab, boolean withCourse) {
+        return new Sha256()
+                .addPart(KitVersion.text())
+                .addPart(ofKit())
+                .addPart(ActiveCourse.sharedHash().orElse(""))
+                .addPart(ActiveCourse.sourceHash(lab, withCourse).orElse(""))
+                .addPart(hash(Labs.card(lab), MARKING))
+                .hex();
     }
 
     static String hash(CardNode card, Pattern... leftOut) {
@@ -115,6 +127,7 @@ public final class Fingerprint {
     private static String sourceHash(Lab lab, String variant, boolean withHiddenOfCourse) {
         String ofKit = ActiveCourse.owns(lab.id()) ? ofKit() : stored(lab + variant);
         return ActiveCourse.sourceHash(lab.id(), withHiddenOfCourse)
+                .map(ofLab -> ofLab + ActiveCourse.sharedHash().orElse(""))
                 .map(ofCourse -> new Sha256().addPart(ofKit).addPart(ofCourse).hex())
                 .orElse(ofKit);
     }

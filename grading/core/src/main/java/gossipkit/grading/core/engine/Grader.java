@@ -111,6 +111,10 @@ public final class Grader {
         return Optional.empty();
     }
 
+    ShownStates states() {
+        return states;
+    }
+
     Suite suite() {
         return suite;
     }

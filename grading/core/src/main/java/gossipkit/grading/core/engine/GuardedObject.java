@@ -48,14 +48,16 @@ public final class GuardedObject implements InvocationHandler {
     /** That call of the subject has thrown this. */
     private static void threw(Throwable thrown, Supplier<String> call) {
         RunState.current().threw(thrown, call);
-        boolean isError = thrown instanceof Error && !(thrown instanceof AssertionError);
-        if (isError
-                || thrown instanceof SubjectThrew
+        if (isError(thrown)
                 || thrown instanceof HostGone
                 || thrown instanceof GraderFault
                 || StarterTodo.is(thrown)) {
             RunState.current().stop(thrown);
         }
+    }
+
+    private static boolean isError(Throwable thrown) {
+        return thrown instanceof Error && !(thrown instanceof AssertionError) || thrown instanceof SubjectThrew;
     }
 
     /** A test has made so many calls directly. */
@@ -120,6 +122,9 @@ public final class GuardedObject implements InvocationHandler {
             throw RunState.current().stop(forbidden);
         }
         EndlessCall endless = Steps.spent() != null ? Steps.spent() : EndlessCall.in(thrown);
+        if (endless != null || isError(thrown)) {
+            budget.noteInterruption();
+        }
         if (endless != null) {
             throw RunState.current().stop(endless.of(name.get()));
         }

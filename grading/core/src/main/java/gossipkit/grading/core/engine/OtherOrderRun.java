@@ -47,6 +47,10 @@ public final class OtherOrderRun {
                 .orElse(result);
     }
 
+    static boolean isNamed(CheckInfo check) {
+        return check.lab().parts().stream().anyMatch(part -> isNamed(check, part));
+    }
+
     static boolean isNamed(CheckInfo check, Part part) {
         return part.determinism()
                 .filter(named -> named.check().equals(check.id()))

@@ -93,7 +93,7 @@ public final class Rubric {
                 .toList();
     }
 
-    private static ItemReport item(Lab lab, Item item, List<CheckReport> checks) {
+    static ItemReport item(Lab lab, Item item, List<CheckReport> checks) {
         Weights weights = lab.weights();
         ToDoubleFunction<CheckReport> weight =
                 check -> check.rules().isEmpty() ? weights.of(check.id()).doubleValue() : 0;

@@ -16,6 +16,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Runs the checks on one subject after another. It is cheap to run again, and not for several threads. */
 public final class Suite {
@@ -108,13 +110,20 @@ public final class Suite {
                 progress.tested(results.get(check));
                 progress.ended(results.size(), checks.size());
             }
-            List<CheckInfo> rest =
-                    checks.stream().filter(check -> !check.isPlain()).toList();
-            int before = results.size();
-            SuiteResult together =
-                    runTogether(subject, seed, rest, (done, total) -> progress.ended(before + done, checks.size()));
-            together.checks().forEach(result -> results.put(result.check(), result));
-            passed.addAll(together.passed());
+            // Hidden checks share no runs with visible ones, so that HiddenRegrade can run them alone.
+            Map<Boolean, List<CheckInfo>> rest = checks.stream()
+                    .filter(check -> !check.isPlain())
+                    .collect(Collectors.groupingBy(
+                            check -> check.hidden() && !OtherOrderRun.isNamed(check),
+                            TreeMap::new,
+                            Collectors.toList()));
+            for (List<CheckInfo> group : rest.values()) {
+                int before = results.size();
+                SuiteResult together = runTogether(
+                        subject, seed, group, (done, total) -> progress.ended(before + done, checks.size()));
+                together.checks().forEach(result -> results.put(result.check(), result));
+                passed.addAll(together.passed());
+            }
             return new SuiteResult(checks.stream().map(results::get).toList(), printed.text(), passed);
         }
     }

@@ -80,7 +80,7 @@ final class SuspectSearch {
         return report.withEachCheck(check -> check == group.first() ? check.withSuspects(suspects) : check);
     }
 
-    private static List<FailureGroup> publicFailures(GradeReport report) {
+    static List<FailureGroup> publicFailures(GradeReport report) {
         return Stream.of(report.items(), report.bonusItems())
                 .map(items -> FailureGroup.of(
                         items.stream().map(SuspectSearch::withoutHidden).toList()))

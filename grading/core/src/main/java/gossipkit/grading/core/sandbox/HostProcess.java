@@ -147,6 +147,7 @@ final class HostProcess implements Pipe, AutoCloseable {
     private HostGone lost(String call, Stuck stuck) {
         if (gone == null) {
             gone = whyGone(call, stuck);
+            budget.noteInterruption();
             Optional<String> fault = faultOfTheMachine(stuck);
             close();
             if (fault.isPresent()) {

@@ -16,6 +16,9 @@ public final class Budget {
     private long stepsOfCallMax;
     private long stepsOfGradeMax;
     private long nanos;
+    private long stepsEver;
+    private long nanosEver;
+    private boolean interrupted;
 
     /** A whole one. */
     public Budget() {
@@ -55,6 +58,8 @@ public final class Budget {
     /** Several calls took so many steps, in all and in the longest one. */
     public synchronized void spendSteps(long taken, long ofLongestCall) {
         steps -= taken;
+        stepsEver += taken;
+        interrupted |= ofLongestCall >= Limits.STEPS_OF_CALL;
         stepsOfCallMax = Math.max(stepsOfCallMax, ofLongestCall);
     }
 
@@ -71,6 +76,24 @@ public final class Budget {
     /** A process of the subject's has ended, which computed for so long. */
     public synchronized void spendComputing(long takenNanos) {
         nanos -= takenNanos;
+        nanosEver += takenNanos;
+    }
+
+    /** A call was stopped, threw an error, or lost its process. That can change what later checks find. */
+    public synchronized void noteInterruption() {
+        interrupted = true;
+    }
+
+    /**
+     * The share of one grade's steps or CPU time, whichever is larger, that was used over all renewals. After an
+     * interruption it is 1. The CPU time is known only when the subject is closed.
+     */
+    public synchronized double shareUsed() {
+        return interrupted
+                ? 1
+                : Math.max(
+                        (double) stepsEver / Limits.STEPS_OF_GRADE,
+                        (double) nanosEver / Limits.COMPUTING_OF_GRADE.toNanos());
     }
 
     /** For how long its next process may compute. */

@@ -86,6 +86,7 @@ public record LoadedSubject(
 
     /** A run was given up, see {@link Instances#abandonRun()}. */
     public void abandonRun() {
+        budget.noteInterruption();
         instances.abandonRun();
         bonus.usable().ifPresent(Instances::abandonRun);
     }

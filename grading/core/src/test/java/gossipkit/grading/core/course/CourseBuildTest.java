@@ -100,8 +100,47 @@ class CourseBuildTest {
         assertThat(hashOfSets()).isNotEqualTo(first);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            int gossip;                                     | false
+            /* gossipkit.tests.bank.Sums */                 | false
+            gossipkit.tests.banking.Sums sums;              | false
+            gossipkit.bank.Bank bank;                       | true
+            gossipkit.tests.bank.Sums throughItsChecks;     | true
+            gossipkit.tests.swim.hidden.Far throughTwoLabs; | true
+            String file = "/gossipkit/bank/rates.txt";      | true
+            """)
+    void anotherLabChangesAHashOnlyIfItIsUsed(String member, boolean changes) {
+        String main = "labs/bank/%s/src/main/java/gossipkit/";
+        write(main.formatted("exercise") + "bank/Bank.java", "interface Bank {}");
+        write(main.formatted("tests") + "tests/bank/Sums.java", "import gossipkit.bank.*; class Sums {}");
+        write("checks/swim/Far.java", "class Far extends gossipkit.tests.bank.Sums {}");
+        write("checks/sets/More.java", HIDDEN.replace("{}", "{" + member + "}"));
+        String first = hashOfSets();
+
+        write(main.formatted("exercise") + "bank/Bank.java", "interface Bank { int RATE = 2; }");
+
+        assertThat(!hashOfSets().equals(first)).isEqualTo(changes);
+    }
+
+    @Test
+    void codeOutsideThePackagesOfLabsIsSharedByAll() {
+        write("checks/sets/More.java", HIDDEN);
+        assertThat(sources().sharedHash()).isEmpty();
+        write("labs/bank/tests/src/main/java/edu/Sizes.java", "class Sizes {}");
+        String first = sources().sharedHash().orElseThrow();
+
+        write("labs/bank/tests/src/main/java/edu/Sizes.java", "class Sizes { int most; }");
+
+        assertThat(sources().sharedHash()).get().isNotEqualTo(first);
+    }
+
+    private CourseSources sources() {
+        return new CourseSources(new CourseFolder(course), Set.of());
+    }
+
     private String hashOfSets() {
-        return new CourseSources(new CourseFolder(course), Set.of()).hash("sets", true);
+        return sources().hash("sets", true);
     }
 
     @Test

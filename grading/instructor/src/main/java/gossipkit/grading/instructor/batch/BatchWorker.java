@@ -4,7 +4,9 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.HiddenRegrade;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.process.WorkerPipe;
 import gossipkit.grading.core.result.GradeReport;
@@ -45,28 +47,62 @@ public final class BatchWorker {
         this.tests = tests;
     }
 
-    /** A request with the number of its seed, which the key of a hidden seed lacks. */
-    record SeededRequest(GradeRequest request, Seed seed) {}
+    /**
+     * A request with the number of its seed, which the key of a hidden seed lacks.
+     *
+     * @param earlier a reusable grade with other hidden checks
+     */
+    record SeededRequest(GradeRequest request, Seed seed, Optional<TimedReport> earlier) {}
+
+    /** The answer to a request for a grade of code. */
+    record Graded(GradeReport report, Optional<TimedReport.Reuse> reuse) {}
 
     /** Grades what comes in, until the process ends. */
     public void serve(WorkerPipe pipe) throws InterruptedException, IOException {
-        pipe.serve(SeededRequest.class, next -> answer(next.request(), next.seed()));
+        pipe.serve(SeededRequest.class, this::answer);
     }
 
-    private Record answer(GradeRequest request, Seed seed) {
-        return request.mutants().isPresent() ? tests.apply(request, seed) : grade(request, seed.value());
+    private Record answer(SeededRequest next) {
+        GradeRequest request = next.request();
+        return request.mutants().isPresent()
+                ? tests.apply(request, next.seed())
+                : grade(request, next.seed().value(), next.earlier());
     }
 
-    private GradeReport grade(GradeRequest request, long seed) {
+    private Graded grade(GradeRequest request, long seed, Optional<TimedReport> earlier) {
         Lab lab = request.labToGrade();
         Grader grader = graders.apply(lab);
-        try (LoadedSubject subject = loader.load(new SubjectSources(NAME, lab, request.files()))) {
-            return grader.grade(subject, seed, Optional.empty());
+        SubjectSources sources = new SubjectSources(NAME, lab, request.files());
+        try {
+            return earlier.isPresent()
+                    ? update(grader, sources, seed, earlier.get())
+                    : gradeInFull(grader, sources, seed);
         } catch (Ungradable why) {
-            return grader.ungradable(why, isolation, seed, Optional.empty());
+            return new Graded(grader.ungradable(why, isolation, seed, Optional.empty()), Optional.empty());
         } catch (GraderFault fault) {
             Ungradable why = new Ungradable(Verdict.GRADER_ERROR, NAME, fault.getMessage());
-            return grader.ungradable(why, isolation, seed, Optional.empty());
+            return new Graded(grader.ungradable(why, isolation, seed, Optional.empty()), Optional.empty());
         }
+    }
+
+    private Graded update(Grader grader, SubjectSources sources, long seed, TimedReport earlier) throws Ungradable {
+        double share = earlier.reuse().orElseThrow().shareUsed();
+        Optional<GradeReport> updated =
+                new HiddenRegrade(grader, earlier.report(), share).update(loader, sources, seed);
+        return updated.isPresent() ? new Graded(updated.get(), earlier.reuse()) : gradeInFull(grader, sources, seed);
+    }
+
+    private Graded gradeInFull(Grader grader, SubjectSources sources, long seed) throws Ungradable {
+        LoadedSubject subject = loader.load(sources);
+        GradeReport report;
+        try (subject) {
+            report = grader.grade(subject, seed, Optional.empty());
+        }
+        double share = subject.budget().shareUsed();
+        if (!HiddenRegrade.isReusable(grader.catalogue(), report, share)) {
+            return new Graded(report, Optional.empty());
+        }
+        String visibleSuite = Fingerprint.ofSuite(grader.lab().id(), false);
+        return new Graded(report, Optional.of(new TimedReport.Reuse(visibleSuite, share)));
     }
 }

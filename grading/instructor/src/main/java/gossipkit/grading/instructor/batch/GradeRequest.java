@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import java.util.List;
@@ -38,6 +39,6 @@ public record GradeRequest(
 
     /** Its kind of task in the queue, see {@link GradeQueue#taskName}. */
     public String taskName() {
-        return GradeQueue.taskName(key.suite(), key.seed().fingerprint(), java);
+        return GradeQueue.taskName(Fingerprint.ofSuite(), key.seed().fingerprint(), java);
     }
 }

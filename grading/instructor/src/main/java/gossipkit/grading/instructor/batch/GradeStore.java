@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.Checksummed;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.engine.Fingerprint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,16 +38,32 @@ final class GradeStore {
 
     /** The grade that an earlier call has kept for that job, if it is there and intact. */
     Optional<JobResult> find(Job job) {
-        return read(job.key().fileName(), job.kind().resultType(), job.names()).map(JobResult.class::cast);
+        return read(job.key().fileName(), job.kind().resultType(), regrading(job))
+                .map(JobResult.class::cast);
     }
 
     /** The same from before a task was dropped, if the checks of that task cannot have changed the others. */
     Optional<JobResult> findWider(Job job) {
         return job.widerKeys()
-                .flatMap(key -> read(key.fileName(), TimedReport.class, job.names()).stream())
+                .flatMap(key -> read(key.fileName(), TimedReport.class, regrading(job)).stream())
                 .filter(TimedReport::hasIndependentItems)
                 .findFirst()
                 .map(JobResult.class::cast);
+    }
+
+    /** A grade of that job by a suite that differs only in its hidden checks. */
+    Optional<TimedReport> findReusable(Job job) {
+        String visibleSuite = Fingerprint.ofSuite(job.kind().lab().id(), false);
+        String wanted = GradeKey.withoutSuite(job.key().fileName());
+        return names().stream()
+                .filter(name -> name.startsWith(job.key().sources())
+                        && GradeKey.withoutSuite(name).equals(wanted))
+                .sorted()
+                // Files of other releases may have another format, which is no damage.
+                .flatMap(name -> read(name, TimedReport.class, problem -> {}).stream())
+                .filter(kept ->
+                        kept.reuse().map(TimedReport.Reuse::visibleSuite).equals(Optional.of(visibleSuite)))
+                .findFirst();
     }
 
     /** Says so if these jobs have to be graded because the kit has changed since an earlier call. */
@@ -62,7 +79,9 @@ final class GradeStore {
         boolean allOutdated = !open.isEmpty()
                 && !grades.isEmpty()
                 && grades.stream().noneMatch(open.get(0).key()::hasSuiteOf);
-        if (gradedBefore || allOutdated) {
+        if (gradedBefore && open.stream().anyMatch(job -> findReusable(job).isPresent())) {
+            notices.accept("the hidden checks have changed: updating the results in " + files.path());
+        } else if (gradedBefore || allOutdated) {
             notices.accept("the results in " + files.path()
                     + " come from another version of the kit or of its checks: grading the submissions again");
         }
@@ -73,21 +92,24 @@ final class GradeStore {
         files.write(key.fileName(), Checksummed.write(key.fileName(), graded.asRecord()));
     }
 
-    /** @param what was graded, for a notice */
-    private <T> Optional<T> read(String name, Class<T> kind, String what) {
+    private Consumer<String> regrading(Job job) {
+        return problem -> notices.accept(problem + ": grading " + job.names() + " again");
+    }
+
+    private <T> Optional<T> read(String name, Class<T> kind, Consumer<String> problems) {
         Path file = files.path().resolve(name);
         try {
             Optional<T> kept = Files.size(file) > BYTES_MAX
                     ? Optional.empty()
                     : Checksummed.read(name, new String(Files.readAllBytes(file), StandardCharsets.UTF_8), kind);
             if (kept.isEmpty()) {
-                notices.accept(file + " is damaged or was edited: grading " + what + " again");
+                problems.accept(file + " is damaged or was edited");
             }
             return kept;
         } catch (NoSuchFileException notGradedYet) {
             return Optional.empty();
         } catch (IOException e) {
-            notices.accept(file + " cannot be read (" + FileErrors.reason(e) + "): grading " + what + " again");
+            problems.accept(file + " cannot be read (" + FileErrors.reason(e) + ")");
             return Optional.empty();
         }
     }

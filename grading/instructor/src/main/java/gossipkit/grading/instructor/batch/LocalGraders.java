@@ -1,13 +1,12 @@
 package gossipkit.grading.instructor.batch;
 
-import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.process.Program;
 import gossipkit.grading.core.process.Worker;
 import gossipkit.grading.core.process.WorkerPool;
-import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.batch.BatchWorker.SeededRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -46,7 +45,7 @@ public final class LocalGraders implements Graders, AutoCloseable {
         return Boolean.getBoolean(Grader.DEBUG_PROPERTY) ? worker.showingErrors() : worker;
     }
 
-    /** How many threads may call {@link #grade(GradeRequest, Seed)} at the same time. */
+    /** How many threads may call {@link #grade(SeededRequest)} at the same time. */
     int size() {
         return size;
     }
@@ -55,7 +54,7 @@ public final class LocalGraders implements Graders, AutoCloseable {
     public void grade(List<Job> jobs, Pipeline answers) {
         WorkerPool.inParallel(size, jobs, job -> {
             try {
-                answers.graded(job, grade(job.request(), job.seed()));
+                answers.graded(job, grade(new SeededRequest(job.request(), job.seed(), answers.findReusable(job))));
             } catch (Ungradable why) {
                 answers.ungradable(job, why);
             }
@@ -63,11 +62,11 @@ public final class LocalGraders implements Graders, AutoCloseable {
     }
 
     /** @throws Ungradable if two workers died of the submission */
-    JobResult grade(GradeRequest request, Seed seed) throws Ungradable {
+    JobResult grade(SeededRequest request) throws Ungradable {
         String fault = "";
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             try {
-                return pool.withWorker(worker -> ask(worker, request, seed));
+                return pool.withWorker(worker -> ask(worker, request));
             } catch (Worker.Died e) {
                 fault = "the grading process " + e.getMessage();
             }
@@ -75,17 +74,18 @@ public final class LocalGraders implements Graders, AutoCloseable {
         throw new Ungradable(Verdict.GRADER_ERROR, BatchWorker.NAME, fault);
     }
 
-    private JobResult ask(Worker worker, GradeRequest request, Seed seed) throws Worker.Died {
+    private JobResult ask(Worker worker, SeededRequest seeded) throws Worker.Died {
         long start = System.nanoTime();
         CompletableFuture<Void> alarm = new CompletableFuture<>();
         alarm.completeOnTimeout(null, limit.toNanos(), TimeUnit.NANOSECONDS).thenRun(worker::kill);
         try {
-            worker.send(new BatchWorker.SeededRequest(request, seed));
-            if (request.mutants().isPresent()) {
+            worker.send(seeded);
+            if (seeded.request().mutants().isPresent()) {
                 return worker.receive(TestsGrade.class);
             }
-            GradeReport report = worker.receive(GradeReport.class);
-            return new TimedReport(report, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
+            BatchWorker.Graded graded = worker.receive(BatchWorker.Graded.class);
+            return new TimedReport(
+                    graded.report(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start), graded.reuse());
         } catch (Worker.Died e) {
             throw alarm.isDone() ? new Worker.Died("did not finish within " + limit.toSeconds() + " s") : e;
         } finally {

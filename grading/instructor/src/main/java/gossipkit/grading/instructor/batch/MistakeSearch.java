@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Finds out which checks the mutants fail, for one class report. It starts from the {@link FailureRecord}, and grades
@@ -56,24 +57,30 @@ public final class MistakeSearch {
     }
 
     /**
-     * All mutants, with the checks that they fail.
+     * The mutants, with the checks that they fail. A mutant that is far from all submissions may be left out.
      *
      * @param failures for each submission, the ids of the checks that it fails, in the catalogue's order
      * @param terms the checks and mutants of its dropped tasks are left out
      * @param progress told about each mutant that is graded, and each submission that is compared
-     * @param notices told if mutants have to be graded
+     * @param beforeGrading told once what is about to be graded, if anything
      * @throws gossipkit.grading.core.base.GraderFault if a mutant cannot be graded
      */
     public Map<KnownMutant, List<String>> find(
-            List<List<String>> failures, CourseTerms terms, Progress progress, Consumer<String> notices) {
+            List<List<String>> failures, CourseTerms terms, Progress progress, Consumer<String> beforeGrading) {
         List<KnownMutant> missing = record.missing(mutants);
-        tellOfGrading(missing, notices);
+        tellOfGrading(missing, beforeGrading);
         List<KnownMutant> recorded =
                 mutants.stream().filter(mutant -> !missing.contains(mutant)).toList();
         List<CheckInfo> unrecorded =
                 all().stream().filter(check -> !FailureRecord.covers(check)).toList();
-        List<KnownMutant> toComplete = unrecorded.isEmpty() ? List.of() : recorded;
         recorded.forEach(mutant -> failed.put(mutant, record.failed(mutant)));
+        List<KnownMutant> toComplete = List.of();
+        if (!unrecorded.isEmpty()) {
+            failed.values()
+                    .removeIf(ids ->
+                            failures.stream().noneMatch(submission -> canBeNear(submission, ids, unrecorded, terms)));
+            toComplete = recorded.stream().filter(failed::containsKey).toList();
+        }
         List<List<String>> toCompare = seed.value() == FailureRecord.SEED ? List.of() : failures;
         int total = toComplete.size() + missing.size() + toCompare.size();
         int done = 0;
@@ -94,6 +101,17 @@ public final class MistakeSearch {
             progress.ended(++done, total);
         }
         return failed;
+    }
+
+    /** Whether a mutant would count as near if it failed exactly the submission's share of the unrecorded checks. */
+    private boolean canBeNear(
+            List<String> submission, List<String> ofMutant, List<CheckInfo> unrecorded, CourseTerms terms) {
+        List<String> atBest = Stream.concat(
+                        ofMutant.stream().filter(id -> !terms.dropsCheck(id)),
+                        unrecorded.stream().map(CheckInfo::id).filter(submission::contains))
+                .toList();
+        int percentMin = seed.value() == FailureRecord.SEED ? Likeness.NEAR_PERCENT_MIN : CANDIDATE_PERCENT_MIN;
+        return !atBest.isEmpty() && Likeness.percent(submission, atBest) >= percentMin;
     }
 
     private void tellOfGrading(List<KnownMutant> missing, Consumer<String> notices) {

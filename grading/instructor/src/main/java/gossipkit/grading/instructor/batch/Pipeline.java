@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -90,7 +91,7 @@ public final class Pipeline implements AutoCloseable {
 
     /** One job for all submissions that are identical; a submission that cannot be read has its report already. */
     private Collection<Job> jobs(JobKind kind, List<Submission> submissions) {
-        String suite = Fingerprint.ofSuite();
+        String suite = Fingerprint.ofSuite(kind.lab().id(), true);
         Map<GradeKey, Job> jobs = new LinkedHashMap<>();
         for (Submission submission : submissions) {
             try {
@@ -104,6 +105,11 @@ public final class Pipeline implements AutoCloseable {
             }
         }
         return jobs.values();
+    }
+
+    /** A cached grade of that job with other hidden checks, whose other results are still true. */
+    Optional<TimedReport> findReusable(Job job) {
+        return store.findReusable(job);
     }
 
     /** Keeps a job's result, and writes its reports. */
@@ -149,13 +155,13 @@ public final class Pipeline implements AutoCloseable {
         listener.accept(progress);
     }
 
-    /** Writes the files on the whole cohort, and moves the reports of earlier batches out of the way. */
+    /** Moves the reports of earlier batches out of the way, and writes the files on the whole cohort. */
     public void finish(List<Submission> submissions) {
-        reports.finish(out);
         List<String> written = submissions.stream().map(Submission::folder).toList();
         StaleReports.setAside(order.out(), written, notices);
         StaleReports.setAside(
                 order.out().resolve(BatchOrder.PRIVATE), order.seed().hidden() ? written : List.of(), notices);
+        reports.finish(out);
     }
 
     @Override

@@ -95,7 +95,8 @@ public final class QueueWorker implements AutoCloseable {
 
     private void grade(GradeRequest wanted, Optional<Seed> hidden) {
         try {
-            JobResult graded = pool.grade(wanted, hidden.orElse(wanted.key().seed()));
+            Seed seed = hidden.orElse(wanted.key().seed());
+            JobResult graded = pool.grade(new BatchWorker.SeededRequest(wanted, seed, Optional.empty()));
             if (graded.graderFault().isPresent()) {
                 throw new GraderFault(graded.graderFault().get());
             }

@@ -81,7 +81,7 @@ public final class QueuedGraders implements Graders {
         return count + " submissions wait at " + queue.address() + " for " + KitCommand.of("worker")
                 + ", on any machine"
                 + (java == JavaRelease.DEFAULT ? "" : " (JDK " + java.number() + " or newer)")
-                + (ActiveCourse.sourceHashes().isEmpty() ? "" : " with a copy of the course")
+                + (ActiveCourse.hasSources() ? " with a copy of the course" : "")
                 + (seed.hidden() ? " with the same --hidden-seed (" + seed + ")" : "");
     }
 }

@@ -36,11 +36,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 
 /** Writes the reports on learners' classes, {@code grades.csv} and the class report. */
 public final class ReportWriter implements Pipeline.Reports {
 
+    /** Finds the mutants that submissions are compared with. */
+    @FunctionalInterface
+    public interface Mistakes {
+
+        /**
+         * @param failures see {@link Gathering#failures}
+         * @param beforeGrading called before mutants are graded, which can take minutes
+         */
+        KnownMistakes find(List<List<String>> failures, Runnable beforeGrading);
+    }
+
+    private static final KnownMistakes PENDING =
+            KnownMistakes.absent("the mutants are not graded yet. If the batch has stopped, run it again");
     private static final int HASH_CHARS = 16;
 
     private final BatchOrder order;
@@ -48,7 +60,7 @@ public final class ReportWriter implements Pipeline.Reports {
     private final Gathering gathering;
     private final Gradebook gradebook;
     private final Course course;
-    private final Function<List<List<String>>, KnownMistakes> mistakes;
+    private final Mistakes mistakes;
     private final ClassSchema schema;
     private final GradesCsv grades = new GradesCsv();
     private final Map<String, Optional<FileSelection>> files = new ConcurrentHashMap<>();
@@ -58,15 +70,10 @@ public final class ReportWriter implements Pipeline.Reports {
     /**
      * @param subjects has the starter
      * @param grader writes the reports of those that cannot be graded
-     * @param mistakes given {@link Gathering#failures}, what submissions are compared with; not asked if there are none
+     * @param mistakes not asked if no submission fails a check
      */
     public ReportWriter(
-            BatchOrder order,
-            Course course,
-            Subjects subjects,
-            Grader grader,
-            Function<List<List<String>>, KnownMistakes> mistakes,
-            ClassSchema schema) {
+            BatchOrder order, Course course, Subjects subjects, Grader grader, Mistakes mistakes, ClassSchema schema) {
         this.order = order;
         this.course = course;
         this.gradebook = course.gradebook();
@@ -185,17 +192,21 @@ public final class ReportWriter implements Pipeline.Reports {
     public void finish(OutputFolder out) {
         out.write("grades.csv", grades.text(order.lab()));
         gradebook.write(out);
-        schema.files(classReport()).forEach(out::write);
-    }
 
-    private ClassReport classReport() {
         if (order.anonymous()) {
             gathering.mask(gradebook.mask(course.submissions().all()));
         }
         List<List<String>> failures = gathering.failures();
-        KnownMistakes known = failures.isEmpty() ? KnownMistakes.of(List.of()) : mistakes.apply(failures);
+        KnownMistakes known = failures.isEmpty()
+                ? KnownMistakes.of(List.of())
+                : mistakes.find(failures, () -> writeClassReport(out, PENDING));
+        writeClassReport(out, known);
+    }
+
+    private void writeClassReport(OutputFolder out, KnownMistakes known) {
         Setting setting =
                 new Setting(order.lab(), KitVersion.text(), order.seed().told(), order.isolation(), order.anonymous());
-        return ClassReport.of(gathering, known, setting, gradebook.sheet(), course.comments());
+        schema.files(ClassReport.of(gathering, known, setting, gradebook.sheet(), course.comments()))
+                .forEach(out::write);
     }
 }

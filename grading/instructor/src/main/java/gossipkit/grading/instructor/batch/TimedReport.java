@@ -13,8 +13,20 @@ import java.util.stream.Stream;
  *
  * @param report what became of the submission
  * @param millis how long grading took by the clock, no part of any report
+ * @param reuse present if the results of the visible checks stay true with other hidden checks
  */
-public record TimedReport(GradeReport report, long millis) implements JobResult {
+public record TimedReport(GradeReport report, long millis, Optional<Reuse> reuse) implements JobResult {
+
+    /**
+     * @param visibleSuite the hash of the suite without the course's hidden checks
+     * @param shareUsed how much of its limits the submission used when the visible checks ran
+     */
+    public record Reuse(String visibleSuite, double shareUsed) {}
+
+    /** A report that is of no use with other checks. */
+    public TimedReport(GradeReport report, long millis) {
+        this(report, millis, Optional.empty());
+    }
 
     @Override
     public Optional<String> graderFault() {

@@ -31,6 +31,7 @@ import gossipkit.grading.instructor.mutation.GradedMutants;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -181,16 +182,22 @@ final class BatchCommand extends Subcommand {
 
     private ReportWriter codeReports(BatchOrder order, Course known) {
         ClassSchema format = ClassSchema.choose(schema, order.out(), terminal::notice);
-        Function<List<List<String>>, KnownMistakes> mistakes = failures -> mistakes(order, failures);
+        ReportWriter.Mistakes mistakes = (failures, beforeGrading) -> mistakes(order, failures, beforeGrading);
         return new ReportWriter(order, known, equipment.subjects(), equipment.grader(order.lab()), mistakes, format);
     }
 
-    private KnownMistakes mistakes(BatchOrder order, List<List<String>> failures) {
+    private KnownMistakes mistakes(BatchOrder order, List<List<String>> failures, Runnable beforeGrading) {
         if (withoutMutants) {
             return KnownMistakes.absent("the batch ran with --no-mutants");
         }
         try (ProgressLine progress = terminal.progress("mutants")) {
-            return new MutantComparison(equipment, order, progress, terminal::notice).mistakes(failures);
+            Consumer<String> announce = grading -> {
+                beforeGrading.run();
+                terminal.notice("the marks and all reports are in " + order.out()
+                        + ". Only the cohort report's comparison with mutants is left, so you may stop here");
+                terminal.notice(grading);
+            };
+            return new MutantComparison(equipment, order, progress, announce).mistakes(failures);
         }
     }
 

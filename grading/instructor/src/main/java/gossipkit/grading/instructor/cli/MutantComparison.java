@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** Gets the mutants that the class report of {@code kit batch} compares submissions with. */
-record MutantComparison(Equipment equipment, BatchOrder order, Progress progress, Consumer<String> notices) {
+record MutantComparison(Equipment equipment, BatchOrder order, Progress progress, Consumer<String> beforeGrading) {
 
     /** @param failures the failed checks of each submission, named as in its report */
     KnownMistakes mistakes(List<List<String>> failures) {
@@ -42,7 +42,7 @@ record MutantComparison(Equipment equipment, BatchOrder order, Progress progress
                 .toList();
         Map<KnownMutant, List<String>> failed = new MistakeSearch(
                         mutants, run, equipment.kit().failures(order.lab()), order.seed(), order.kept())
-                .find(byIds, order.lab().terms(), progress, notices);
+                .find(byIds, order.lab().terms(), progress, beforeGrading);
         failed.replaceAll((mutant, checks) ->
                 checks.stream().map(id -> names.getOrDefault(id, id)).toList());
         return KnownMistakes.of(mutants.stream()

@@ -34,9 +34,10 @@ public final class EarlierQueue {
 
     /** Another version may hash a submission differently, so any grade counts until this version has its first. */
     private static final String OUTDATED = """
-            select 1 from %s earlier where suite_hash <> ? and report is not null and not exists (
-              select from gossipkit_reports where suite_hash = ? and submission_hash = earlier.submission_hash)
-            and (submission_hash = any (?) or not exists (select from gossipkit_reports where suite_hash = ?)) limit 1
+            select 1 from %s earlier where suite_hash <> all (?) and report is not null and not exists (
+              select from gossipkit_reports where suite_hash = any (?) and submission_hash = earlier.submission_hash)
+            and (submission_hash = any (?) or not exists (select from gossipkit_reports where suite_hash = any (?)))
+            limit 1
             """;
 
     /** A job whose worker has been silent for a minute waits too. */
@@ -73,9 +74,11 @@ public final class EarlierQueue {
 
     private void tellOfGrades(List<Job> jobs) throws SQLException {
         String[] hashes = jobs.stream().map(job -> job.key().sources()).toArray(String[]::new);
+        String[] suites =
+                Labs.names().stream().map(lab -> Fingerprint.ofSuite(lab, true)).toArray(String[]::new);
         for (String table : List.of(FIRST_TABLE, "gossipkit_reports")) {
             if (!queue.execute(IS_READABLE, table).isEmpty()
-                    && !queue.execute(OUTDATED.formatted(table), suite, suite, hashes, suite)
+                    && !queue.execute(OUTDATED.formatted(table), suites, suites, hashes, suites)
                             .isEmpty()) {
                 notices.accept("the table " + table + " has grades from another version of the kit or of its checks:"
                         + " grading the submissions again");
@@ -156,8 +159,11 @@ public final class EarlierQueue {
                 job.path("dropped").valueStream().map(JsonNode::asText).toList();
         Lab graded = Labs.whole(lab).without(dropped).with(java);
         String sources = new JobKind(graded, mutants).hash(new SubjectSources(lab, graded, files));
-        GradeKey key =
-                new GradeKey(sources, suite, seed, job.at("/key/isolation").asText());
+        GradeKey key = new GradeKey(
+                sources,
+                Fingerprint.ofSuite(lab, true),
+                seed,
+                job.at("/key/isolation").asText());
         return Optional.of(new GradeRequest(key, lab, files, mutants, dropped, java));
     }
 }

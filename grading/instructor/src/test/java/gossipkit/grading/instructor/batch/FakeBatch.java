@@ -105,7 +105,12 @@ public final class FakeBatch {
                 Schemes.plain(MarkingScheme.Work.CODE));
         Course course = new Course(found, gradebook, Comments.NONE, List.of());
         ReportWriter reports = new ReportWriter(
-                order, course, new Subjects(), grader(), failures -> KnownMistakes.absent("none"), ClassSchema.SECOND);
+                order,
+                course,
+                new Subjects(),
+                grader(),
+                (failures, beforeGrading) -> KnownMistakes.absent("none"),
+                ClassSchema.SECOND);
         try (Pipeline pipeline = new Pipeline(order, reports, progress -> {}, notices)) {
             BatchResult result = pipeline.run(found.all(), graders);
             pipeline.finish(found.all());

@@ -1,0 +1,153 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.result.FailureGroup;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.ItemReport;
+import gossipkit.grading.core.submission.Budget;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SubjectLoader;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Updates a grade after only hidden checks have changed: it runs all hidden checks, and keeps the other results.
+ *
+ * <p>Each member has its own static fields, so checks affect each other only through the limits that they share, an
+ * interrupted call, printed output, essential checks, and the order of failures. If one of these may matter, there is no
+ * update, and the caller grades the subject in full.
+ */
+public final class HiddenRegrade {
+
+    /** Below 1, because CPU time varies between runs. */
+    private static final double SHARE_MAX = 0.75;
+
+    private final Grader grader;
+    private final GradeReport earlier;
+    private final double earlierShare;
+
+    /**
+     * @param earlier a whole grade with the same sources, seed and visible checks
+     * @param earlierShare {@link Budget#shareUsed} of the last grade that ran the visible checks
+     */
+    public HiddenRegrade(Grader grader, GradeReport earlier, double earlierShare) {
+        this.grader = grader;
+        this.earlier = earlier;
+        this.earlierShare = earlierShare;
+    }
+
+    /**
+     * Whether the results of a grade's visible checks are independent of its hidden ones. In an imported lab they never
+     * count as such, because its hidden tests take part in linking the submission.
+     */
+    public static boolean isReusable(CheckCatalogue catalogue, GradeReport report, double shareUsed) {
+        return !catalogue.lab().isImported()
+                && catalogue.checks().stream()
+                        .filter(CheckInfo::hidden)
+                        .noneMatch(check -> check.essential() || OtherOrderRun.isNamed(check))
+                && report.verdict() == Verdict.GRADED
+                && report.bonusProblem().isEmpty()
+                && shareUsed < SHARE_MAX
+                && report.printed().isEmpty()
+                && checksOf(report).noneMatch(CheckReport::showsPrinted);
+    }
+
+    /** The report that a whole grade would give; empty if that is not certain. */
+    public Optional<GradeReport> update(SubjectLoader loader, SubjectSources sources, long seed) throws Ungradable {
+        if (!isReusable(grader.catalogue(), earlier, earlierShare)) {
+            return Optional.empty();
+        }
+        LoadedSubject subject = loader.load(sources);
+        Optional<GradeReport> updated;
+        try (subject) {
+            updated = run(subject, seed);
+        } catch (GraderFault reportedByTheWholeGrade) {
+            return Optional.empty();
+        }
+        double share = earlierShare + subject.budget().shareUsed();
+        return updated.filter(report -> isReusable(grader.catalogue(), report, share))
+                .filter(this::explainsSameFailures);
+    }
+
+    private Optional<GradeReport> run(LoadedSubject subject, long seed) {
+        if (subject.bonus().problem().isPresent()) {
+            return Optional.empty();
+        }
+        CheckCatalogue catalogue = grader.catalogue();
+        SuiteResult hidden = SuiteResult.of(List.of(
+                runHidden(subject, seed, catalogue.base()),
+                runHidden(subject, seed, earlier.bonusItems().isEmpty() ? List.of() : catalogue.bonus())));
+        boolean forbidden = Stream.concat(Stream.of(subject.instances()), subject.bonus().usable().stream())
+                .anyMatch(instances ->
+                        Grader.findForbidden(instances, grader.lab()).isPresent());
+        if (forbidden) {
+            return Optional.empty();
+        }
+        List<CheckResult> results = grader.suite().minimised(subject, hidden.checks());
+        return Optional.of(grader.states()
+                .addTo(merged(results, hidden.printed()), subject, results)
+                .withIsolation(subject.isolation()));
+    }
+
+    private SuiteResult runHidden(LoadedSubject subject, long seed, List<CheckInfo> checks) {
+        return grader.suite()
+                .run(subject, seed, checks.stream().filter(CheckInfo::hidden).toList(), Progress.NONE);
+    }
+
+    private GradeReport merged(List<CheckResult> hidden, String printed) {
+        Map<String, CheckReport> byId = new HashMap<>();
+        Stream.concat(checksOf(earlier), hidden.stream().map(CheckReport::of))
+                .forEach(check -> byId.put(check.id(), check));
+        List<ItemReport> base = scored(grader.lab().exercise().items(), byId);
+        List<ItemReport> bonus =
+                earlier.bonusItems().isEmpty() ? List.of() : scored(grader.lab().bonusItems(), byId);
+        return earlier.with(base, bonus).with(base, printed);
+    }
+
+    private List<ItemReport> scored(List<Item> items, Map<String, CheckReport> byId) {
+        return items.stream()
+                .map(item -> Rubric.item(
+                        grader.lab(),
+                        item,
+                        grader.catalogue().of(item).stream()
+                                .map(check -> byId.get(check.id()))
+                                .toList()))
+                .toList();
+    }
+
+    /** The first failure shows more states than others, and suspicious lines depend on the order of all failures. */
+    private boolean explainsSameFailures(GradeReport updated) {
+        return firstIfVisible(updated).equals(firstIfVisible(earlier))
+                && visibleOrder(updated).equals(visibleOrder(earlier));
+    }
+
+    private static Optional<String> firstIfVisible(GradeReport report) {
+        return report.diagnosis()
+                .firstFailure()
+                .map(FailureGroup::first)
+                .filter(check -> !check.hidden())
+                .map(CheckReport::id);
+    }
+
+    private static List<String> visibleOrder(GradeReport report) {
+        return FailureGroup.checksOf(SuspectSearch.publicFailures(report)).stream()
+                .map(CheckReport::id)
+                .toList();
+    }
+
+    private static Stream<CheckReport> checksOf(GradeReport report) {
+        return Stream.concat(
+                report.allItems().stream().flatMap(item -> item.checks().stream()), report.guarantees().stream());
+    }
+}

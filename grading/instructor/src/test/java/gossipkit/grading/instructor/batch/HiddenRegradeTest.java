@@ -1,0 +1,184 @@
+package gossipkit.grading.instructor.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.base.WireText;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.HiddenRegrade;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.net.Bytes;
+import gossipkit.tests.Check;
+import gossipkit.tests.Checks;
+import gossipkit.tests.Demands;
+import gossipkit.tests.Subject;
+import gossipkit.tests.swim.history.Histories;
+import gossipkit.tests.swim.history.Move;
+import gossipkit.versions.Context;
+import gossipkit.versions.Register;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The oracle is a whole grade with the new checks. */
+class HiddenRegradeTest {
+
+    private static final Lab LAB = Labs.of("versions");
+    private static final long SEED = 7;
+    private static final String MERGE = "public void merge(RegisterState other) {";
+    private static final String IF_RARE = "if (replica.equals(\"rare\")) ";
+
+    private final Subjects subjects = new Subjects();
+
+    @Checks("merge")
+    static class Generated {
+        @Property(tries = 10)
+        @Check(rules = "V1")
+        void keepsAValue(@ForAll @IntRange(min = 1, max = 90) int merges) {
+            mergeWithItself(merges);
+        }
+    }
+
+    @Checks("merge")
+    static class Essential {
+        @Example
+        @Check(rules = "V1", essential = true)
+        void keepsAValueOnce() {
+            mergeWithItself(1);
+        }
+    }
+
+    /** Plays the histories that the visible checks of {@code swim} share. */
+    @Checks("indirect_probe")
+    static class SharedHistories {
+        @Property(tries = 60)
+        @Check(rules = "P4")
+        void inMoreHistories(@ForAll(supplier = Histories.class) List<Move> history) {
+            Histories.demandRulesOf(5, history);
+        }
+    }
+
+    private static void mergeWithItself(int times) {
+        Register register = Subject.make(Register.class, "rare");
+        register.write(Context.empty(), Bytes.utf8("kept"));
+        for (int count = 0; count < times; count++) {
+            register.merge(register.state());
+        }
+        Demands.demandEqual(
+                "V1", "the values", List.of(Bytes.utf8("kept")), register.read().values());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                IF_RARE + "living.clear();",
+                IF_RARE + "throw new IllegalStateException();",
+                "living.clear();",
+                "class Count { static int merges; } if (++Count.merges == 3) living.clear();"
+            })
+    void addingOrRemovingACheckGivesTheWholeGrade(String inMerge) throws Ungradable {
+        SubjectSources sources = with(inMerge);
+        Whole without = whole(sources);
+        Whole added = whole(sources, Generated.class);
+
+        assertThat(update(sources, without, added)).contains(text(added.report()));
+        assertThat(update(sources, added, without)).contains(text(without.report()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"while (known != null) {}", "System.out.println(replica);", "merge(other);", "System.nanoTime();"
+            })
+    void nothingIsReusedIfAHiddenCheckMayAffectOthers(String inMerge) throws Ungradable {
+        SubjectSources sources = with(IF_RARE + inMerge);
+        Whole without = whole(sources);
+        Whole added = whole(sources, Generated.class);
+
+        assertThat(update(sources, without, without)).isPresent();
+        assertThat(update(sources, without, added)).isEmpty();
+        assertThat(update(sources, added, without)).isEmpty();
+    }
+
+    @Test
+    void nothingIsReusedNearALimitOrWithAnEssentialHiddenCheck() throws Ungradable {
+        SubjectSources sources = with("");
+        Whole without = whole(sources);
+
+        assertThat(update(sources, new Whole(without.grader(), without.report(), 0.9), without))
+                .isEmpty();
+        assertThat(update(sources, without, whole(sources, Essential.class))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"versions, 2", "swim, 11"})
+    @Tag("exhaustive")
+    @Tag("weekly")
+    void everyUpdateOfAMutantIsItsWholeGrade(String lab, int stride) throws Ungradable {
+        List<KnownMutant> mutants =
+                KnownMutants.of(Labs.of(lab), subjects.mutants().list());
+        int updated = 0;
+        for (int index = 0; index < mutants.size(); index += stride) {
+            SubjectSources sources = subjects.mutant(mutants.get(index)).sources();
+            Whole added = whole(sources, lab.equals("swim") ? SharedHistories.class : Generated.class);
+            Optional<String> update = update(sources, whole(sources), added);
+            if (update.isPresent()) {
+                assertThat(update).as(sources.name()).contains(text(added.report()));
+                updated++;
+            }
+        }
+        System.out.println("UPDATED " + updated + " of " + (mutants.size() + stride - 1) / stride);
+        assertThat(updated).isGreaterThan(mutants.size() / stride / 2);
+    }
+
+    private record Whole(Grader grader, GradeReport report, double share) {}
+
+    private Whole whole(SubjectSources sources, Class<?>... hidden) throws Ungradable {
+        Lab lab = sources.lab();
+        Grader grader = new Grader(
+                new CheckCatalogue(lab, CheckCatalogue.shownClasses(lab), List.of(hidden)), SuiteSettings.explaining());
+        try (LoadedSubject subject = subjects.load(sources)) {
+            return new Whole(
+                    grader,
+                    grader.grade(subject, SEED, Optional.empty()),
+                    subject.budget().shareUsed());
+        }
+    }
+
+    private Optional<String> update(SubjectSources sources, Whole from, Whole to) throws Ungradable {
+        return new HiddenRegrade(to.grader(), from.report(), from.share())
+                .update(subjects, sources, SEED)
+                .map(HiddenRegradeTest::text);
+    }
+
+    private static String text(GradeReport report) {
+        return WireText.of(report);
+    }
+
+    private SubjectSources with(String inMerge) throws Ungradable {
+        SortedMap<String, String> files =
+                new TreeMap<>(subjects.reference(LAB).sources().files());
+        assertThat(files.get("VersionedRegister.java")).contains(MERGE);
+        files.replaceAll((name, text) -> text.replace(MERGE, MERGE + inMerge));
+        return new SubjectSources("ada", LAB, files);
+    }
+}
