@@ -1,13 +1,13 @@
-@import gossipkit.grading.instructor.mutation.PitFindings
+@import gossipkit.grading.instructor.mutation.InstructorReport
 @import gossipkit.grading.instructor.mutation.PitOutcome
 
-@param PitFindings pit
+@param InstructorReport report
 @param boolean open
 
-@for(PitOutcome outcome : pit.all())
-!{var survivors = outcome.survivors().stream().filter(one -> one.mutation().isOpen() == open).toList();}
+@for(PitOutcome outcome : report.pit().all())
+!{var survivors = report.survivorsOf(outcome).stream().filter(one -> one.mutation().isOpen() == open).toList();}
 @if(!survivors.isEmpty())
-!{String name = outcome == pit.reference() ? "pit" : outcome.name().replace(' ', '-');}
+!{String name = outcome == report.pit().reference() ? "pit" : outcome.name().replace(' ', '-');}
 @template.piece.fold(id = (open ? "survivors-" : "exclusions-") + name, open = true, summary = @`
 <span>PIT on the ${outcome.name()}: ${survivors.size()} ${open ? "open" : "with an exclusion"}; ${outcome.results().get().score().toString()} killed</span>
 `, content = @`

@@ -26,6 +26,9 @@
 </dl>
 <p><a href="mutation-report.html">All mutants in the source code</a> of the reference and the variants, with the checks that kill them</p>
 </section>
+@if(report.suggested().isPresent())
+@template.instructor.suggested(suggested = report.suggested().get(), lab = report.lab())
+@endif
 @template.instructor.survivors(page = page)
 <section class="card stack" id="first-failures">
 <h2>First failures</h2>
@@ -57,7 +60,7 @@
 <dl class="facts">
 @template.instructor.kinds()
 </dl>
-@template.instructor.mutations(pit = report.pit(), open = false)
+@template.instructor.mutations(report = report, open = false)
 </section>
 @endif
 </main>

@@ -20,12 +20,17 @@
 @endif
 </dl>
 @if(survivor.run().flatMap(run -> run.diagram()).isPresent())
-<p class="soft">The run on the mutant:</p>
-<pre class="quoted" tabindex="0" role="group" aria-label="The run on the mutant">${survivor.run().get().diagram().get()}</pre>
+<p class="soft">${survivor.runHeading()}:</p>
+<pre class="quoted" tabindex="0" role="group" aria-label="${survivor.runHeading()}">${survivor.run().get().diagram().get()}</pre>
 @endif
 @if(mutation.isOpen())
-<p><strong>If it breaks a rule,</strong> ${survivor.remedy()}
-@if(mutation.witness().isPresent())
+<p><strong>If it breaks a rule,</strong>
+@if(survivor.killer().isPresent())
+add <a href="#suggested-${survivor.killer().getAsInt()}">suggested test ${survivor.killer().getAsInt()}</a>.
+@else
+${survivor.remedy()}
+@endif
+@if(mutation.witness().isPresent() && survivor.killer().isEmpty())
 Start from the check <span class="mono">${mutation.witness().get().check()}</span>, which is <span class="mono">${mutation.witness().get().method()}</span>.
 @endif
 @if(survivor.replay().isPresent())

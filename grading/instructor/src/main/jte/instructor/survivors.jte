@@ -29,5 +29,5 @@ PIT is a tool that generates more mutants. To see which of them survive, add <co
 @for(MutantResult result : page.report().matrix().survivors())
 <p><a class="mono" href="${page.link(result)}">${result.mutant().id()}</a> ${result.mutant().title()} @template.piece.badge(text = result.status().name(), tone = Tone.BAD)</p>
 @endfor
-@template.instructor.mutations(pit = pit, open = true)
+@template.instructor.mutations(report = page.report(), open = true)
 </section>

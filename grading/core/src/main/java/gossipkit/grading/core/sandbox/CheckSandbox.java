@@ -83,6 +83,11 @@ public final class CheckSandbox implements AutoCloseable {
         return new CheckSession(() -> new TestProcess(from, timeLimit(lab), jars), jars, budget);
     }
 
+    /** A process that plays sequences on one submission, or on any number of trusted classes. */
+    public SequenceProcess openForSequences() {
+        return new SequenceProcess(new TestProcess(hosts, timeLimit(lab), jars), jars);
+    }
+
     /** Starts a process, which will be needed soon. */
     void prepare() {
         hosts.prepare();

@@ -10,6 +10,7 @@ import gossipkit.grading.core.submission.OwnTestsCompiler;
 import gossipkit.grading.core.submission.TestLibrary;
 import gossipkit.grading.remote.client.RemoteObject;
 import gossipkit.grading.remote.files.CheckFiles;
+import gossipkit.grading.remote.sequence.Sequence;
 import gossipkit.grading.remote.testrunner.CheckRunner;
 import gossipkit.grading.remote.testrunner.SeedHook;
 import gossipkit.sim.Simulation;
@@ -95,6 +96,7 @@ final class TestHostJars {
         HostJar.add(jar, RemoteObject.class);
         HostJar.add(jar, SeedHook.class);
         HostJar.add(jar, CheckFiles.class);
+        HostJar.add(jar, Sequence.class);
         addService(jar, LifecycleHook.class, hook);
         return jar;
     }

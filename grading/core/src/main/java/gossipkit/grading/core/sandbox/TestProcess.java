@@ -229,6 +229,21 @@ public final class TestProcess implements AutoCloseable {
         }
     }
 
+    /** One request that runs no test library, and its answer. */
+    <T> T ask(int kind, Consumer<Encoder> content, Decoder.Reader<T> answer) {
+        prepare(kind);
+        runs--;
+        content.accept(request);
+        try {
+            return answer.read(child.exchange(request));
+        } catch (IOException gone) {
+            TestResult end = end();
+            throw new HostGone(
+                    end.outcome() == Outcome.TIMED_OUT ? HostGone.Reason.TIMED_OUT : HostGone.Reason.CRASHED,
+                    end.message());
+        }
+    }
+
     /** The CPU time of all its processes so far; it is up to a second behind. */
     public Duration computed() {
         if (child != null) {

@@ -83,6 +83,14 @@ final class ChecksCompiler {
         return compiled;
     }
 
+    /** Compiles tests that are not part of the lab. A method that does not compile fails alone. */
+    SortedMap<String, byte[]> compileFurther(SortedMap<String, String> tests) throws Ungradable {
+        SourceCuts cuts = SourceCuts.ofChecks(tests, CompilerMessages.Located::text);
+        SortedMap<String, byte[]> classes = compileWithCuts(cuts, FixedNames.of(lab.project()));
+        Instrumentation.prepareChecks(classes, Effects.of(lab).ofTests());
+        return classes;
+    }
+
     private SortedMap<String, byte[]> compileWithCuts(SourceCuts cuts, FixedNames names) throws Ungradable {
         while (true) {
             CompilerMessages messages = new CompilerMessages(SubjectCompiler.AVAILABLE, lab);

@@ -75,6 +75,12 @@ public final class ReferenceCompiler {
         }
     }
 
+    /** Compiles tests that are not part of the lab against its reference, ready to run. */
+    public static SortedMap<String, byte[]> furtherTests(CompiledSubject reference, SortedMap<String, String> tests) {
+        return Ungradable.orFault(
+                () -> new ChecksCompiler(NAME, reference.lab(), reference.classes()).compileFurther(tests));
+    }
+
     private UsageError refusal(Ungradable why, CompilerMessages messages, String advice) {
         List<CompilerMessages.Located> errors = messages.located();
         if (errors.isEmpty()) {

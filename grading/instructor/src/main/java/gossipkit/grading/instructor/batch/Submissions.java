@@ -62,7 +62,8 @@ public record Submissions(List<Submission> all, Download download) {
         return named(Download.ofEntry(path)).get(0);
     }
 
-    private static void requireOutside(Path folder, Path out) {
+    /** @throws UsageError if the folder for reports is among the submissions */
+    public static void requireOutside(Path folder, Path out) {
         if (out.toAbsolutePath().normalize().startsWith(folder.toAbsolutePath().normalize())) {
             throw new UsageError("--out " + out
                     + " is inside the folder of submissions, and would be graded too: choose another folder");

@@ -26,6 +26,10 @@ final class InstructorOptions {
                 description = "Number of seeds, counting up from the first (default 1).")
         private int seeds;
 
+        long first() {
+            return seed;
+        }
+
         void requireOne() {
             if (seeds < 1) {
                 throw new UsageError("--seeds must be at least 1: " + seeds);

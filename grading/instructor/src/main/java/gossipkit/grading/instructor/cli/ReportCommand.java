@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.cli;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.cli.Subcommand;
+import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -13,6 +14,8 @@ import gossipkit.grading.instructor.mutation.InstructorReport;
 import gossipkit.grading.instructor.mutation.LabReports;
 import gossipkit.grading.instructor.mutation.MinimumScore;
 import gossipkit.grading.instructor.mutation.PitLookup;
+import gossipkit.grading.instructor.mutation.SuggestedTests;
+import gossipkit.grading.instructor.suggest.Cohort;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,11 +40,13 @@ import picocli.CommandLine.Option;
         })
 final class ReportCommand extends Subcommand {
 
+    private static final String OUT_OF_SUGGEST = "report";
+
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            required = true,
-            description = "Folder for the report. If it has an older report, the new one lists the changes.")
+            description = "Folder for the report (default with --suggest: " + OUT_OF_SUGGEST
+                    + "). If it has an older report, the new one lists the changes.")
     private Path out;
 
     @Option(names = "--lab", paramLabel = "LAB", split = ",", description = "Only these labs (default: all).")
@@ -69,20 +74,34 @@ final class ReportCommand extends Subcommand {
                     + " reference, or if results are stale. It judges the scores without excluded mutants.")
     private BigDecimal minScore;
 
+    @Mixin
+    private SuggestOptions suggest;
+
     @Override
     protected ExitStatus execute() {
         // Whatever is wrong with an option or a file is said before anybody has to wait.
+        if (out == null && !suggest.isGiven()) {
+            throw new UsageError("name the folder for the report with --out DIR");
+        }
+        out = out == null ? Path.of(OUT_OF_SUGGEST) : out;
         seeds.requireOne();
         Optional<MinimumScore> minimum = Optional.ofNullable(minScore).map(MinimumScore::new);
         List<Lab> labs = labs();
+        suggest.requireFit(labs, out);
         KitFolder kit = equipment.kit();
         LabReports labReports = new LabReports(kit);
         PitLookup pit = new PitLookup(kit, pitFiles, terminal.err()::println);
         InstructorFolder folder = new InstructorFolder(out);
+        Cohort cohort;
+        try (ProgressLine progress = terminal.progress("grading submissions")) {
+            cohort = suggest.cohort(labs, equipment, out, seeds.first(), progress);
+        }
 
-        if (withPit) {
+        List<Lab> mutated =
+                labs.stream().filter(lab -> withPit || suggest.appliesTo(lab)).toList();
+        if (!mutated.isEmpty()) {
             try (ProgressLine progress = terminal.progress("PIT")) {
-                pit.update(labs.stream().map(equipment.checks()).toList(), progress::show);
+                pit.update(mutated.stream().map(equipment.checks()).toList(), progress::show);
             }
         }
         List<InstructorReport> reports = new ArrayList<>();
@@ -90,7 +109,7 @@ final class ReportCommand extends Subcommand {
             InstructorReport report =
                     report(lab, labReports, pit, lab + " (lab " + (reports.size() + 1) + " of " + labs.size() + ")");
             show(report);
-            reports.add(report);
+            reports.add(suggest.isGiven() ? withSuggestions(report, cohort) : report);
         }
         folder.write(reports);
         List<String> shortfalls = minimum.stream()
@@ -121,6 +140,21 @@ final class ReportCommand extends Subcommand {
         }
     }
 
+    private InstructorReport withSuggestions(InstructorReport report, Cohort cohort) {
+        if (!suggest.appliesTo(report.lab())) {
+            terminal.println(
+                    "  no suggested tests: the checks of this lab are generated already. --suggest is for imported labs");
+            return report;
+        }
+        SuggestedTests tests;
+        try (ProgressLine progress = terminal.progress("suggested tests")) {
+            tests = SuggestedTests.search(
+                    equipment.checks().apply(report.lab()), report.pit(), cohort, seeds.first(), progress::show);
+        }
+        tests.summary().forEach((label, value) -> terminal.println("  " + label + ": " + value));
+        return report.with(tests);
+    }
+
     private void show(InstructorReport report) {
         terminal.println(report.lab());
         terminal.println("  written mutants killed: " + report.score());
@@ -139,6 +173,14 @@ final class ReportCommand extends Subcommand {
         }
         Labs.settings().terms().course().ifPresent(name -> terminal.println("course: " + name));
         terminal.println("report: " + out.resolve(reports.size() == 1 ? "report.html" : InstructorFolder.INDEX));
+        for (InstructorReport report : reports) {
+            Path folder = (reports.size() == 1 ? out : out.resolve(report.lab().id())).resolve(SuggestedTests.FOLDER);
+            report.suggested()
+                    .ifPresent(tests -> tests.found()
+                            .files()
+                            .keySet()
+                            .forEach(file -> terminal.println("tests to review: " + folder.resolve(file))));
+        }
         if (minScore != null) {
             terminal.println(shortfalls.isEmpty() ? "--min-score is reached." : "--min-score is not reached:");
             shortfalls.forEach(reason -> terminal.println("  " + reason));

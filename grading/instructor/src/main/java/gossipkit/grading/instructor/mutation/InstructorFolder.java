@@ -78,5 +78,6 @@ public final class InstructorFolder {
         folder.write("mutation-report.json", schema);
         folder.write("mutation-report.html", ElementsPage.of(report, schema));
         folder.write("mutants.json", MatrixJson.of(report.matrix()));
+        report.suggested().ifPresent(tests -> tests.found().write(folder.path().resolve(SuggestedTests.FOLDER)));
     }
 }

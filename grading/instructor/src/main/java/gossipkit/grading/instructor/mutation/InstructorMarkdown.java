@@ -29,6 +29,7 @@ public final class InstructorMarkdown {
                 + (reference.bonusMax() == 0 ? "" : ", bonus " + reference.bonus() + " of " + reference.bonusMax())
                 + ".\n\n"
                 + scores(report)
+                + report.suggested().map(InstructorMarkdown::suggested).orElse("")
                 + survivors(report)
                 + firstFailures(report.matrix())
                 + changes(report)
@@ -56,6 +57,13 @@ public final class InstructorMarkdown {
                 + (report.pit().isComplete()
                         ? ""
                         : "To run PIT, add `--with-pit`, or run `mvn -Pmutation verify` in a checkout.\n\n");
+    }
+
+    private static String suggested(SuggestedTests tests) {
+        return "## Suggested tests\n\n"
+                + list(tests.summary().entrySet().stream()
+                        .map(fact -> fact.getKey() + ": " + fact.getValue())
+                        .toList()) + "\n";
     }
 
     private static String survivors(InstructorReport report) {

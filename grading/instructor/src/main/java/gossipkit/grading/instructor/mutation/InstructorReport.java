@@ -23,13 +23,15 @@ import java.util.stream.Collectors;
  * @param pit what PIT found
  * @param sources the text of the reference's files, by name
  * @param changes what is otherwise than in the last report; empty if this is the first
+ * @param suggested present if tests were searched for
  */
 public record InstructorReport(
         KillMatrix matrix,
         Map<String, Difference> differences,
         PitFindings pit,
         SortedMap<String, String> sources,
-        Optional<List<String>> changes) {
+        Optional<List<String>> changes,
+        Optional<SuggestedTests> suggested) {
 
     /** The report, not yet compared with an earlier one. */
     static InstructorReport of(KillMatrix matrix, PitFindings pit, SubjectSources reference, KnownMutants mutants) {
@@ -38,7 +40,22 @@ public record InstructorReport(
             SubjectSources mutant = Ungradable.orFault(() -> mutants.sources(result.mutant()));
             differences.put(result.mutant().id(), Difference.of(reference.files(), mutant.files()));
         }
-        return new InstructorReport(matrix, differences, pit, reference.files(), Optional.empty());
+        return new InstructorReport(matrix, differences, pit, reference.files(), Optional.empty(), Optional.empty());
+    }
+
+    /** This report with suggested tests. */
+    public InstructorReport with(SuggestedTests tests) {
+        return new InstructorReport(matrix, differences, pit, sources, changes, Optional.of(tests));
+    }
+
+    /** The survivors of the reference or of a variant. */
+    public List<Survivor> survivorsOf(PitOutcome outcome) {
+        return outcome.survivors().stream()
+                .map(one -> new Survivor(
+                        one.target(),
+                        one.mutation(),
+                        suggested.filter(any -> one.target().isReference())))
+                .toList();
     }
 
     /** The sentences to quote about those labs: PIT's total, if no result is missing, and who wrote the exclusions. */
@@ -119,6 +136,6 @@ public record InstructorReport(
     InstructorReport since(Optional<Snapshot> last) {
         Snapshot now = Snapshot.of(this);
         return new InstructorReport(
-                matrix, differences, pit, sources, last.map(before -> Changes.between(before, now)));
+                matrix, differences, pit, sources, last.map(before -> Changes.between(before, now)), suggested);
     }
 }

@@ -47,7 +47,8 @@ public record PitOutcome(
     /** The survivors of one class, in the order of its sources. */
     public List<Survivor> survivors() {
         return target.stream()
-                .flatMap(one -> results.orElseThrow().survivors().stream().map(mutation -> new Survivor(one, mutation)))
+                .flatMap(one -> results.orElseThrow().survivors().stream()
+                        .map(mutation -> new Survivor(one, mutation, Optional.empty())))
                 .toList();
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.JsonText;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * {@code mutation-report.json}: all mutants in the sources of the reference and the variants, as the schema of
@@ -105,7 +106,7 @@ public final class SchemaJson {
         mutant.put("description", mutation.description());
         mutant.put("status", mutation.leavesDenominator() ? "Ignored" : status(mutation));
         if (mutation.survived()) {
-            String evidence = new Survivor(target, mutation).evidenceWithAnswers();
+            String evidence = new Survivor(target, mutation, Optional.empty()).evidenceWithAnswers();
             mutant.put(
                     "statusReason",
                     mutation.exclusion().map(Exclusion::toString).orElse(evidence));

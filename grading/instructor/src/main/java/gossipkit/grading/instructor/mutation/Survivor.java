@@ -4,9 +4,14 @@ import gossipkit.grading.core.analysis.Witness;
 import gossipkit.grading.core.base.KitCommand;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 
-/** A mutant of PIT that no check kills, in the words of a report. */
-public record Survivor(PitTarget target, PitMutation mutation) {
+/**
+ * A mutant of PIT that no check kills, in the words of a report.
+ *
+ * @param suggested present if tests were searched for in its class
+ */
+public record Survivor(PitTarget target, PitMutation mutation, Optional<SuggestedTests> suggested) {
 
     /** What PIT has changed, and at which place if the line has several of that kind. */
     public String description() {
@@ -16,12 +21,24 @@ public record Survivor(PitTarget target, PitMutation mutation) {
 
     /** The shortest run in which it answers differently from its original, if one was found. */
     public Optional<Witness.Run> run() {
-        return mutation.witness().flatMap(Witness::run);
+        return mutation.witness().flatMap(Witness::run).or(() -> suggested.flatMap(tests -> tests.witnessOf(mutation)));
+    }
+
+    /** The number of the first suggested test that kills it. */
+    public OptionalInt killer() {
+        return suggested.map(tests -> tests.killerOf(mutation)).orElse(OptionalInt.empty());
+    }
+
+    /** What stands above its run. */
+    public String runHeading() {
+        return suggested.isPresent() ? "The smallest test that was found for it" : "The run on the mutant";
     }
 
     /** What its answers were like, in one sentence. */
     public String evidence() {
-        if (mutation.status().equals(PitMutation.NO_COVERAGE)) {
+        if (killer().isPresent()) {
+            return "It answers a generated test differently.";
+        } else if (mutation.status().equals(PitMutation.NO_COVERAGE)) {
             return "No run of the checks reaches this code.";
         } else if (target.lab().isImported()) {
             return "The tests reach this code, and pass.";
@@ -54,6 +71,8 @@ public record Survivor(PitTarget target, PitMutation mutation) {
 
     /** The command that repeats that run on the original. */
     public Optional<String> replay() {
-        return run().map(run -> KitCommand.IN_FILES.line("replay", run.token(), target.argument()));
+        return mutation.witness()
+                .flatMap(Witness::run)
+                .map(run -> KitCommand.IN_FILES.line("replay", run.token(), target.argument()));
     }
 }

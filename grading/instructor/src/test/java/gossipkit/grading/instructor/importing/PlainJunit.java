@@ -22,20 +22,25 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /** The oracle for imported labs: javac on all files at once, and then JUnit. It uses nothing of the kit. */
-final class PlainJunit implements TestExecutionListener {
+public final class PlainJunit implements TestExecutionListener {
 
     private final SortedMap<String, Boolean> passed = new TreeMap<>();
 
     private PlainJunit() {}
 
     /** Whether each test method passes, by its name; empty if javac refuses the sources. */
-    static Optional<SortedMap<String, Boolean>> run(List<Path> sources, Path classes) throws IOException {
+    public static Optional<SortedMap<String, Boolean>> run(List<Path> sources, Path classes) throws IOException {
         List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", classes.toString()));
         sources.forEach(source -> arguments.add(source.toString()));
         OutputStream silence = OutputStream.nullOutputStream();
         if (ToolProvider.getSystemJavaCompiler().run(null, silence, silence, arguments.toArray(String[]::new)) != 0) {
             return Optional.empty();
         }
+        return Optional.of(runCompiled(classes));
+    }
+
+    /** Whether each test method in a folder of class files passes, by its name. */
+    public static SortedMap<String, Boolean> runCompiled(Path classes) throws IOException {
         PlainJunit listener = new PlainJunit();
         ClassLoader before = Thread.currentThread().getContextClassLoader();
         try (URLClassLoader loader =
@@ -52,7 +57,7 @@ final class PlainJunit implements TestExecutionListener {
         } finally {
             Thread.currentThread().setContextClassLoader(before);
         }
-        return Optional.of(listener.passed);
+        return listener.passed;
     }
 
     @Override

@@ -55,7 +55,8 @@ final class SmallReport {
     }
 
     static InstructorReport with(InstructorReport report, PitFindings pit) {
-        return new InstructorReport(report.matrix(), report.differences(), pit, report.sources(), report.changes());
+        return new InstructorReport(
+                report.matrix(), report.differences(), pit, report.sources(), report.changes(), Optional.empty());
     }
 
     static InstructorReport report() {
@@ -90,6 +91,7 @@ final class SmallReport {
                         "two", difference("        return 1;", "        return 2;")),
                 new PitFindings(pit(), List.of()),
                 sources(SOURCE),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -49,6 +49,11 @@ public final class CheckFiles {
         temporaryFiles = 0;
     }
 
+    /** Whether any file was used since the last reset. */
+    public static synchronized boolean isUsed() {
+        return files != null;
+    }
+
     static synchronized FileSystem current() {
         if (files == null) {
             try {

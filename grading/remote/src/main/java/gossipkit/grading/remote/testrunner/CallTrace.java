@@ -3,11 +3,15 @@ package gossipkit.grading.remote.testrunner;
 import gossipkit.grading.remote.host.DebugStop;
 import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.SubmissionScope;
+import gossipkit.grading.remote.sequence.Sequence;
+import gossipkit.grading.remote.sequence.SequenceRecorder;
+import gossipkit.grading.remote.sequence.Term;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Trace;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -15,6 +19,8 @@ import java.util.stream.Stream;
 public final class CallTrace {
     /** After so many calls, values are shown without their contents. That bounds the cost of a long test. */
     private static final int DETAILED_CALLS_MAX = 20_000;
+
+    private static volatile SequenceRecorder recorder;
 
     private final Thread testThread = Thread.currentThread();
     private final Map<Thread, Call> running = new ConcurrentHashMap<>();
@@ -34,16 +40,28 @@ public final class CallTrace {
         private Object[] arguments;
         private List<String> before;
         private Throwable thrown;
+        private Optional<Term> term = Optional.empty();
     }
 
     CallTrace() {}
+
+    /** Starts or stops keeping the traced calls as data too, and returns the sequences that were kept until now. */
+    static List<Sequence> record(boolean on) {
+        List<Sequence> recorded = isRecording() ? recorder.sequences() : List.of();
+        recorder = on ? new SequenceRecorder() : null;
+        return recorded;
+    }
+
+    static boolean isRecording() {
+        return recorder != null;
+    }
 
     /**
      * A method begins. Returns what it must pass on when it ends, which is null in a nested call.
      *
      * @param target the object, or the class for a constructor or a static method
      */
-    public static Object enter(Object target, String method, Object[] arguments, boolean callable) {
+    public static Object enter(Object target, String method, String descriptor, Object[] arguments, boolean callable) {
         CallTrace trace = CallMeter.currentTrace();
         trace.values.refuseCallback();
         if (trace.running.containsKey(Thread.currentThread())) {
@@ -51,16 +69,22 @@ public final class CallTrace {
         }
         Call call = new Call();
         call.isConstructor = method.equals("<init>");
-        if (callable && !isIncidental(method)) {
+        boolean shown = callable && !isIncidental(method);
+        if (shown) {
             trace.begin(call, target, method, arguments);
         }
         trace.running.put(Thread.currentThread(), call);
+        // A test that compares two lists relies on the equals of their elements.
+        if (isRecording() && (shown || method.equals("equals")) && Thread.currentThread() == trace.testThread) {
+            call.term = recorder.begin(target, method, descriptor, arguments);
+        }
         return call;
     }
 
     /** A method returns. One without a result passes {@code Void.class}. */
     public static void returned(Object result, Object call) {
         if (call instanceof Call outermost) {
+            outermost.term.ifPresent(term -> recorder.returned(term, result));
             CallMeter.currentTrace().end(outermost, result, "");
         }
     }
@@ -105,6 +129,7 @@ public final class CallTrace {
     }
 
     private void endByException(Call call) {
+        call.term.ifPresent(term -> recorder.threw(term, call.thrown));
         String type = call.thrown == null ? "an exception" : values.name(call.thrown.getClass());
         end(call, Void.class, call.thrown instanceof EndlessCall ? " was stopped" : " threw " + type);
     }
@@ -144,6 +169,9 @@ public final class CallTrace {
     /** Ends a test, a row or a try. The first one that fails is kept, or else the last one with a call. */
     synchronized void endCase(boolean fails) {
         testContinues();
+        if (isRecording()) {
+            recorder.endCase(this);
+        }
         if (!failed && (fails || !lines.isEmpty())) {
             kept = new Trace(callsBeforeCase, calls - callsBeforeCase, concurrent ? List.of() : List.copyOf(lines));
             failed = fails;

@@ -34,8 +34,13 @@ public final class RepeatableJdk {
 
     /** A run begins. */
     public static void reset(long seed) {
+        reset(seed, Duration.ZERO);
+    }
+
+    /** A run begins, with a clock that is so much ahead. */
+    static void reset(long seed, Duration ahead) {
         reseed(seed);
-        now = START;
+        now = START.plus(ahead);
     }
 
     /** The next test of a run begins. The clock goes on, since tests may share what they have read from it. */

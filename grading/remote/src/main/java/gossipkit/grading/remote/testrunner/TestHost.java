@@ -4,6 +4,10 @@ import gossipkit.grading.remote.files.CheckFiles;
 import gossipkit.grading.remote.host.Printed;
 import gossipkit.grading.remote.host.SetOrder;
 import gossipkit.grading.remote.host.jdk.MemberJvm;
+import gossipkit.grading.remote.sequence.Comparison;
+import gossipkit.grading.remote.sequence.PlaySettings;
+import gossipkit.grading.remote.sequence.Playback;
+import gossipkit.grading.remote.sequence.Sequence;
 import gossipkit.grading.remote.wire.Codec;
 import gossipkit.grading.remote.wire.Decoder;
 import gossipkit.grading.remote.wire.Encoder;
@@ -32,6 +36,7 @@ public final class TestHost {
     private LinkedClasses subject = LinkedClasses.NONE;
     private Optional<Path> files = Optional.empty();
     private CallMeter meter;
+    private SequenceRunner sequences;
 
     private TestHost() {}
 
@@ -63,12 +68,36 @@ public final class TestHost {
         switch (request.u8()) {
             case TestProtocol.LOAD -> load(request);
             case TestProtocol.FIND -> find(request.text());
-            case TestProtocol.SUBJECT ->
+            case TestProtocol.SUBJECT -> {
                 subject = (LinkedClasses) Codec.of(LinkedClasses.class).read(request);
+                sequences = null;
+            }
+            case TestProtocol.RECORD -> Lists.write(answer, CallTrace.record(request.bool()), Sequence::write);
+            case TestProtocol.OBSERVE ->
+                Lists.write(
+                        answer,
+                        sequences().observe(Lists.read(request, Sequence::read), settings(request)),
+                        Playback::write);
+            case TestProtocol.COMPARE ->
+                Lists.write(
+                        answer,
+                        sequences().compare(Lists.read(request, Sequence::read), settings(request)),
+                        Codec.of(Comparison.class)::write);
             case TestProtocol.CHECK -> check(Lists.readAll(request, CheckRequest.class));
             default -> run(request.bool(), request.i32(), request.text(), Lists.read(request, Decoder::text));
         }
         frames.send(answer);
+    }
+
+    private SequenceRunner sequences() {
+        if (sequences == null) {
+            sequences = new SequenceRunner(subject);
+        }
+        return sequences;
+    }
+
+    private static PlaySettings settings(Decoder request) throws IOException {
+        return (PlaySettings) Codec.of(PlaySettings.class).read(request);
     }
 
     private void load(Decoder request) throws IOException {

@@ -59,6 +59,11 @@ public final class TestLoader extends ClassLoader implements SubmissionScope {
         return isOfSubmission(name) && !subject.given().contains(name.replaceFirst("\\$.*", ""));
     }
 
+    /** A recorded sequence also needs the calls that make objects of the given classes. */
+    private boolean isTraced(String name) {
+        return traced && (CallTrace.isRecording() ? isOfSubmission(name) : isWrittenByLearner(name));
+    }
+
     @Override
     public void reachedForbidden(String message) {
         CallMeter.stop(new ForbiddenCall(message));
@@ -105,7 +110,7 @@ public final class TestLoader extends ClassLoader implements SubmissionScope {
             if (known != null) {
                 return known;
             }
-            byte[] code = traced && isWrittenByLearner(name) ? TracedClass.of(bytes) : bytes;
+            byte[] code = isTraced(name) ? TracedClass.of(bytes) : bytes;
             return defineClass(name, code, 0, code.length);
         }
     }

@@ -22,6 +22,15 @@ public final class TestProtocol {
     /** A list of {@link CheckRequest} follows. The grader acknowledges each {@link CheckProgress}, until an empty frame comes. */
     public static final int CHECK = 4;
 
+    /** Whether to record the calls of traced checks from now on. The answer lists the sequences since the last request. */
+    public static final int RECORD = 5;
+
+    /** Sequences and their {@code PlaySettings} follow. The answer lists a {@code Playback} for each. */
+    public static final int OBSERVE = 6;
+
+    /** Sequences and their {@code PlaySettings} follow. The answer lists a {@code Comparison} for the first, or more. */
+    public static final int COMPARE = 7;
+
     /**
      * The first byte of an answer to {@link #RUN}: the test held. A message, a file and a line follow each kind. Then
      * comes each failed row: its id, and the same four values.

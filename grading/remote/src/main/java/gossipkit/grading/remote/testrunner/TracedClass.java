@@ -57,10 +57,11 @@ final class TracedClass extends ClassVisitor {
                 loadThis();
             }
             push(getName());
+            push(Type.getMethodDescriptor(getReturnType(), getArgumentTypes()));
             loadArgArray();
             push((getAccess() & (Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNTHETIC)) == 0
                     && !getName().equals("<clinit>"));
-            invokeStatic(TRACE, Method.getMethod("Object enter(Object, String, Object[], boolean)"));
+            invokeStatic(TRACE, Method.getMethod("Object enter(Object, String, String, Object[], boolean)"));
             storeLocal(call);
             body = mark();
         }

@@ -1,0 +1,79 @@
+package gossipkit.grading.instructor.cli;
+
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.cli.IsolationOption;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.sandbox.IsolatedSubjects;
+import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.instructor.batch.Submissions;
+import gossipkit.grading.instructor.batch.Unpacked;
+import gossipkit.grading.instructor.classroom.SubmittedLab;
+import gossipkit.grading.instructor.mutation.SuggestedTests;
+import gossipkit.grading.instructor.suggest.Cohort;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code --suggest} and {@code --submissions} of {@code kit report}. */
+final class SuggestOptions {
+
+    @Option(
+            names = "--suggest",
+            description = "For an imported lab: run PIT, and write JUnit tests that kill its survivors into DIR/"
+                    + SuggestedTests.FOLDER + ". No mark changes.")
+    private boolean suggest;
+
+    @Option(
+            names = "--submissions",
+            paramLabel = "DIR",
+            description =
+                    "With --suggest: also write tests on which submissions with full marks differ from the reference. A folder or a platform's zip, as for kit batch.")
+    private Path submissions;
+
+    @Mixin
+    private IsolationOption.Unsafe unsafe;
+
+    boolean isGiven() {
+        return suggest;
+    }
+
+    boolean appliesTo(Lab lab) {
+        return suggest && lab.isImported();
+    }
+
+    /** @throws UsageError if the options do not fit each other, or those labs */
+    void requireFit(List<Lab> labs, Path out) {
+        if (submissions == null) {
+            return;
+        } else if (!suggest) {
+            throw new UsageError("--submissions is for suggested tests: add --suggest");
+        } else if (labs.stream().filter(Lab::isImported).count() > 1) {
+            throw new UsageError("--submissions holds the submissions for one lab: name it with --lab");
+        } else if (!Files.isDirectory(submissions) && !Unpacked.isZip(submissions)) {
+            throw new UsageError("no folder or zip \"" + submissions
+                    + "\": give --submissions the folder that holds the submissions");
+        }
+        Submissions.requireOutside(submissions, out);
+    }
+
+    /** Grades the submissions for the imported lab among those, if there are any. */
+    Cohort cohort(List<Lab> labs, Equipment equipment, Path out, long seed, Progress progress) {
+        Optional<Lab> lab = labs.stream().filter(Lab::isImported).findFirst();
+        if (submissions == null || lab.isEmpty()) {
+            return Cohort.NONE;
+        }
+        try (Unpacked unpacked = new Unpacked()) {
+            List<Submission> all =
+                    Submissions.in(unpacked.folderOf(submissions), out).all();
+            new SubmittedLab(all, false).confirm(lab.get());
+            try (IsolatedSubjects sandbox = unsafe.start(equipment.isolated(), true)) {
+                return Cohort.grade(all, sandbox, equipment.outcomes(lab.get()), seed, progress);
+            }
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package gossipkit.grading.remote.sequence;
+
+import gossipkit.grading.remote.host.Coverage;
+import gossipkit.grading.remote.wire.Decoder;
+import gossipkit.grading.remote.wire.Encoder;
+import java.io.IOException;
+import java.util.BitSet;
+import java.util.List;
+
+/**
+ * A sequence with the reference's answers. It ends before the first call that could not be made or was stopped.
+ *
+ * @param probes the coverage of the run
+ */
+public record Playback(Sequence sequence, BitSet probes, long steps) {
+
+    /** A run that has cost its process. It counts as a very long one. */
+    public static final Playback LOST = new Playback(new Sequence(List.of()), new BitSet(), Integer.MAX_VALUE);
+
+    public static void write(Encoder to, Playback playback) {
+        Sequence.write(to, playback.sequence);
+        to.blob(playback.probes.toByteArray());
+        to.i64(playback.steps);
+    }
+
+    public static Playback read(Decoder from) throws IOException {
+        return new Playback(Sequence.read(from), Coverage.read(from), from.i64());
+    }
+}

@@ -1,0 +1,159 @@
+package gossipkit.grading.remote.sequence;
+
+import gossipkit.grading.remote.host.Limits;
+import gossipkit.grading.remote.host.Printed;
+import gossipkit.grading.remote.sequence.Comparison.Result;
+import gossipkit.grading.remote.sequence.Term.Kind;
+import java.lang.reflect.InvocationTargetException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.function.Function;
+
+/** Makes the calls of one sequence, one at a time. */
+public final class SequencePlayer {
+
+    private final Evaluator evaluator;
+    private final PlaySettings settings;
+    private final Printed output;
+    private final Function<Object, String> text;
+
+    /** What a call has done. {@code thrown} is null if it has returned. */
+    private record Effect(Object result, Throwable thrown, String printed, List<Object> arguments) {}
+
+    /** @param text writes a value for a report */
+    public SequencePlayer(
+            Members members, boolean otherOrder, PlaySettings settings, Printed output, Function<Object, String> text) {
+        this.evaluator = new Evaluator(members, otherOrder);
+        this.settings = settings;
+        this.output = output;
+        this.text = text;
+    }
+
+    private Effect play(Statement statement) throws ReflectiveOperationException {
+        Term call = statement.call();
+        output.takeRecent();
+        List<Object> parts = evaluator.parts(call);
+        List<Object> arguments = parts.subList(call.hasTarget() ? 1 : 0, parts.size());
+        try {
+            Object result = evaluator.call(call, parts);
+            evaluator.define(statement.id(), result);
+            return new Effect(result, null, printed(), arguments);
+        } catch (InvocationTargetException e) {
+            return new Effect(Void.class, e.getCause(), printed(), arguments);
+        }
+    }
+
+    private String printed() {
+        return new String(output.takeRecent(), StandardCharsets.UTF_8).replace("\r\n", "\n");
+    }
+
+    /** The statement with this implementation's answer as the expected one; empty if its call cannot be made. */
+    public Optional<Statement> observe(Statement statement) {
+        try {
+            return Optional.of(expecting(statement, play(statement)));
+        } catch (ReflectiveOperationException | RuntimeException | Error invalidInput) {
+            return Optional.empty();
+        }
+    }
+
+    private Statement expecting(Statement statement, Effect effect) {
+        Term call = statement.call();
+        if (effect.thrown() != null) {
+            return new Statement(
+                    statement.id(),
+                    call,
+                    Term.of(Kind.THROWN, effect.thrown().getClass().getName()));
+        }
+        Term result = call.kind() == Kind.NEW ? Term.of(Kind.OBJECT, call.type()) : read(effect.result());
+        // The rest of a long output is lost. A character has up to three bytes, and so has a line's end on Windows.
+        boolean isWhole = effect.printed().length() * 3 < Limits.PRINTED_BYTES_OF_CALL;
+        List<Term> arguments = new ArrayList<>();
+        for (int index = 0; call.returnsNothing() && index < effect.arguments().size(); index++) {
+            arguments.add(
+                    call.arguments().get(index).isContainer()
+                            ? read(effect.arguments().get(index))
+                            : Term.ANY);
+        }
+        return new Statement(
+                statement.id(), call, result, isWhole ? Literals.of(effect.printed()) : Term.ANY, arguments);
+    }
+
+    private Term read(Object value) {
+        return value == Void.class ? Term.ANY : new TermReader(unknown -> null, settings.constructors()).read(value);
+    }
+
+    /**
+     * Makes the call, and compares its answer with the expected one.
+     *
+     * @param describe whether to write the answer even if it is the expected one
+     */
+    public Comparison compare(Statement expected, boolean describe) {
+        try {
+            Effect effect = play(expected);
+            if (effect.thrown() == null
+                    && !expected.throwsException()
+                    && !ResultMatcher.isComparable(expected.result(), effect.result())) {
+                return new Comparison(Result.UNKNOWN, expected.id(), "returns another type");
+            }
+            boolean same = matches(expected, effect);
+            return new Comparison(
+                    same ? Result.SAME : Result.DIFFERENT,
+                    expected.id(),
+                    same && !describe ? "" : text(expected, effect));
+        } catch (InvocationTargetException inOperand) {
+            Result result = isExpected(expected, inOperand.getCause()) ? Result.SAME : Result.DIFFERENT;
+            return new Comparison(
+                    result,
+                    expected.id(),
+                    "throws " + text.apply(inOperand.getCause().getClass()));
+        } catch (ReflectiveOperationException missing) {
+            return new Comparison(Result.UNKNOWN, expected.id(), "has other declarations");
+        } catch (RuntimeException | Error inAssertion) {
+            return new Comparison(Result.DIFFERENT, expected.id(), "throws " + text.apply(inAssertion.getClass()));
+        }
+    }
+
+    private boolean matches(Statement expected, Effect effect) throws ReflectiveOperationException {
+        if (effect.thrown() != null || expected.throwsException()) {
+            return effect.thrown() != null && isExpected(expected, effect.thrown());
+        }
+        ResultMatcher matcher = new ResultMatcher(evaluator, settings.tolerance());
+        boolean same = matcher.matches(expected.result(), effect.result())
+                && matcher.matches(expected.printed(), effect.printed());
+        for (int index = 0; same && index < expected.arguments().size(); index++) {
+            same = matcher.matches(
+                    expected.arguments().get(index), effect.arguments().get(index));
+        }
+        return same;
+    }
+
+    private static boolean isExpected(Statement expected, Throwable thrown) {
+        return expected.throwsException()
+                && Members.supertypes(thrown.getClass())
+                        .anyMatch(
+                                type -> type.getName().equals(expected.result().type()));
+    }
+
+    private String text(Statement expected, Effect effect) {
+        if (effect.thrown() != null) {
+            return "throws " + text.apply(effect.thrown().getClass());
+        }
+        StringJoiner all = new StringJoiner(", and ").setEmptyValue("throws nothing");
+        if (effect.result() != Void.class && expected.call().kind() != Kind.NEW) {
+            all.add("returns " + text.apply(effect.result()));
+        }
+        if (expected.printed().kind() != Kind.ANY) {
+            all.add("prints " + text.apply(effect.printed()));
+        }
+        for (int index = 0; index < expected.arguments().size(); index++) {
+            if (expected.arguments().get(index).kind() != Kind.ANY) {
+                all.add("leaves argument " + (index + 1) + " as "
+                        + text.apply(effect.arguments().get(index)));
+            }
+        }
+        return all.toString();
+    }
+}

@@ -1,0 +1,148 @@
+package gossipkit.grading.remote.testrunner;
+
+import gossipkit.grading.remote.files.CheckFiles;
+import gossipkit.grading.remote.host.Coverage;
+import gossipkit.grading.remote.host.DefaultZone;
+import gossipkit.grading.remote.host.EndlessCall;
+import gossipkit.grading.remote.host.ForbiddenCall;
+import gossipkit.grading.remote.host.Printed;
+import gossipkit.grading.remote.host.Steps;
+import gossipkit.grading.remote.host.jdk.MemberJvm;
+import gossipkit.grading.remote.sequence.Comparison;
+import gossipkit.grading.remote.sequence.Comparison.Result;
+import gossipkit.grading.remote.sequence.Members;
+import gossipkit.grading.remote.sequence.PlaySettings;
+import gossipkit.grading.remote.sequence.Playback;
+import gossipkit.grading.remote.sequence.Sequence;
+import gossipkit.grading.remote.sequence.SequencePlayer;
+import gossipkit.grading.remote.sequence.Statement;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.ClassNode;
+
+/** Plays sequences on one implementation of an imported lab, under the limits of a test. */
+final class SequenceRunner {
+
+    /** Each variation starts so much later, which changes every field of the date. */
+    private static final Duration CLOCK_SHIFT = Duration.parse("P101DT7H11M13.017S");
+
+    private static final int CLOCK_SHIFTS = 199;
+
+    private final LinkedClasses subject;
+    private final Printed output = new Printed(0, OutputStream.nullOutputStream());
+    private final boolean hasStaticState;
+    private Members members;
+    private CallMeter meter;
+    private boolean readsInput;
+
+    SequenceRunner(LinkedClasses subject) {
+        this.subject = subject;
+        this.hasStaticState = subject.classes().values().stream().anyMatch(SequenceRunner::hasStaticState);
+        System.setErr(new PrintStream(OutputStream.nullOutputStream()));
+        System.setIn(new InputStream() {
+            @Override
+            public int read() {
+                readsInput = true;
+                return -1;
+            }
+        });
+        Locale.setDefault(Locale.ENGLISH);
+        DefaultZone.fix();
+    }
+
+    private static boolean hasStaticState(byte[] classFile) {
+        ClassNode type = new ClassNode();
+        new ClassReader(classFile).accept(type, ClassReader.SKIP_CODE);
+        return type.fields.stream()
+                .anyMatch(field -> (field.access & (Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC)) == Opcodes.ACC_STATIC
+                        && field.value == null);
+    }
+
+    List<Playback> observe(List<Sequence> sequences, PlaySettings settings) {
+        return IntStream.range(0, sequences.size())
+                .mapToObj(index -> observe(sequences.get(index), begin(settings, index)))
+                .toList();
+    }
+
+    /** A call that uses files or input ends the sequence: under plain JUnit it would use the real ones. */
+    private Playback observe(Sequence sequence, SequencePlayer player) {
+        List<Statement> answered = new ArrayList<>();
+        long steps = 0;
+        Coverage.beginCall();
+        for (Statement statement : sequence.statements()) {
+            Optional<Statement> answer = player.observe(statement);
+            steps += Steps.renew();
+            if (meter.stopped().isPresent() || answer.isEmpty() || readsInput || CheckFiles.isUsed()) {
+                break;
+            }
+            answered.add(answer.get());
+        }
+        Coverage.endCall();
+        end();
+        return new Playback(new Sequence(answered), Coverage.take(), steps);
+    }
+
+    /** Ends after a sequence that was stopped, since each costs a whole limit. */
+    List<Comparison> compare(List<Sequence> sequences, PlaySettings settings) {
+        List<Comparison> comparisons = new ArrayList<>();
+        for (Sequence sequence : sequences) {
+            Comparison comparison = compare(sequence, begin(settings, comparisons.size()), settings.alone());
+            end();
+            comparisons.add(comparison);
+            if (comparison.result() == Result.STOPPED) {
+                break;
+            }
+        }
+        return comparisons;
+    }
+
+    private Comparison compare(Sequence sequence, SequencePlayer player, boolean describe) {
+        Comparison last = null;
+        for (Statement statement : sequence.statements()) {
+            last = player.compare(statement, describe && statement == sequence.last());
+            Throwable stop = meter.stopped().orElse(null);
+            if (stop instanceof EndlessCall || stop instanceof ForbiddenCall) {
+                return new Comparison(
+                        Result.STOPPED,
+                        statement.id(),
+                        stop instanceof EndlessCall ? "exceeds the limit of steps" : "reaches forbidden code");
+            } else if (last.result() != Result.SAME) {
+                break;
+            }
+            Steps.renew();
+        }
+        return last;
+    }
+
+    /** Each variation has other random numbers and another date, and every second one another order of sets. */
+    private SequencePlayer begin(PlaySettings settings, int variation) {
+        boolean otherOrder = variation % 2 == 1;
+        RepeatableJdk.reset(variation, CLOCK_SHIFT.multipliedBy(variation % CLOCK_SHIFTS));
+        CheckFiles.reset(Optional.empty(), RepeatableJdk.source());
+        new MemberJvm(otherOrder, () -> {}).enterAllThreads();
+        if (members == null || settings.alone() && hasStaticState) {
+            members = new Members(new TestLoader(Map.of(), subject, Optional.empty()));
+        }
+        readsInput = false;
+        meter = CallMeter.begin(new CallLimits(settings.steps(), Long.MAX_VALUE));
+        return new SequencePlayer(members, otherOrder, settings, output, value -> new ValueText().of(value, true));
+    }
+
+    /** A call that was stopped may leave a class half initialised. */
+    private void end() {
+        if (hasStaticState && meter.stopped().isPresent()) {
+            members = null;
+        }
+        Steps.end();
+    }
+}
