@@ -26,8 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 class NewLabIT {
 
     private static final Pattern COPIED =
-            Pattern.compile("(?!.*\\btarget/)(pom\\.xml|\\.mvn/.*|(exercise|tests|solution|mutants)/.*|grading/kit)"
-                    + "|grading/target/(gossipkit-grading\\.jar|lib/.*)");
+            Pattern.compile("(?!.*\\btarget/)(pom\\.xml|\\.mvn/.*|(exercise|tests|solution|mutants)/.*)"
+                    + "|grading/(kit|checkout\\.sh)|grading/target/(gossipkit-grading\\.jar|lib/.*)");
 
     @TempDir
     private Path copy;

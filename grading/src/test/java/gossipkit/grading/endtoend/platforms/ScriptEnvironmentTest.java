@@ -65,6 +65,7 @@ class ScriptEnvironmentTest {
         Path kit = folder.resolve("grading/kit");
         if (Files.notExists(kit)) {
             install(Path.of("kit"), kit);
+            install(Path.of("checkout.sh"), kit.resolveSibling("checkout.sh"));
         }
         Path target = Files.createDirectories(folder.resolve("grading/target"));
         Files.writeString(target.resolve("gossipkit-grading.jar"), "");

@@ -93,12 +93,24 @@ class ScriptStatusTest {
         java(ANSWERS_CHECKS);
         install("bin/mvn", "#!/bin/sh\n");
         Files.delete(folder.resolve("grading/jars/kit.jar"));
+        install("grading/checkout.sh", Files.readString(Path.of("checkout.sh")));
         install("grading/target", "");
 
         Script script = run(KIT, "grade");
 
         assertThat(script.status()).isEqualTo(4);
         assertThat(script.lines()).singleElement().asString().contains("must be built first, but cannot write to");
+    }
+
+    @Test
+    void aHandoutWithoutItsJarsSaysSo() throws Exception {
+        java(ANSWERS_CHECKS);
+        Files.delete(folder.resolve("grading/jars/kit.jar"));
+
+        Script script = run(KIT, "grade");
+
+        assertThat(script.status()).isEqualTo(4);
+        assertThat(script.lines()).singleElement().asString().contains("jars are missing", "unpack or clone it again");
     }
 
     @Test
