@@ -11,6 +11,7 @@ import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.quiz.Quiz;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,13 +58,21 @@ class LabsReviewTest {
         assertThat(KIT.instructions(lab).resolve("README.md")).content().contains("@Test", " to pass, and ");
     }
 
-    /** Maven runs the unit tests of each lab itself, but not the examples on its page. */
+    /** Examples in Java run here. Examples in a lab's own notation need a test that reads them, which Maven runs. */
     @ParameterizedTest
     @MethodSource(LABS)
-    void workedExamplesShowWhatTheReferenceDoes(Lab lab) {
+    void theWorkedExamplesOfEachLabAreRunOnItsReference(Lab lab) {
         if (WorkedExamples.testOf(LabFile.read(KIT.instructions(lab).resolve("README.md")), lab)
                 .isPresent()) {
             assertThat(UnitTestsReview.review(KIT, lab).flaws()).isEmpty();
+        } else {
+            String folder = lab.equals(Labs.flagship())
+                    ? "grading/src/test/java/gossipkit/grading/endtoend/manual"
+                    : "solution/src/test/java/gossipkit/solution/" + lab;
+            assertThat(KIT.root().resolve(folder).resolve("WorkedExamplesTest.java"))
+                    .content(StandardCharsets.UTF_8)
+                    .contains("../exercise/" + lab, "README.md")
+                    .doesNotContain("@Disabled");
         }
     }
 
