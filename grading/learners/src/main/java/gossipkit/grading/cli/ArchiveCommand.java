@@ -1,6 +1,7 @@
 package gossipkit.grading.cli;
 
 import gossipkit.grading.core.base.ClassArchives;
+import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.CheckInfo;
@@ -13,6 +14,7 @@ import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -45,9 +47,9 @@ final class ArchiveCommand extends Subcommand {
         } catch (Ungradable notYet) {
             return ExitStatus.UNGRADABLE;
         }
-        ClassArchives.write(
-                folder,
-                List.of("-D" + KitFolder.HOME + "=" + kit.root(), Kit.class.getName(), "archive", "--train", "."));
+        List<String> training = new ArrayList<>(InheritedSettings.flags(kit.root()));
+        training.addAll(List.of(Kit.class.getName(), "archive", "--train", "."));
+        ClassArchives.write(folder, training);
         return ExitStatus.OK;
     }
 

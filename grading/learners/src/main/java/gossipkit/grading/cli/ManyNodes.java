@@ -3,10 +3,10 @@ package gossipkit.grading.cli;
 import gossipkit.grading.cluster.node.ChaosTrial;
 import gossipkit.grading.cluster.node.LocalCluster;
 import gossipkit.grading.cluster.node.Stranger;
+import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.ShutdownHook;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.Subject;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
@@ -65,9 +65,9 @@ final class ManyNodes {
     /** Starts a single node with the same subject, by the program that runs now. */
     private List<String> ownCommand() {
         List<String> command = ThisJava.command();
+        command.addAll(InheritedSettings.flags(equipment.kit().root()));
         command.addAll(List.of(
                 "-Xmx128m",
-                "-D" + KitFolder.HOME + "=" + equipment.kit().root(),
                 "-cp",
                 System.getProperty("java.class.path"),
                 Kit.class.getName(),

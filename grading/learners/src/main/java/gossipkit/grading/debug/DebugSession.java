@@ -1,6 +1,7 @@
 package gossipkit.grading.debug;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.process.Program;
@@ -68,11 +69,11 @@ public final class DebugSession {
 
     private List<String> command(KitFolder kit, Subject subject, Token token, int call) {
         List<String> command = ThisJava.command();
+        command.addAll(InheritedSettings.flags(kit.root()));
         command.addAll(List.of(
                 agent(),
                 "-Dfile.encoding=UTF-8",
                 "-Dstdout.encoding=UTF-8",
-                "-D" + KitFolder.HOME + "=" + kit.root(),
                 "-cp",
                 System.getProperty("java.class.path"),
                 DebuggedRun.class.getName(),

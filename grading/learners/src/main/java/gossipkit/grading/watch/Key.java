@@ -14,7 +14,7 @@ enum Key {
     QUIT('q');
 
     /** What each key does, in a line. */
-    static final String LEGEND = "q quit  h next hint  m more  n/p next, previous failure  a grade all again";
+    static final String LEGEND = legend("  h next hint");
 
     private final char letter;
 
@@ -31,6 +31,10 @@ enum Key {
 
     /** The {@link #LEGEND} without a key that does nothing in that course. */
     static String legend(CourseTerms terms) {
-        return terms.allowsHint(2) ? LEGEND : LEGEND.replace("  h next hint", "");
+        return terms.allowsHint(2) ? LEGEND : legend("");
+    }
+
+    private static String legend(String hint) {
+        return "q quit" + hint + "  m more  n/p next, previous failure  a grade all again";
     }
 }

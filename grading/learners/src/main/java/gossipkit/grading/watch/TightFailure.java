@@ -16,7 +16,7 @@ final class TightFailure {
     private static final int DIAGRAM_ROWS_MIN = 4;
 
     private final Paint paint;
-    private final List<String> text = new ArrayList<>();
+    private final List<String> text;
     private final List<String> state;
     private final List<String> diagram;
     private final List<String> hint;
@@ -26,10 +26,8 @@ final class TightFailure {
     TightFailure(CheckReport check, int hints, Paint paint, int columns) {
         this.paint = paint;
         FailureText failure = new FailureText(paint, "", 0, columns);
-        List<String> all = Screen.wrapped(
-                failure.full(check.withoutSeed().withoutDiagram()).lines().toList(), columns);
-        all.stream().takeWhile(line -> !line.startsWith("    state ")).forEach(text::add);
-        state = all.subList(text.size(), all.size());
+        text = Screen.wrapped(failure.finding(check), columns);
+        state = Screen.wrapped(failure.state(check), columns);
         String names = check.diagram().map(run -> run.unit() + "  ").orElse("");
         diagram = Screen.wrapped(failure.drawing(check), columns).stream()
                 .dropWhile(line -> !line.stripLeading().startsWith(names))

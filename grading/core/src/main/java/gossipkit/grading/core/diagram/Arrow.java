@@ -14,19 +14,21 @@ import java.util.stream.Stream;
  * @param to its receivers, or none if nobody has that address
  * @param message what it says
  * @param fate what became of it, unless it arrived
+ * @param dropped whether the network has lost it
  * @param arrivals when it arrived, if that was later than it was sent
  * @param input whether the check hands it to its receiver
  */
-record Arrow(String from, List<String> to, Message message, String fate, List<Long> arrivals, boolean input) {
-
-    private static final String LOST = "lost: ";
-
-    static String lost(String why) {
-        return LOST + why;
-    }
+record Arrow(
+        String from,
+        List<String> to,
+        Message message,
+        String fate,
+        boolean dropped,
+        List<Long> arrivals,
+        boolean input) {
 
     boolean isLost() {
-        return to.isEmpty() || fate.startsWith(LOST);
+        return to.isEmpty() || dropped;
     }
 
     boolean isToItself() {
@@ -66,7 +68,7 @@ record Arrow(String from, List<String> to, Message message, String fate, List<Lo
     }
 
     Arrow and(Arrow other) {
-        return new Arrow(from, both(to, other.to), message, fate, both(arrivals, other.arrivals), input);
+        return new Arrow(from, both(to, other.to), message, fate, dropped, both(arrivals, other.arrivals), input);
     }
 
     private static <T> List<T> both(List<T> some, List<T> more) {

@@ -33,9 +33,10 @@ final class Fates {
     Arrow arrow(Event.Sent sent) {
         String lost = losses.get(sent.number());
         Optional<Long> arrival = Optional.ofNullable(arrivals.get(sent.number()));
-        String fate = lost != null ? Arrow.lost(lost) : arrival.isEmpty() ? "still under way" : "";
+        String fate = lost != null ? "lost: " + lost : arrival.isEmpty() ? "still under way" : "";
         List<Long> later =
                 arrival.filter(at -> lost == null && at != sent.at()).stream().toList();
-        return new Arrow(sent.from(), sent.to().stream().toList(), sent.message(), fate, later, sent.input());
+        return new Arrow(
+                sent.from(), sent.to().stream().toList(), sent.message(), fate, lost != null, later, sent.input());
     }
 }

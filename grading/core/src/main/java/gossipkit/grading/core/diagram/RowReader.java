@@ -149,7 +149,8 @@ final class RowReader {
     /** Its arrow may be far above, or left out. */
     private void addArrival(Event.Arrived arrived) {
         fates.sent(arrived).ifPresent(sent -> {
-            Arrow arrow = new Arrow(sent.from(), sent.to().stream().toList(), sent.message(), "", List.of(), true);
+            Arrow arrow =
+                    new Arrow(sent.from(), sent.to().stream().toList(), sent.message(), "", false, List.of(), true);
             Row row = note(
                     arrived.at(),
                     sent.to(),

@@ -2,6 +2,7 @@ package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.Verdict;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
 public final class Grader {
 
     /** Set to {@code true}, it makes a fault of the grader print its stack trace. */
-    public static final String DEBUG_PROPERTY = "gossipkit.debug";
+    public static final String DEBUG_PROPERTY = InheritedSettings.DEBUG;
 
     private final CheckCatalogue catalogue;
     private final Suite suite;

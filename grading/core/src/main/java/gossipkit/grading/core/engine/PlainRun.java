@@ -9,6 +9,7 @@ import gossipkit.grading.core.linking.Instrumentation;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.remote.testrunner.LinkedClasses;
 import gossipkit.grading.remote.testrunner.RepeatableJdk;
+import gossipkit.grading.remote.testrunner.SeedHook;
 import gossipkit.grading.remote.testrunner.TestLoader;
 import gossipkit.tests.Run;
 import gossipkit.tests.RunState;
@@ -18,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.lifecycle.PropertyAttributes;
 import net.jqwik.api.lifecycle.TryExecutionResult;
 import net.jqwik.api.lifecycle.TryExecutor;
@@ -151,10 +151,7 @@ final class PlainRun implements TestExecutionListener {
 
     /** A property is about to run. It keeps a seed that it names. */
     void prepare(PropertyAttributes attributes) {
-        if (attributes.seed().isEmpty()) {
-            attributes.setSeed(Long.toString(Subject.seedFor(check.id())));
-        }
-        attributes.setShrinking(shrinkTriesMax > 0 ? ShrinkingMode.FULL : ShrinkingMode.OFF);
+        SeedHook.prepare(attributes, Subject.seedFor(check.id()), shrinkTriesMax > 0);
     }
 
     /** One try of a property, or none any more once the tries for shrinking are used up. */

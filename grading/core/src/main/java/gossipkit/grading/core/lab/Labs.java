@@ -2,6 +2,7 @@ package gossipkit.grading.core.lab;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Resource;
@@ -28,7 +29,7 @@ public final class Labs {
     public static final String FLAGSHIP = "swim";
 
     /** If this system property is true, labs are as their cards have them, whatever the course sets. */
-    public static final String WHOLE = "gossipkit.wholeLabs";
+    public static final String WHOLE = InheritedSettings.WHOLE_LABS;
 
     private static final Pattern NAME = Pattern.compile("[a-z]+");
     private static final String FOLDER = "gossipkit/tests/";

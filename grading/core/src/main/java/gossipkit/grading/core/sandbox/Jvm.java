@@ -1,10 +1,10 @@
 package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.base.ClassArchives;
+import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.OperatingSystem;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.process.ChildEnvironment;
-import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.remote.host.Host;
 import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.remote.host.Probe;
@@ -148,10 +148,7 @@ final class Jvm {
         command.addAll(ClassArchives.flags());
         command.add("-Xmx384m");
         command.add("-Djava.io.tmpdir=" + folder);
-        String kit = System.getProperty(KitFolder.HOME);
-        if (kit != null) {
-            command.add("-D" + KitFolder.HOME + "=" + kit);
-        }
+        command.addAll(InheritedSettings.flags());
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), CompilerHost.class.getName()));
         return command;
     }

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.UsageError;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 public record KitFolder(Path root) {
 
     /** The system property by which the launcher script names the root. */
-    public static final String HOME = "gossipkit.home";
+    public static final String HOME = InheritedSettings.HOME;
 
     /** The page of a handout that explains how a teacher's project is graded. */
     public static final String GRADING_PAGE = "grading/README.md";

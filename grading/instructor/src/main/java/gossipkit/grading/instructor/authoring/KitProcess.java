@@ -1,8 +1,8 @@
 package gossipkit.grading.instructor.authoring;
 
 import gossipkit.grading.core.base.ClassArchives;
+import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.ThisJava;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import java.util.List;
 
@@ -16,8 +16,7 @@ public final class KitProcess {
         List<String> command = ThisJava.command();
         command.addAll(ClassArchives.flags());
         command.addAll(flags);
-        command.add("-D" + Labs.WHOLE + "=" + Boolean.getBoolean(Labs.WHOLE));
-        command.add("-D" + KitFolder.HOME + "=" + KitFolder.find().root());
+        command.addAll(InheritedSettings.flags(KitFolder.find().root()));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), "gossipkit.grading.cli.Kit"));
         command.addAll(arguments);
         return command;

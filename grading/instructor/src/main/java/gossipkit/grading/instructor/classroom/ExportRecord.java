@@ -7,6 +7,7 @@ import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.compat.OldRemark;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.instructor.classroom.table.Column;
 import gossipkit.grading.instructor.classroom.table.Numbers;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -97,12 +99,13 @@ public final class ExportRecord {
         for (int index = 0; index < Math.min(lines.size(), roster.learners().size()); index++) {
             Learner learner = roster.learners().get(index);
             List<String> line = lines.get(index);
-            String remark = line.get(3).split("; check: ", 2)[0];
+            Optional<String> remark = OldRemark.exported(line.get(3));
             Numbers.parse(line.get(1))
-                    .filter(points -> !remark.contains("; not written: "))
+                    .filter(points -> remark.isPresent())
                     .map(points -> column.cell(Points.of(points), Boolean.parseBoolean(line.get(2))))
                     .filter(cell -> column.shows(format.rowOf(learner).cell(column.index()), cell))
-                    .ifPresent(cell -> exports.add(new Export(column.key(), learner.key(), kind, cell, remark, true)));
+                    .ifPresent(cell ->
+                            exports.add(new Export(column.key(), learner.key(), kind, cell, remark.get(), true)));
         }
         return exports;
     }

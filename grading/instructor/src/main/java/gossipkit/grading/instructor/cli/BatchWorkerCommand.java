@@ -45,7 +45,6 @@ final class BatchWorkerCommand extends Subcommand {
     static List<String> commandLine(Path temporary, String mode, IsolationOption.Unsafe unsafe) {
         List<String> flags = List.of(
                 "-Djava.io.tmpdir=" + temporary,
-                "-D" + Grader.DEBUG_PROPERTY + "=" + Boolean.getBoolean(Grader.DEBUG_PROPERTY),
                 "-XX:-UsePerfData",
                 // Standard output is for answers.
                 "-XX:+DisplayVMOutputToStderr");

@@ -97,7 +97,7 @@ public record Entry(
 
     /** Why there is no grade, in a line. Where nothing usable was found, the reason says it all. */
     String whyNoGrade() {
-        String title = NotGraded.title(verdict).replace("not graded: ", "");
+        String title = NotGraded.cause(verdict);
         return reason.map(why -> verdict == Verdict.NOT_FOUND ? why : title + ": " + why)
                 .orElse(title);
     }

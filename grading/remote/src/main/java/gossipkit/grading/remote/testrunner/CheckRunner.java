@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.lifecycle.AroundPropertyHook;
 import net.jqwik.api.lifecycle.AroundTryHook;
 import net.jqwik.api.lifecycle.PropagationMode;
@@ -137,11 +136,7 @@ public final class CheckRunner {
         @Override
         public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
             CheckRunner runner = current;
-            if (context.attributes().seed().isEmpty()) {
-                context.attributes().setSeed(Long.toString(seed()));
-            }
-            context.attributes()
-                    .setShrinking(runner.request().shrinkTries() > 0 ? ShrinkingMode.FULL : ShrinkingMode.OFF);
+            SeedHook.prepare(context.attributes(), seed(), runner.request().shrinkTries() > 0);
             PropertyExecutionResult result = property.execute();
             runner.turns.current().falsifiedBy(result.falsifiedParameters().orElse(List.of()));
             return result;

@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.lifecycle.AroundPropertyHook;
 import net.jqwik.api.lifecycle.PropagationMode;
+import net.jqwik.api.lifecycle.PropertyAttributes;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import net.jqwik.api.lifecycle.PropertyExecutor;
 import net.jqwik.api.lifecycle.PropertyLifecycleContext;
@@ -19,11 +20,16 @@ public final class SeedHook implements AroundPropertyHook {
 
     @Override
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
-        if (context.attributes().seed().isEmpty()) {
-            context.attributes().setSeed(Long.toString(seedOf(context.targetMethod())));
-        }
-        context.attributes().setShrinking(ShrinkingMode.OFF);
+        prepare(context.attributes(), seedOf(context.targetMethod()), false);
         return property.execute();
+    }
+
+    /** Makes a property repeatable, for every runner of ordinary tests. A property keeps a seed that it names. */
+    public static void prepare(PropertyAttributes attributes, long defaultSeed, boolean shrinks) {
+        if (attributes.seed().isEmpty()) {
+            attributes.setSeed(Long.toString(defaultSeed));
+        }
+        attributes.setShrinking(shrinks ? ShrinkingMode.FULL : ShrinkingMode.OFF);
     }
 
     private static long seedOf(Method property) {

@@ -40,15 +40,25 @@ public final class FailureText {
 
     /** What the rule demands, what happened instead, the run as a diagram, where to look, how to run it again. */
     public String full(CheckReport check) {
-        List<String> lines = new ArrayList<>();
-        lines.add(head(check));
-        check.message()
-                .ifPresent(message -> message.parts()
-                        .forEach(part -> lines.addAll(Labelled.lines(part.label(), part.text(), columns))));
-        check.state().ifPresent(table -> lines.addAll(StateText.lines(table, columns)));
+        List<String> lines = new ArrayList<>(finding(check));
+        lines.addAll(state(check));
         lines.addAll(drawing(check));
         lines.addAll(advice(check));
         return String.join("\n", lines) + "\n";
+    }
+
+    /** The check's name and outcome, what the rule demands, and what happened instead. */
+    public List<String> finding(CheckReport check) {
+        List<String> lines = new ArrayList<>(List.of(head(check)));
+        check.message()
+                .ifPresent(message -> message.parts()
+                        .forEach(part -> lines.addAll(Labelled.lines(part.label(), part.text(), columns))));
+        return lines;
+    }
+
+    /** The table of what the member held, if there is one. */
+    public List<String> state(CheckReport check) {
+        return check.state().map(table -> StateText.lines(table, columns)).orElse(List.of());
     }
 
     boolean showsSeveralHints() {

@@ -11,13 +11,19 @@ public final class NotGraded {
 
     /** In a few words, without the reason; empty for {@link Verdict#GRADED}. */
     public static String title(Verdict verdict) {
+        boolean blamesSubmission = verdict != Verdict.GRADED && verdict != Verdict.GRADER_ERROR;
+        return (blamesSubmission ? "not graded: " : "") + cause(verdict);
+    }
+
+    /** The title, for a reader who already knows that there is no grade. */
+    public static String cause(Verdict verdict) {
         return switch (verdict) {
-            case NOT_COMPILED -> "not graded: it does not compile";
-            case NOT_FOUND -> "not graded: there is no usable class of the lab";
-            case FORBIDDEN -> "not graded: it uses what the exercise forbids";
+            case NOT_COMPILED -> "it does not compile";
+            case NOT_FOUND -> "there is no usable class of the lab";
+            case FORBIDDEN -> "it uses what the exercise forbids";
             case GRADER_ERROR -> "the grader itself failed";
-            case UNREADABLE -> "not graded: it cannot be opened";
-            case AMBIGUOUS -> "not graded: it is not clear which file is meant";
+            case UNREADABLE -> "it cannot be opened";
+            case AMBIGUOUS -> "it is not clear which file is meant";
             case GRADED -> "";
         };
     }

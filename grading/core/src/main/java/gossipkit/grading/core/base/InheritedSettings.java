@@ -1,0 +1,37 @@
+package gossipkit.grading.core.base;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The system properties that the kit passes to its own child processes. A submission's process gets none of them. */
+public final class InheritedSettings {
+
+    /** Names the kit's folder. */
+    public static final String HOME = "gossipkit.home";
+
+    /** True if labs are as their cards have them, whatever a course sets. */
+    public static final String WHOLE_LABS = "gossipkit.wholeLabs";
+
+    /** True if a fault is printed with its stack trace. */
+    public static final String DEBUG = "gossipkit.debug";
+
+    private InheritedSettings() {}
+
+    /** The flags for a child's JVM. */
+    public static List<String> flags() {
+        return flagsOf(HOME, WHOLE_LABS, DEBUG).toList();
+    }
+
+    /** The flags for a child that works on the kit in that folder. */
+    public static List<String> flags(Path home) {
+        return Stream.concat(Stream.of("-D" + HOME + "=" + home), flagsOf(WHOLE_LABS, DEBUG))
+                .toList();
+    }
+
+    private static Stream<String> flagsOf(String... names) {
+        return Stream.of(names)
+                .filter(name -> System.getProperty(name) != null)
+                .map(name -> "-D" + name + "=" + System.getProperty(name));
+    }
+}

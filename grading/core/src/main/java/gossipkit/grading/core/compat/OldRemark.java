@@ -1,0 +1,14 @@
+package gossipkit.grading.core.compat;
+
+import java.util.Optional;
+
+/** Reads a remark in the {@code final.csv} of a release that kept no record of its exports. */
+public final class OldRemark {
+
+    private OldRemark() {}
+
+    /** The comment that was exported with the mark; empty if the mark was not exported. */
+    public static Optional<String> exported(String remark) {
+        return Optional.of(remark.split("; check: ", 2)[0]).filter(comment -> !comment.contains("; not written: "));
+    }
+}
