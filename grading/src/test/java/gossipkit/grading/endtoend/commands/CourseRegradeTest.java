@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CourseRegradeTest {
 
     private static final String UPDATING = "the hidden checks have changed";
+    private static final String MUTANT = "a-delete-answers-nothing-new";
     private static final String NOTHING = "graded now: 0";
 
     @TempDir
@@ -46,6 +47,7 @@ class CourseRegradeTest {
         Map<String, String> reference = new Subjects().find("solution:versions").files();
         inMerge.forEach((learner, code) -> reference.forEach((name, text) ->
                 write("class/" + learner + "/" + name, text.replaceFirst("void merge\\(.*\\{", "$0" + code))));
+        new Subjects().find("mutant:" + MUTANT).files().forEach((name, text) -> write("class/known/" + name, text));
         String batch = "batch class --unsafe --jobs 1 --show-hidden";
         kit(batch);
 
@@ -61,6 +63,7 @@ class CourseRegradeTest {
         assertThat(folder.resolve("class-grades/reports/tired/report.txt"))
                 .content()
                 .contains("sixty");
+        assertThat(folder.resolve("class-grades/class.md")).content().contains(MUTANT);
         assertSameAsFresh(batch);
     }
 

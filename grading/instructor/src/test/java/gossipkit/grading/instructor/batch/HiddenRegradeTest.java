@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The oracle is a whole grade with the new checks. */
+@Tag("exhaustive")
 class HiddenRegradeTest {
 
     private static final Lab LAB = Labs.of("versions");
@@ -131,7 +132,6 @@ class HiddenRegradeTest {
 
     @ParameterizedTest
     @CsvSource({"versions, 2", "swim, 11"})
-    @Tag("exhaustive")
     @Tag("weekly")
     void everyUpdateOfAMutantIsItsWholeGrade(String lab, int stride) throws Ungradable {
         List<KnownMutant> mutants =
@@ -146,7 +146,7 @@ class HiddenRegradeTest {
                 updated++;
             }
         }
-        System.out.println("UPDATED " + updated + " of " + (mutants.size() + stride - 1) / stride);
+
         assertThat(updated).isGreaterThan(mutants.size() / stride / 2);
     }
 
