@@ -2,6 +2,7 @@ package gossipkit.grading.cli;
 
 import gossipkit.grading.core.engine.LikelyFailures;
 import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.GradeReport;
@@ -15,6 +16,7 @@ import gossipkit.grading.report.text.FailureText;
 import gossipkit.grading.report.text.Paint;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Shows one failure while the grade is still running. Standard error gets it, so the report stays the same. */
@@ -23,13 +25,20 @@ final class EarlyFailure implements Progress {
     private final Terminal terminal;
     private final ProgressLine line;
     private final CompletableFuture<LikelyFailures> likely;
+    private final Predicate<Item> mayBeUnwritten;
     private final int hintSteps;
     private Optional<String> shown = Optional.empty();
 
-    EarlyFailure(Terminal terminal, ProgressLine line, CompletableFuture<LikelyFailures> likely, int hintSteps) {
+    EarlyFailure(
+            Terminal terminal,
+            ProgressLine line,
+            CompletableFuture<LikelyFailures> likely,
+            Predicate<Item> mayBeUnwritten,
+            int hintSteps) {
         this.terminal = terminal;
         this.line = line;
         this.likely = likely;
+        this.mayBeUnwritten = mayBeUnwritten;
         this.hintSteps = hintSteps;
     }
 
@@ -42,7 +51,7 @@ final class EarlyFailure implements Progress {
 
     private void search(Origin subject) {
         if (shown.isEmpty()) {
-            AsItIs.resultOf(likely).first(subject).ifPresent(this::tested);
+            AsItIs.resultOf(likely).first(subject).ifPresent(this::show);
         }
     }
 
@@ -51,11 +60,17 @@ final class EarlyFailure implements Progress {
         line.ended(done, total);
     }
 
+    /** Not every TODO throws, and the failure of a task that is not begun would lead the learner astray. */
     @Override
     public void tested(CheckResult result) {
-        if (shown.isPresent() || !AsItIs.resultOf(likely).isWorthShowing(result)) {
-            return;
+        if (shown.isEmpty()
+                && AsItIs.resultOf(likely).isWorthShowing(result)
+                && !mayBeUnwritten.test(result.check().item())) {
+            show(result);
         }
+    }
+
+    private void show(CheckResult result) {
         shown = Optional.of(result.check().id());
         line.close();
         Paint paint = terminal.paint();

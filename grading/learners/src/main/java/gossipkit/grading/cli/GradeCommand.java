@@ -184,7 +184,8 @@ final class GradeCommand extends Subcommand {
             List<Token> earlier = LastGrades.of(equipment.kit()).mistakes(subject);
             CompletableFuture<LikelyFailures> likely = grader.thenApplyAsync(
                     ready -> new LikelyFailures(ready.catalogue(), equipment.settings(), seed, item, earlier));
-            EarlyFailure early = new EarlyFailure(terminal, line, likely, hintSteps);
+            EarlyFailure early =
+                    new EarlyFailure(terminal, line, likely, hasTodo.and(task -> item.isEmpty()), hintSteps);
             GradeReport report = grade(grader, early.load(loader, graded), seed, item, early);
             early.noteIfPassedIn(report);
             return report.withFiles(files);

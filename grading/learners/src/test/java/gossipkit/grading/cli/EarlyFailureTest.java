@@ -83,7 +83,21 @@ class EarlyFailureTest {
     }
 
     @Test
-    void anOrdinaryTestShowsWithoutAnEarlierGrade() {
+    void anEssentialPropertyIsTriedFirst() {
+        assertThat(folder.runOnTerminal("grade swim --task 5").err()).contains("NOT WRITTEN  essential");
+    }
+
+    @Test
+    void aPropertyShowsWhenItFailsUnlessItsTaskMayNotBeBegun() {
+        folder.gradeWith(new CheckCatalogue(LAB, List.of(EarlySpecimens.LargeNumbers.class), List.of()));
+
+        assertThat(folder.runOnTerminal("grade rumour").err()).isEmpty();
+        assertThat(folder.runOnTerminal("grade --task hear --seed 2").err()).contains("hear.large  FAILED");
+    }
+
+    @Test
+    void anOrdinaryTestShowsWithoutAnEarlierGrade() throws IOException {
+        folder.edit(LAB, "TODO", "done");
         folder.gradeWith(new CheckCatalogue(LAB, List.of(Failing.class), List.of()));
 
         assertThat(folder.runOnTerminal("grade rumour").err()).contains("hear.ordinary  FAILED");

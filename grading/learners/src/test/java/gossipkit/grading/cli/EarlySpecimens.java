@@ -25,6 +25,16 @@ final class EarlySpecimens {
     }
 
     @Checks("hear")
+    static final class LargeNumbers {
+
+        @Check(rules = "R1")
+        @Property(tries = 3)
+        void large(@ForAll @IntRange(min = 6) int number) {
+            assertThat(number).isLessThan(6);
+        }
+    }
+
+    @Checks("hear")
     static final class Failing {
 
         @Check(rules = "R1")

@@ -78,7 +78,7 @@ public final class Grader {
         List<CheckInfo> checks = runnable(subject, item);
         int following = item.isPresent() ? 0 : catalogue.guarantees().size();
         return grade(subject, seed, item, progress, () -> {
-            SuiteResult result = suite.run(subject, seed, checks, progress.followedBy(following));
+            SuiteResult result = suite.run(subject, seed, checks, progress.between(0, following));
             return following == 0 ? result : guaranteeRun.after(result, subject, seed, progress);
         });
     }

@@ -13,16 +13,16 @@ import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Origin;
 import gossipkit.grading.core.submission.Ungradable;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Tries the runs that are most likely to fail, before a grade starts: earlier failures, and then the example tests of
- * the task. They run on a copy of the subject, which has its own classes, process and budget, so the grade is the same
- * with and without them. Hidden checks take no part.
+ * Tries the runs that are most likely to fail, before a grade starts: earlier failures, and then the task's essential
+ * checks and those with one run. They run on a copy of the subject, which has its own classes, process and budget, so
+ * the grade is the same with and without them. Hidden checks take no part.
  */
 public final class LikelyFailures {
 
@@ -31,7 +31,12 @@ public final class LikelyFailures {
 
     private final Replay replay;
     private final Optional<Item> task;
-    private final Map<Token, CheckInfo> untried = new LinkedHashMap<>();
+    private final Suite suite;
+    private final long seed;
+    private final Set<Attempt> untried = new LinkedHashSet<>();
+
+    /** One run of a check, or else all the runs that it generates. */
+    private record Attempt(CheckInfo check, Optional<Token> run) {}
 
     /**
      * Chooses the runs for a grade with that seed, of one task or else of the whole lab.
@@ -42,15 +47,24 @@ public final class LikelyFailures {
             CheckCatalogue catalogue, SuiteSettings settings, long seed, Optional<Item> task, List<Token> earlier) {
         this.replay = new Replay(catalogue, new KillSwitch(settings.tryLimit()));
         this.task = task;
-        String noArguments = SampleJson.write(List.of());
-        Stream<Token> examples = task.map(catalogue::of).orElse(List.of()).stream()
-                .filter(check -> check.method().getParameterCount() == 0)
-                .map(check -> new Token(check.id(), seed, noArguments));
-        Stream.concat(earlier.stream().filter(run -> run.seed() == seed), examples)
-                .forEach(run -> catalogue
-                        .check(run.checkId())
-                        .filter(this::takesPart)
-                        .ifPresent(check -> untried.put(run, check)));
+        this.suite = new Suite(catalogue, new SuiteSettings(settings.tryLimit(), 0, false));
+        this.seed = seed;
+        Stream<Attempt> stored = earlier.stream()
+                .filter(run -> run.seed() == seed)
+                .flatMap(run ->
+                        catalogue.check(run.checkId()).map(check -> new Attempt(check, Optional.of(run))).stream());
+        Stream<Attempt> ofTask = task.map(catalogue::of).orElse(List.of()).stream()
+                .map(check -> new Attempt(check, onlyRunOf(check)))
+                .filter(attempt -> attempt.run().isPresent() || attempt.check().essential());
+        Stream.concat(stored, ofTask)
+                .filter(attempt -> takesPart(attempt.check()))
+                .forEach(untried::add);
+    }
+
+    private Optional<Token> onlyRunOf(CheckInfo check) {
+        return check.method().getParameterCount() == 0
+                ? Optional.of(new Token(check.id(), seed, SampleJson.write(List.of())))
+                : Optional.empty();
     }
 
     /** The first result that is worth showing. Runs of the bonus are kept for a later call if the subject has none. */
@@ -85,16 +99,25 @@ public final class LikelyFailures {
 
     private Optional<CheckResult> firstOn(LoadedSubject copy) {
         boolean hasBonus = copy.bonus().usable().isPresent();
-        List<Token> runs = untried.keySet().stream()
-                .filter(run -> hasBonus || !untried.get(run).item().bonus())
+        List<Attempt> attempts = untried.stream()
+                .filter(attempt -> hasBonus || !attempt.check().item().bonus())
                 .toList();
-        runs.forEach(untried::remove);
+        attempts.forEach(untried::remove);
         long before = GuardedObject.calls();
-        return runs.stream()
-                .takeWhile(run -> GuardedObject.calls() - before < CALLS_MAX)
-                .map(run -> replay.run(copy, run))
+        return attempts.stream()
+                .takeWhile(attempt -> GuardedObject.calls() - before < CALLS_MAX)
+                .map(attempt -> play(attempt, copy))
                 .filter(this::isWorthShowing)
                 .findFirst();
+    }
+
+    private CheckResult play(Attempt attempt, LoadedSubject copy) {
+        if (attempt.run().isPresent()) {
+            return replay.run(copy, attempt.run().get());
+        }
+        return suite.run(copy, seed, List.of(attempt.check()), Progress.NONE)
+                .checks()
+                .get(0);
     }
 
     /** The grade of a task starts with its ordinary tests anyway, and tells {@link Progress#tested} of each. */

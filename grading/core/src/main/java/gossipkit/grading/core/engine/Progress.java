@@ -15,17 +15,17 @@ public interface Progress {
      */
     void ended(int done, int total);
 
-    /** An ordinary test has its result. The results of other checks are known only when all of them have ended. */
+    /** An ordinary test has its result, or a property has failed. The report may show a shorter run of that failure. */
     default void tested(CheckResult result) {
         // Most listeners only count.
     }
 
-    /** This listener, for checks that are followed by so many more. */
-    default Progress followedBy(int more) {
+    /** This listener, for some of the checks: so many come before them, and so many after. */
+    default Progress between(int before, int after) {
         return new Progress() {
             @Override
             public void ended(int done, int total) {
-                Progress.this.ended(done, total + more);
+                Progress.this.ended(before + done, before + total + after);
             }
 
             @Override

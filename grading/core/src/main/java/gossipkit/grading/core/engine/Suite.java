@@ -120,7 +120,7 @@ public final class Suite {
             for (List<CheckInfo> group : rest.values()) {
                 int before = results.size();
                 SuiteResult together = runTogether(
-                        subject, seed, group, (done, total) -> progress.ended(before + done, checks.size()));
+                        subject, seed, group, progress.between(before, checks.size() - before - group.size()));
                 together.checks().forEach(result -> results.put(result.check(), result));
                 passed.addAll(together.passed());
             }

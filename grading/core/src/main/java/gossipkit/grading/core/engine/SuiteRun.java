@@ -1,6 +1,7 @@
 package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.remote.testrunner.Engines;
 import java.lang.reflect.Method;
@@ -86,7 +87,10 @@ final class SuiteRun implements TestExecutionListener {
     PropertyExecutionResult execute(PropertyLifecycleContext context, PropertyExecutor property) {
         context.attributes().setShrinking(settings.shrinkTriesMax() > 0 ? ShrinkingMode.FULL : ShrinkingMode.OFF);
         PropertyExecutionResult result = property.execute();
-        runs.get(context.targetMethod()).ended(result);
+        CheckRun run = runs.get(context.targetMethod());
+        run.ended(result);
+        run.failure()
+                .ifPresent(first -> progress.tested(CheckResult.of(run.check(), first.outcome(), first.failure())));
         oneMoreDone();
         return result;
     }
