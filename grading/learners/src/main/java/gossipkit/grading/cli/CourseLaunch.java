@@ -2,6 +2,7 @@ package gossipkit.grading.cli;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
@@ -119,8 +120,10 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
             System.setProperty(UNCHECKED, "true");
         }
         System.setProperty(
-                Labs.WHOLE,
-                Boolean.toString(imports || Boolean.getBoolean(Labs.WHOLE) || ABOUT_WHOLE_LABS.contains(command())));
+                InheritedSettings.WHOLE_LABS,
+                Boolean.toString(imports
+                        || Boolean.getBoolean(InheritedSettings.WHOLE_LABS)
+                        || ABOUT_WHOLE_LABS.contains(command())));
         if (byOption) {
             System.setProperty(KitCommand.COURSE, folder);
         }

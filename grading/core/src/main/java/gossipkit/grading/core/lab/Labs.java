@@ -28,9 +28,6 @@ public final class Labs {
     /** The one that is meant where none is named. */
     public static final String FLAGSHIP = "swim";
 
-    /** If this system property is true, labs are as their cards have them, whatever the course sets. */
-    public static final String WHOLE = InheritedSettings.WHOLE_LABS;
-
     private static final Pattern NAME = Pattern.compile("[a-z]+");
     private static final String FOLDER = "gossipkit/tests/";
     private static final String CARD = "/lab.yaml";
@@ -60,7 +57,7 @@ public final class Labs {
      */
     public static synchronized Lab of(String id) {
         Lab card = whole(id);
-        return Boolean.getBoolean(WHOLE)
+        return Boolean.getBoolean(InheritedSettings.WHOLE_LABS)
                 ? card
                 : SET.computeIfAbsent(id, name -> settings().applyTo(card).withVisiblePoints());
     }

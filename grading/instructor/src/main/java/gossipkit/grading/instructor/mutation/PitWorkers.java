@@ -1,8 +1,8 @@
 package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.ThisJava;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.process.Program;
 import gossipkit.grading.core.process.StoppedException;
 import gossipkit.grading.core.process.Worker;
@@ -61,7 +61,7 @@ final class PitWorkers {
         command.addAll(1, List.of("-Xmx1g", "-XX:ReservedCodeCacheSize=240m"));
         // Standard output is for answers.
         command.addAll(List.of("-XX:+DisplayVMOutputToStderr", "-Xlog:disable", "-Djava.io.tmpdir=" + temporary));
-        command.add("-D" + Labs.WHOLE + "=" + Boolean.getBoolean(Labs.WHOLE));
+        command.addAll(InheritedSettings.flags());
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), PitWorker.class.getName()));
         command.add(temporary.toString());
         return command;
