@@ -28,9 +28,9 @@ final class TightFailure {
         FailureText failure = new FailureText(paint, "", 0, columns);
         text = Screen.wrapped(failure.finding(check), columns);
         state = Screen.wrapped(failure.state(check), columns);
-        String names = check.diagram().map(run -> run.unit() + "  ").orElse("");
-        diagram = Screen.wrapped(failure.drawing(check), columns).stream()
-                .dropWhile(line -> !line.stripLeading().startsWith(names))
+        List<String> drawn =
+                check.diagram().map(run -> failure.drawing(run.withoutHeader())).orElse(List.of());
+        diagram = Screen.wrapped(drawn, columns).stream()
                 .filter(line -> !line.isBlank())
                 .toList();
         List<String> shown = check.hints(hints);

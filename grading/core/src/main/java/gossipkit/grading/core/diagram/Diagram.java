@@ -123,6 +123,11 @@ public record Diagram(
         return new Diagram(withoutSeed(header), unit, members, notes, rows, rowsInAll, printed, beliefs);
     }
 
+    /** This diagram from the names of its columns on. */
+    public Diagram withoutHeader() {
+        return new Diagram("", unit, members, notes, rows, rowsInAll, printed, beliefs);
+    }
+
     /** What is told of a run above it, without the seed. */
     public static String withoutSeed(String header) {
         return SEED.matcher(header).replaceAll("");

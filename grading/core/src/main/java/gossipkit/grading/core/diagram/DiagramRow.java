@@ -45,19 +45,6 @@ public record DiagramRow(
         text = Diagram.legible(text);
     }
 
-    /** A row without a recorded call. */
-    public DiagramRow(
-            int leftOutBefore,
-            long at,
-            Optional<Integer> column,
-            char mark,
-            Optional<DiagramArrow> arrow,
-            List<Integer> down,
-            String text,
-            boolean lastCall) {
-        this(leftOutBefore, at, column, mark, arrow, down, text, lastCall, Optional.empty());
-    }
-
     /** The timers that its call sets or handles; empty if there are none. */
     public String timers() {
         return call.map(DiagramCall::timers).orElse("");

@@ -59,10 +59,18 @@ class DrawingTest {
 
     @Test
     void noLineIsDrawnForWhoIsDown() {
-        DiagramRow crash =
-                new DiagramRow(0, 1, Optional.of(0), DiagramRow.CRASH, Optional.empty(), List.of(), "crashed", false);
-        DiagramRow after =
-                new DiagramRow(0, 2, Optional.of(1), DiagramRow.CALL, Optional.empty(), List.of(0), "", false);
+        DiagramRow crash = new DiagramRow(
+                0,
+                1,
+                Optional.of(0),
+                DiagramRow.CRASH,
+                Optional.empty(),
+                List.of(),
+                "crashed",
+                false,
+                Optional.empty());
+        DiagramRow after = new DiagramRow(
+                0, 2, Optional.of(1), DiagramRow.CALL, Optional.empty(), List.of(0), "", false, Optional.empty());
         Drawing drawing = drawing(crash, after, after);
 
         assertThat(drawing.lifelines().get(0).path()).endsWith("V" + y(drawing, 0));
@@ -73,7 +81,15 @@ class DrawingTest {
     void longTextIsCutButToldInItsTitle() {
         String text = "word ".repeat(40).strip();
         Step step = drawing(new DiagramRow(
-                        4, 7, Optional.empty(), DiagramRow.NOTE, Optional.empty(), List.of(), text, false))
+                        4,
+                        7,
+                        Optional.empty(),
+                        DiagramRow.NOTE,
+                        Optional.empty(),
+                        List.of(),
+                        text,
+                        false,
+                        Optional.empty()))
                 .steps()
                 .get(0);
 
@@ -93,12 +109,20 @@ class DrawingTest {
 
     private static DiagramRow called(long atMillis, int column) {
         return new DiagramRow(
-                0, atMillis, Optional.of(column), DiagramRow.CALL, Optional.empty(), List.of(), "tick()", false);
+                0,
+                atMillis,
+                Optional.of(column),
+                DiagramRow.CALL,
+                Optional.empty(),
+                List.of(),
+                "tick()",
+                false,
+                Optional.empty());
     }
 
     private static DiagramRow row(long atMillis, Optional<DiagramArrow> arrow) {
         Optional<Integer> sender = arrow.map(DiagramArrow::from);
-        return new DiagramRow(0, atMillis, sender, DiagramRow.LIFE, arrow, List.of(), "text", false);
+        return new DiagramRow(0, atMillis, sender, DiagramRow.LIFE, arrow, List.of(), "text", false, Optional.empty());
     }
 
     private static int x(Drawing drawing, int column) {

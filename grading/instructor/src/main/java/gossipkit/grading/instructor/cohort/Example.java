@@ -59,7 +59,8 @@ public record Example(String check, String message, Optional<Diagram> run, boole
                         row.arrow(),
                         row.down(),
                         mask.apply(row.textWithTimers()),
-                        row.lastCall()))
+                        row.lastCall(),
+                        Optional.empty()))
                 .toList();
         return new Diagram(run.header(), run.unit(), run.members(), run.notes(), rows, run.rowsInAll(), List.of());
     }

@@ -1,6 +1,7 @@
 package gossipkit.grading.report.text;
 
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.diagram.Diagram;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.FailureGroup;
 import java.util.ArrayList;
@@ -86,13 +87,12 @@ public final class FailureText {
 
     /** The run as a diagram between two empty lines, if there is one. */
     public List<String> drawing(CheckReport check) {
-        List<String> lines = new ArrayList<>();
-        check.diagram().ifPresent(diagram -> {
-            lines.add("");
-            diagram.text(columns - 2).lines().forEach(line -> lines.add("  " + line));
-            lines.add("");
-        });
-        return lines;
+        return check.diagram().map(this::drawing).orElse(List.of());
+    }
+
+    /** A diagram between two empty lines. */
+    public List<String> drawing(Diagram diagram) {
+        return ("\n" + diagram.text(columns - 2).indent(2) + "\n").lines().toList();
     }
 
     /** How to get at the hints that are not shown, if one of these checks has any. */
