@@ -123,6 +123,15 @@ class BadInputTest {
         assertTestsUngradable("NOT_FOUND", "not graded: no test in ");
     }
 
+    @Test
+    void aTestGetsTheVerdictOfTheTrapThatItReaches() throws IOException {
+        String test = "package gossipkit.exercise.swim; class ATest { @org.junit.jupiter.api.Test void a() { %s } %s }";
+        write("ATest.java", test.formatted("b();", "\nvoid b() {\nint i = \"\";\n}"));
+        assertTestsUngradable("NOT_COMPILED", "does not compile: incompatible types");
+        write("ATest.java", test.formatted("System.exit(0);", "void b() { int i = \"\"; }"));
+        assertTestsUngradable("FORBIDDEN", "calls System.exit(...)");
+    }
+
     private void assertTestsUngradable(String verdict, String reason) {
         assertThat(kit("grade-tests", folder.toString(), "--json")).isEqualTo(3);
         assertThat(out.toString()).contains("\"verdict\": \"" + verdict + "\"", "\"score\": 0.0");

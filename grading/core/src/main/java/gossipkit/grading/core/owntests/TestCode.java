@@ -149,7 +149,8 @@ final class TestCode {
                     } else if (code instanceof MethodInsnNode call
                             && call.owner.equals(Type.getInternalName(Trap.class))
                             && call.getPrevious() instanceof LdcInsnNode reason) {
-                        traps.add(LeftOut.trapped(Optional.empty(), type.sourceFile, line, reason.cst.toString()));
+                        Verdict cause = call.name.equals("notCompiled") ? Verdict.NOT_COMPILED : Verdict.FORBIDDEN;
+                        traps.add(new LeftOut(Optional.empty(), type.sourceFile, line, cause, reason.cst.toString()));
                     }
                 }
             }

@@ -156,8 +156,11 @@ public final class TestRunner {
     }
 
     private LeftOut where(Test test, TestResult result) {
+        LeftOut cut =
+                new LeftOut(Optional.empty(), result.file(), result.line(), Verdict.NOT_COMPILED, result.message());
+        Verdict cause = result.trapped() && code.traps().contains(cut) ? cut.cause() : Verdict.FORBIDDEN;
         return result.line() > 0
-                ? LeftOut.trapped(Optional.of(test.name()), result.file(), result.line(), result.message())
+                ? new LeftOut(Optional.of(test.name()), result.file(), result.line(), cause, result.message())
                 : atItsName(test, Verdict.FORBIDDEN, result.message());
     }
 

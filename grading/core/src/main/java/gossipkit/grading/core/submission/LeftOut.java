@@ -21,9 +21,6 @@ public record LeftOut(Optional<String> test, String file, int line, Verdict caus
             .thenComparingInt(LeftOut::line)
             .thenComparing(one -> one.test().orElse(""));
 
-    /** How the reason for code with a compile error begins. */
-    static final String NOT_COMPILED = "does not compile: ";
-
     private static final int NAME_CHARS_MAX = 150;
     private static final int REASON_CHARS_MAX = 500;
 
@@ -32,12 +29,6 @@ public record LeftOut(Optional<String> test, String file, int line, Verdict caus
         test = test.map(name -> Harmless.line(name, NAME_CHARS_MAX));
         file = Harmless.line(file.substring(file.lastIndexOf('/') + 1), NAME_CHARS_MAX);
         reason = Harmless.line(reason.replaceAll("\\s+", " "), REASON_CHARS_MAX);
-    }
-
-    /** Code that was replaced with a trap, which has that message. */
-    public static LeftOut trapped(Optional<String> test, String file, int line, String reason) {
-        return new LeftOut(
-                test, file, line, reason.startsWith(NOT_COMPILED) ? Verdict.NOT_COMPILED : Verdict.FORBIDDEN, reason);
     }
 
     /** {@code GateTest.java:17}. */

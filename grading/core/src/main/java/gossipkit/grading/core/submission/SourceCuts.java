@@ -42,7 +42,8 @@ public final class SourceCuts {
     private SourceCuts(SortedMap<String, String> files, boolean ofChecks, Function<Located, String> reasons) {
         this.files = new TreeMap<>(files);
         this.ofChecks = ofChecks;
-        this.throwTrap = "throw " + (ofChecks ? NotCompiled.class : Trap.class).getName() + ".reached(\"";
+        this.throwTrap = "throw "
+                + (ofChecks ? NotCompiled.class.getName() + ".reached(\"" : Trap.class.getName() + ".notCompiled(\"");
         this.reasons = reasons;
     }
 

@@ -84,6 +84,6 @@ final class TestSources {
                                 ? "the starter"
                                 : sources.lab().exercise().type().getSimpleName()) + "."
                 : "";
-        return LeftOut.NOT_COMPILED + text.substring(0, Math.min(text.length(), ERROR_CHARS_MAX)) + "." + advice;
+        return "does not compile: " + text.substring(0, Math.min(text.length(), ERROR_CHARS_MAX)) + "." + advice;
     }
 }

@@ -31,7 +31,7 @@ class OwnTestsCompilerTest {
         CompiledTests tests = compiler.compile(test(body));
         assertThat(tests.leftOut()).isEmpty();
         String code = new String(tests.classes().get("gossipkit.exercise.swim.ATest"), StandardCharsets.ISO_8859_1);
-        assertThat(code).doesNotContain(LeftOut.NOT_COMPILED);
+        assertThat(code).doesNotContain("does not compile: ");
         return code.contains(Type.getInternalName(Trap.class)) || Gate.namesForbiddenType(code);
     }
 

@@ -13,7 +13,12 @@ public final class Trap extends Error {
         super(reason);
     }
 
-    /** Called in place of that code, which throws the result. */
+    /** Called in place of code that did not compile. The grader tells the two causes apart by the method's name. */
+    public static Error notCompiled(String reason) {
+        return reached(reason);
+    }
+
+    /** Called in place of forbidden code, which throws the result. */
     public static Error reached(String reason) {
         Trap trap = new Trap(reason);
         if (first == null) {
