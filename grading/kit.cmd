@@ -35,14 +35,23 @@ set "name=%~0"
 for %%I in (kit.cmd) do if /i "%%~$PATH:I"=="%~f0" set "name=kit"
 goto run
 
+:no_jars
+>&2 echo kit: the kit's jars are missing from "%root%\grading": unpack or clone it again
+exit /b 4
+
 :checkout
+if not exist "%root%\grading\checkout.cmd" goto no_jars
 set "jar=%root%\grading\target\gossipkit-grading.jar"
 "%java%" %flags% -cp "%jar%" gossipkit.grading.start.UpToDate "%root%" >nul 2>&1
 if "%errorlevel%"=="0" goto run
 call :check_java
 if errorlevel 1 exit /b 4
-call :build
-if errorlevel 1 exit /b 4
+rem By a relative path: call would change a percent sign or a caret in the full one.
+pushd "%root%"
+call grading\checkout.cmd
+set "status=%errorlevel%"
+popd
+if not "%status%"=="0" exit /b 4
 
 :run
 rem A JVM that cannot start, or that dies, ends with status 1 too. So the kit adds 100 to its own statuses but 0.
@@ -89,29 +98,4 @@ rem Only a JDK has this module, and only Java 17 and newer know this option.
 "%java%" --enable-native-access=ALL-UNNAMED --describe-module jdk.compiler >nul 2>&1
 if "%errorlevel%"=="0" exit /b 0
 >&2 echo kit: "%java%" is older than Java 17, or has no compiler: install a JDK, 17 or newer, and set JAVA_HOME to it
-exit /b 1
-
-:build
-for %%I in (mvn.cmd mvn.exe) do if not "%%~$PATH:I"=="" goto run_maven
->&2 echo kit: no mvn found: install Maven 3.8 or newer
-exit /b 1
-
-:run_maven
->&2 echo Building the kit (the first time: about a minute)...
-setlocal
-rem Maven chooses a collector of its own, in .mvn\jvm.config.
-for %%V in (%tuning%) do set "%%V="
-pushd "%root%"
-if not exist grading\target mkdir grading\target
-type nul >grading\target\kit.stamp.next
-call mvn -q -B -Dmaven.test.skip=true -Dspotless.check.skip=true -Dzip.skip=true "-Dstarter.excluded=gossipkit/exercise/**" -pl grading -am package >grading\target\kit-build.log 2>&1
-if errorlevel 1 goto build_failed
-move /y grading\target\kit.stamp.next grading\target\kit.stamp >nul
-popd
-exit /b 0
-
-:build_failed
->&2 type grading\target\kit-build.log
->&2 echo kit: the kit itself does not build: see above
-popd
 exit /b 1
