@@ -48,6 +48,15 @@
 @endfor
 </ul>
 @endif
+@if(!found.unexpected().isEmpty())
+<h3>Exceptions that none of your tests expects</h3>
+<p>The search dropped the inputs on which the reference throws these. If your exercise demands one, write one test for it: the next search then tries such inputs too.</p>
+<ul id="unexpected">
+@for(String exception : found.unexpected())
+<li><span class="mono">${exception}</span></li>
+@endfor
+</ul>
+@endif
 @if(!found.incomplete().isEmpty())
 <h3>Submissions that were compared only in part</h3>
 <ul id="incomplete">

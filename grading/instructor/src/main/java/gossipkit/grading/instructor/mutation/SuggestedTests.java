@@ -106,7 +106,7 @@ public record SuggestedTests(Suggestions found, PitResults before, List<PitMutat
                 "suggested tests",
                 String.format(
                                 Locale.ROOT,
-                                "%d, from %,d generated %s",
+                                "%d, after trying %,d %s",
                                 found.tests().size(),
                                 found.inputs(),
                                 found.inputs() == 1 ? "input" : "inputs")

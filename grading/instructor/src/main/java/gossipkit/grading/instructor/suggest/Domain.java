@@ -28,7 +28,8 @@ final class Domain {
     private static final int OWN_ALPHABET_MAX = 7;
 
     private static final int SIZE_MARGIN = 64;
-    private static final BigDecimal CONSTANT_MAX = BigDecimal.valueOf(1_000_000);
+    private static final BigDecimal REACH_MIN = BigDecimal.valueOf(30);
+private static final BigDecimal CONSTANT_MAX = BigDecimal.valueOf(1_000_000);
 
     private final List<Term> examples;
     private final List<BigDecimal> numbers;
@@ -37,7 +38,8 @@ final class Domain {
     private final List<String> alphabet;
     private final IntSummaryStatistics sizes;
     private final IntSummaryStatistics separators;
-    private final Set<String> vocabulary = new HashSet<>();
+    private final boolean isGrid;
+private final Set<String> vocabulary = new HashSet<>();
     private final Set<String> pairs = new HashSet<>();
     private final Set<Novelty> seen = EnumSet.noneOf(Novelty.class);
     private final Map<Term, Set<Novelty>> cache = new HashMap<>();
@@ -66,7 +68,8 @@ final class Domain {
                 .mapToInt(Domain::size)
                 .summaryStatistics();
         separators = texts.stream().mapToInt(Domain::separatorsIn).summaryStatistics();
-        texts.forEach(text -> pairs.addAll(pairsOf(text)));
+        isGrid = texts.stream().anyMatch(text -> text.lines().count() > 2) && texts.stream().noneMatch(Domain::isRagged);
+texts.forEach(text -> pairs.addAll(pairsOf(text)));
         examples.stream().filter(Term::isContainer).forEach(one -> seen.addAll(ofElements(one)));
 
         Set<String> keywords =
@@ -106,7 +109,11 @@ final class Domain {
                 text.chars().filter(next -> !Character.isLetterOrDigit(next)).count();
     }
 
-    private static boolean isFixed(IntSummaryStatistics counts) {
+    private static boolean isRagged(String text) {
+return text.lines().map(String::length).distinct().count() > 1;
+}
+
+private static boolean isFixed(IntSummaryStatistics counts) {
         return counts.getCount() >= EXAMPLES_FOR_SHAPE && counts.getMin() == counts.getMax();
     }
 
@@ -167,7 +174,7 @@ final class Domain {
 
     private Optional<Novelty> ofNumber(BigDecimal number) {
         BigDecimal smallest = numbers.get(0);
-        BigDecimal reach = landmarks.stream().map(BigDecimal::abs).reduce(BigDecimal.TEN, BigDecimal::max);
+        BigDecimal reach = landmarks.stream().map(BigDecimal::abs).reduce(REACH_MIN, BigDecimal::max);
         if (number.abs().compareTo(reach.multiply(BigDecimal.TEN)) > 0) {
             return Optional.of(Novelty.MALFORMED);
         } else if (number.compareTo(smallest) < 0 && number.signum() <= 0) {
@@ -177,7 +184,8 @@ final class Domain {
     }
 
     private Set<Novelty> ofText(String text) {
-        if (isFixed(separators) && separators.getMax() > 1 && separatorsIn(text) != separators.getMax()) {
+        boolean hasFields = isFixed(separators) && separators.getMax() > 1;
+if (isGrid ? isRagged(text) : hasFields && separatorsIn(text) != separators.getMax()) {
             return Set.of(Novelty.MALFORMED);
         } else if (!alphabet.containsAll(Texts.characters(text))) {
             return Set.of(Novelty.CHARACTER);

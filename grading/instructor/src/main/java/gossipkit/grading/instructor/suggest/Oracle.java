@@ -1,5 +1,9 @@
 package gossipkit.grading.instructor.suggest;
 
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import gossipkit.grading.core.sandbox.SequenceProcess;
 import gossipkit.grading.remote.sequence.Comparison;
 import gossipkit.grading.remote.sequence.Members;
@@ -40,7 +44,8 @@ final class Oracle {
     private final BitSet reachedOnce = new BitSet();
     private final Set<Term> printing = new HashSet<>();
     private final Set<Term> varying = new HashSet<>();
-    private long stepsMax;
+    private final Map<Term, SortedSet<String>> unexpected = new HashMap<>();
+private long stepsMax;
 
     Oracle(SequenceProcess process, Examples examples, ReferenceTypes types, TestConventions conventions) {
         this.process = process;
@@ -109,13 +114,21 @@ final class Oracle {
         return varying;
     }
 
-    private Sequence agreed(Sequence first, Sequence second) {
+    /** The exceptions that each member has thrown, although no test of the lab expects them of it. */
+Map<Term, SortedSet<String>> unexpected() {
+return unexpected;
+}
+
+private Sequence agreed(Sequence first, Sequence second) {
         List<Statement> agreed = new ArrayList<>();
         for (int index = 0; index < Math.min(first.length(), second.length()); index++) {
             Statement one = assertable(first.statements().get(index));
             Statement other = assertable(second.statements().get(index));
             boolean same = one.equals(other);
             if ((one.throwsException() || other.throwsException()) && !(same && examples.expects(one))) {
+if (same) {
+unexpected.computeIfAbsent(one.call().member(), member -> new TreeSet<>()).add(one.result().type());
+}
                 break;
             } else if (same) {
                 agreed.add(

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.suggest;
 
+import gossipkit.grading.remote.sequence.Literals;
 import gossipkit.grading.remote.sequence.Sequence;
 import gossipkit.grading.remote.sequence.Statement;
 import gossipkit.grading.remote.sequence.Term;
@@ -18,6 +19,8 @@ final class SequenceVariation {
     private static final int LENGTH_MAX = 150;
     private static final int BURST_MAX = 40;
     private static final int OBSERVERS_MAX = 6;
+private static final int UNCACHED_ONE_IN = 25;
+private static final int FIRST_UNCACHED = 128;
     private static final List<Type> ERASURES = List.of(Type.getType(Object.class), Type.getType(Comparable.class));
 
     private final Dice dice;
@@ -62,10 +65,19 @@ final class SequenceVariation {
                 insert(statements.size(), List.of(statementOf(dice.of(observers))));
             }
         }
-        return new Sequence(statements.subList(0, Math.min(LENGTH_MAX, statements.size()))).normalised();
+        if (dice.oneIn(UNCACHED_ONE_IN)) {
+statements.replaceAll(one -> one.with(one.call().map(SequenceVariation::withUncachedIntegers)));
+}
+return new Sequence(statements.subList(0, Math.min(LENGTH_MAX, statements.size()))).normalised();
     }
 
-    private void changeArgument() {
+    /** Java caches small boxed numbers, so code that compares them with == fails only on larger ones. */
+private static Term withUncachedIntegers(Term node) {
+boolean boxes = node.isCall() ? typeArguments(node).size() == node.arguments().size() : !node.type().equals("int");
+return !boxes ? node : node.with(node.parts().stream().map(part -> part.isLiteralOf(Integer.class) ? Literals.of(Integer.parseInt(part.text()) | FIRST_UNCACHED) : part).toList());
+}
+
+private void changeArgument() {
         List<Statement> choices = statements.stream()
                 .filter(one -> !one.call().arguments().isEmpty())
                 .toList();

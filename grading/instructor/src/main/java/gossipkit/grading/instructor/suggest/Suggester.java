@@ -60,36 +60,17 @@ public final class Suggester implements AutoCloseable {
         Domains domains = new Domains(examples, constants);
         Oracle oracle = new Oracle(original.use(probed.subject()), examples, types, conventions);
         Dice dice = new Dice(seed);
-        InputSearch search = new InputSearch(
-                dice,
-                new SequenceVariation(dice, new ValueVariation(dice, domains, constants, types), examples),
-                domains,
-                oracle,
-                examples.sequences());
+ValueVariation values = new ValueVariation(dice, domains, constants, types);
+SequenceVariation variation = new SequenceVariation(dice, values, examples);
+InputSearch search = new InputSearch(dice, variation, domains, oracle, examples.sequences());
         List<SequenceProcess> correct = variants.stream().map(this::open).toList();
         Predicate<Sequence> fair = test -> correct.stream().allMatch(variant -> oracle.passes(variant, test));
 
         SurvivorSearch ofMutants =
                 new SurvivorSearch(mutants, probed.places(), mutated, new DifferenceSearch(mutated, oracle, domains));
-        int tried = 0;
-        for (int round = 1;
-                round <= ROUNDS
-                        && !(round > 1
-                                && ofMutants.targets().isEmpty()
-                                && cohort.fullMarks().isEmpty());
-                round++) {
-            progress.accept("searching, round " + round + " of " + ROUNDS);
-            search.round(ofMutants.targets());
-            ofMutants.tryInputs(
-                    search.inputs().stream()
-                            .skip(tried)
-                            .sorted(Input.BEST_FIRST)
-                            .toList(),
-                    fair);
-            tried = search.inputs().size();
-        }
+        List<Input> inputs = generate(search, ofMutants, fair, cohort);
         CohortSearch ofCohort = new CohortSearch(cohort, sandbox, oracle, domains, progress);
-        List<Input> likely = search.inputs().stream()
+        List<Input> likely = inputs.stream()
                 .filter(input -> input.distance() != Novelty.Distance.OUTSIDE)
                 .sorted(Input.BEST_FIRST)
                 .toList();
@@ -104,20 +85,38 @@ public final class Suggester implements AutoCloseable {
         Selection selection = new Selection(valid, drafts, oracle, ofMutants.answers(valid), ofCohort.answers(valid));
         List<Input> chosen = selection.choose();
         TestFiles files = new TestFiles(chosen, checks.lab(), types, conventions);
-        return new Suggestions(
+        UntestedMethods untested = new UntestedMethods(examples, inputs, oracle, types);
+return new Suggestions(
                 chosen.stream()
                         .map(test -> selection.resultsOf(test).withSource(files.method(test)))
                         .toList(),
                 files.sources(),
                 selection.smallestByMutant(),
                 selection.smallerThan(chosen),
-                new UntestedMethods(examples, search.inputs(), oracle.varying(), types).find(),
+                untested.find(),
+untested.unexpectedExceptions(reference),
                 ofCohort.incomplete(),
-                tried,
+                inputs.size(),
                 found.size() - valid.size());
     }
 
-    private SequenceProcess open(CompiledSubject trusted) {
+    /** Each round aims at the mutants that are left. Without a cohort, the search ends when none is. */
+private List<Input> generate(InputSearch search, SurvivorSearch survivors, Predicate<Sequence> fair, Cohort cohort) {
+List<Input> inputs = List.of();
+for (int round = 1; round <= ROUNDS; round++) {
+progress.accept("searching, round " + round + " of " + ROUNDS);
+int tried = inputs.size();
+search.round(survivors.targets());
+inputs = search.inputs();
+survivors.tryInputs(inputs.stream().skip(tried).sorted(Input.BEST_FIRST).toList(), fair);
+if (survivors.targets().isEmpty() && cohort.fullMarks().isEmpty()) {
+break;
+}
+}
+return inputs;
+}
+
+private SequenceProcess open(CompiledSubject trusted) {
         SequenceProcess process = sandbox.openForSequences();
         processes.add(process);
         return process.use(trusted);

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.suggest;
 
+import java.util.SortedSet;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.course.CourseFolder;
@@ -15,6 +16,7 @@ import java.util.SortedMap;
  * @param smallest for each mutant that a test kills, by its index: the smallest test that was found for it, suggested or not
  * @param simpler the tests that are not needed, but show more simply how a submission differs
  * @param untested why nothing was generated for a method, by its signature
+ * @param unexpected what methods of the reference throw, but no test of the lab expects
  * @param incomplete why a submission was not compared on all inputs, by its name
  * @param inputs how many sequences the reference has answered
  * @param dropped how many tests are left out because they did not compile or pass on the reference
@@ -24,7 +26,7 @@ public record Suggestions(
         SortedMap<String, String> files,
         SortedMap<Integer, Suggestion> smallest,
         List<Suggestion> simpler,
-        SortedMap<String, String> untested,
+        SortedMap<String, String> untested, SortedSet<String> unexpected,
         SortedMap<String, String> incomplete,
         int inputs,
         int dropped) {

@@ -1,8 +1,14 @@
 package gossipkit.grading.instructor.suggest;
 
+import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.submission.CompiledSubject;
+import org.objectweb.asm.Opcodes;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import gossipkit.grading.remote.sequence.Term;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
+import org.objectweb.asm.tree.TypeInsnNode;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Optional;
@@ -18,12 +24,12 @@ final class UntestedMethods {
 
     private final Examples examples;
     private final Set<Term> answered;
-    private final Set<Term> varying;
+    private final Oracle oracle;
     private final ReferenceTypes types;
 
-    UntestedMethods(Examples examples, List<Input> inputs, Set<Term> varying, ReferenceTypes types) {
+    UntestedMethods(Examples examples, List<Input> inputs, Oracle oracle, ReferenceTypes types) {
         this.examples = examples;
-        this.varying = varying;
+        this.oracle = oracle;
         this.types = types;
         this.answered = inputs.stream()
                 .flatMap(input -> input.sequence().calls().stream())
@@ -44,7 +50,19 @@ final class UntestedMethods {
         return reasons;
     }
 
-    /** Leaves out what tests cannot call, and what javac may have generated. */
+    /** Sentences on the exceptions that no test expects, as far as the reference's own code makes such exceptions. */
+SortedSet<String> unexpectedExceptions(CompiledSubject reference) {
+Set<String> made = Constants.instructions(reference.classes().values()).filter(instruction -> instruction.getOpcode() == Opcodes.NEW).map(instruction -> ((TypeInsnNode) instruction).desc.replace('/', '.')).collect(Collectors.toSet());
+SortedSet<String> found = new TreeSet<>();
+oracle.unexpected().forEach((call, thrown) -> {
+for (String type : thrown) {
+types.overloads(call).stream().limit(1).filter(any -> made.contains(type)).forEach(member -> found.add(signature(member) + " throws " + ClassFiles.simpleName(type)));
+}
+});
+return found;
+}
+
+/** Leaves out what tests cannot call, and what javac may have generated. */
     private static boolean isWritten(Executable member) {
         Class<?> owner = member.getDeclaringClass();
         boolean generated = member.isSynthetic()
@@ -56,7 +74,7 @@ final class UntestedMethods {
 
     private Optional<String> reason(Executable member) {
         Predicate<Term> means = call -> types.overloads(call).indexOf(member) == 0;
-        if (varying.stream().anyMatch(means)) {
+        if (oracle.varying().stream().anyMatch(means)) {
             return Optional.of("its answer varies between runs of the reference, and is not asserted where it does");
         } else if (answered.stream().anyMatch(means)) {
             return Optional.empty();

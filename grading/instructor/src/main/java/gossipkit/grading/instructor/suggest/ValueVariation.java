@@ -82,11 +82,7 @@ final class ValueVariation {
 
     private Term value(String place, Term value) {
         Domain domain = domains.at(place);
-        Term example = domain.examples().isEmpty() ? value : dice.of(domain.examples());
-        boolean changesType = example.kind() == Kind.LITERAL
-                && value.kind() == Kind.LITERAL
-                && !example.type().equals(value.type());
-        Term other = changesType || example.contains(Kind.VARIABLE) ? value : example;
+        Term other = exampleFor(value, domain);
         Term neighbour = dice.of(context);
         boolean fits = neighbour.kind() == value.kind()
                 && neighbour.type().equals(value.type())
@@ -104,7 +100,14 @@ final class ValueVariation {
         return inPart(place, value);
     }
 
-    private Term literal(Term literal, Domain domain, Term other, Term neighbour) {
+    /** One of the tests' values that can take the place of this one, or else the value itself. */
+private Term exampleFor(Term value, Domain domain) {
+Term example = domain.examples().isEmpty() ? value : dice.of(domain.examples());
+boolean changesType = example.kind() == Kind.LITERAL && value.kind() == Kind.LITERAL && !example.type().equals(value.type());
+return changesType || example.contains(Kind.VARIABLE) ? value : example;
+}
+
+private Term literal(Term literal, Domain domain, Term other, Term neighbour) {
         Object value = Literals.value(literal).orElse(null);
         Optional<BigDecimal> number = Constants.numberOf(literal);
         if (number.isPresent()) {

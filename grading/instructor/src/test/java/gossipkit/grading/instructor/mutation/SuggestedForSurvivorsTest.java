@@ -62,7 +62,7 @@ class SuggestedForSurvivorsTest {
             try { shop.take(); } catch (SoldOut expected) {}
             try { new Shop<String>(0); } catch (IllegalArgumentException expected) {}
             Shop.fee(20); Shop.third(1.5); Shop.halves(3); Shop.next('a', (byte) 1); Shop.quote("ab"); Shop.larger(Size.M);
-            Shop.sort(new int[] {1, 2}); Shop.grid(1); Shop.ends(List.of(1)); Shop.share(Map.of("a", 1));
+            Shop.sort(new int[] {1, 2}); Shop.grid(1); Shop.ends(new ArrayList<>() {{ add(1); }}); Shop.share(Map.of("a", 1));
             Shop.more(new Box("tea", 1)); Shop.price(5); Shop.tags(2).get(0).number(); int next = Shop.tag(3).next;
             """;
 
@@ -150,6 +150,7 @@ class SuggestedForSurvivorsTest {
         assertThat(WeakLab.source(tests))
                 .contains("assertEquals(1, Shop.length(")
                 .doesNotContain("null", "assertThrows");
+assertThat(tests.found().unexpected()).containsExactly("Shop.length(String) throws IllegalArgumentException");
     }
 
     @Test
