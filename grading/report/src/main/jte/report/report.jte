@@ -11,12 +11,12 @@
 @template.piece.course(terms = page.report().lab().terms())
 </header>
 <main class="stack">
-@if(!page.feedback().isEmpty())
+@if(!page.feedback().paragraphs().isEmpty())
 <section class="card stack feedback" aria-labelledby="feedback">
 <h2 id="feedback">From your instructor</h2>
 <ul>
-@for(var paragraph : page.feedback())
-<li class="quoted${paragraph.startsWith("final mark: ") ? " final" : ""}">${paragraph}</li>
+@for(int i = 0; i < page.feedback().paragraphs().size(); i++)
+<li class="quoted${i == 0 && page.feedback().opensWithMark() ? " final" : ""}">${page.feedback().paragraphs().get(i)}</li>
 @endfor
 </ul>
 </section>

@@ -26,6 +26,7 @@ import gossipkit.grading.remote.host.AsItIs;
 import gossipkit.grading.report.platform.Annotations;
 import gossipkit.grading.report.platform.MarkCoverage;
 import gossipkit.grading.report.platform.ReportFiles;
+import gossipkit.grading.report.text.Feedback;
 import gossipkit.grading.report.text.JsonReport;
 import gossipkit.grading.report.text.NotGraded;
 import gossipkit.grading.report.text.Paint;
@@ -139,7 +140,7 @@ final class GradeCommand extends Subcommand {
     }
 
     private void write(OutputFolder folder, GradeReport report, Subject subject) throws IOException {
-        List<String> omissions = new MarkCoverage(report.lab().terms(), false, false).omissions();
+        Feedback omissions = new Feedback(new MarkCoverage(report.lab().terms(), false, false).omissions());
         ReportFiles.of(report, subject.atHome(), hintSteps, omissions).forEach(folder::write);
         if (subject instanceof Subject.Starter own && equipment.kit().isLearners()) {
             List<String> sources = CodeSources.filesIn(own.folder()).values().stream()

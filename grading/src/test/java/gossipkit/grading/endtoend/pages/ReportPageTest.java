@@ -9,6 +9,7 @@ import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.instructor.fixtures.Browser;
 import gossipkit.grading.report.html.ReportPage;
 import gossipkit.grading.report.platform.Reports;
+import gossipkit.grading.report.text.Feedback;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -234,6 +235,7 @@ class ReportPageTest {
     }
 
     private static Path page(GradeReport grade) throws IOException {
-        return Files.writeString(folder.resolve("page.html"), new ReportPage(grade, HOSTILE, 3, List.of()).html());
+        return Files.writeString(
+                folder.resolve("page.html"), new ReportPage(grade, HOSTILE, 3, new Feedback(List.of())).html());
     }
 }

@@ -33,9 +33,9 @@ import gossipkit.grading.instructor.exam.TestsWorker;
 import gossipkit.grading.report.platform.GradescopeReport;
 import gossipkit.grading.report.platform.MarkCoverage;
 import gossipkit.grading.report.platform.ReportFiles;
+import gossipkit.grading.report.text.Feedback;
 import gossipkit.grading.report.text.Paint;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +85,7 @@ public final class MarkCommand extends Subcommand implements MoreCommands {
         Optional<OwnTestsReport> tests =
                 equipment.kit().isLearners() ? Optional.empty() : Optional.of(gradeTests(upload, lab, seed));
         if (!code.verdict().hasScore()) {
-            write(reports(code, List.of()));
+            write(reports(code, new Feedback(List.of())));
         } else if (tests.isPresent() && !tests.get().verdict().hasScore()) {
             terminal.notice("no mark, because of the tests: " + OwnTestsText.notGraded(tests.get()));
             return ExitStatus.of(tests.get().verdict(), false);
@@ -135,22 +135,20 @@ public final class MarkCommand extends Subcommand implements MoreCommands {
         long lateDays = metadata.map(known -> known.lateDays(terms)).orElse(0L);
         MarkCoverage coverage = new MarkCoverage(terms, tests.isPresent(), metadata.isPresent());
         UploadMark mark = UploadMark.of(code.lab().passMark(), coverage, scores, lateDays);
-        List<String> account = new ArrayList<>(mark.account());
-        if (!account.isEmpty()) {
-            account.add("the score and the verdict below count only the checks of your code");
-        }
+        Feedback account = mark.account().aboveChecks();
         Map<String, String> files = reports(code, account);
         files.put("mark.txt", mark.points() + "\n");
         if (metadata.isPresent()) {
             Optional<String> onTests = tests.map(report -> OwnTestsText.of(report, Paint.PLAIN));
             double score = metadata.get().scale(mark.points());
             files.put(
-                    "gradescope.json", GradescopeReport.marked(code, hint.steps(code.lab()), score, account, onTests));
+                    "gradescope.json",
+                    GradescopeReport.marked(code, hint.steps(code.lab()), score, account.paragraphs(), onTests));
         }
         write(files);
     }
 
-    private Map<String, String> reports(GradeReport code, List<String> account) {
+    private Map<String, String> reports(GradeReport code, Feedback account) {
         Lab lab = code.lab();
         return new TreeMap<>(ReportFiles.of(code, Subject.Starter.argumentFor(lab), hint.steps(lab), account));
     }

@@ -26,9 +26,9 @@ import gossipkit.grading.instructor.cohort.Entry;
 import gossipkit.grading.instructor.cohort.Gathering;
 import gossipkit.grading.instructor.cohort.KnownMistakes;
 import gossipkit.grading.report.platform.ReportFiles;
+import gossipkit.grading.report.text.Feedback;
 import gossipkit.grading.report.text.NotGraded;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -145,12 +145,10 @@ public final class ReportWriter implements Pipeline.Reports {
         } else {
             gradebook.withhold(submission.name(), NotGraded.text(report).replaceAll("\\s+", " "));
         }
-        List<String> feedback = new ArrayList<>(gradebook.accountOf(submission.name()));
-        if (!feedback.isEmpty()) {
-            feedback.add("the score and the verdict below count only the checks of your code");
-        }
-        gradebook.handIns().noteOn(submission.name()).ifPresent(feedback::add);
-        feedback.addAll(course.comments().on(report));
+        Optional<String> note = gradebook.handIns().noteOn(submission.name());
+        Feedback account = gradebook.accountOf(submission.name()).aboveChecks();
+        Feedback feedback =
+                account.and(note.stream().toList()).and(course.comments().on(report));
         // Its author has the submission at home; the instructor's commands replay it where it is.
         writeFiles(order.out(), submission, report, Subject.Starter.argumentFor(report.lab()), feedback);
         if (order.seed().hidden()) {
@@ -181,8 +179,7 @@ public final class ReportWriter implements Pipeline.Reports {
         }
     }
 
-    private void writeFiles(
-            Path top, Submission submission, GradeReport report, String subject, List<String> feedback) {
+    private void writeFiles(Path top, Submission submission, GradeReport report, String subject, Feedback feedback) {
         OutputFolder folder = new OutputFolder(top.resolve("reports").resolve(submission.folder()));
         ReportFiles.of(report.withSubject(submission.name()), subject, order.hintSteps(), feedback)
                 .forEach(folder::write);

@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.Submission;
 import gossipkit.grading.instructor.classroom.MarkingScheme.Work;
+import gossipkit.grading.report.text.Feedback;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -104,9 +105,9 @@ public final class Gradebook {
         return attribution.authorsOf(submission);
     }
 
-    /** The final mark for the report on a submission whose scores are all entered, a line each. */
-    public List<String> accountOf(String submission) {
-        List<List<String>> different = authorsOf(submission).stream()
+    /** The final mark for the report on a submission whose scores are all entered. */
+    public Feedback accountOf(String submission) {
+        List<Feedback> different = authorsOf(submission).stream()
                 .map(this::resultOf)
                 .filter(result -> isScored(submission) || result.mark().isPresent())
                 .map(LearnerResult::account)
@@ -114,8 +115,9 @@ public final class Gradebook {
                 .toList();
         // A team shares one report, and one member's reasons are private.
         return different.size() > 1
-                ? List.of("the members of your team are marked individually: your final mark is in the gradebook")
-                : different.stream().findFirst().orElse(List.of());
+                ? new Feedback(List.of(
+                        "the members of your team are marked individually: your final mark is in the gradebook"))
+                : different.stream().findFirst().orElse(new Feedback(List.of()));
     }
 
     /** Enters a score of a submission, from any thread. */

@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.report.text.Feedback;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -54,14 +55,14 @@ record LearnerResult(
                 + cautions.stream().map(caution -> "; check: " + caution.text()).collect(Collectors.joining());
     }
 
-    /** What the learner's report says of the final mark, a line each. */
-    List<String> account() {
+    /** What the learner's report says of the final mark. */
+    Feedback account() {
         if (keepsOtherMark) {
-            return List.of("your mark is in the gradebook: it does not come from this report");
+            return new Feedback(List.of("your mark is in the gradebook: it does not come from this report"));
         }
-        return mark.map(Mark::account)
-                .orElseGet(
-                        () -> List.of("no final mark: " + problem.orElseThrow().text()));
+        return mark.map(given -> new Feedback(given.account(), !given.account().isEmpty()))
+                .orElseGet(() -> new Feedback(
+                        List.of("no final mark: " + problem.orElseThrow().text())));
     }
 
     /** The learner's line in {@link Gradebook#MARKS}. */

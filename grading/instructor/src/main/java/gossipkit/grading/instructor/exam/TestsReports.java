@@ -74,7 +74,8 @@ public final class TestsReports implements Pipeline.Reports {
         } else {
             gradebook.withhold(name, isPart ? "tests: " + result : result);
         }
-        List<String> feedback = new ArrayList<>(isPart ? List.of() : gradebook.accountOf(name));
+        List<String> feedback =
+                new ArrayList<>(isPart ? List.of() : gradebook.accountOf(name).paragraphs());
         gradebook.handIns().noteOn(name).ifPresent(feedback::add);
         new OwnTestsFiles(hideMutants ? report.withoutMutantNames() : report, feedback)
                 .write(new OutputFolder(order.out().resolve("reports").resolve(submission.folder())));

@@ -77,7 +77,7 @@ final class TestCourse {
     /** What the report on that submission says of the final mark. */
     List<String> account(String submission) {
         graded();
-        return book.accountOf(submission);
+        return book.accountOf(submission).paragraphs();
     }
 
     TestCourse overwriting() {

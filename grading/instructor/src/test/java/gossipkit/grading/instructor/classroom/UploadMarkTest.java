@@ -7,6 +7,7 @@ import gossipkit.grading.core.lab.LatePolicy;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.instructor.classroom.MarkingScheme.Work;
 import gossipkit.grading.report.platform.MarkCoverage;
+import gossipkit.grading.report.text.Feedback;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
@@ -23,12 +24,20 @@ class UploadMarkTest {
     }
 
     @Test
+    void onlyAnAccountWithASumOpensWithTheMark() {
+        assertThat(mark(Map.of(), true, 1).account().aboveChecks().opensWithMark())
+                .isTrue();
+        assertThat(mark(Map.of(), true, 0).account().aboveChecks()).isEqualTo(new Feedback(List.of()));
+    }
+
+    @Test
     void aPartialMarkSaysSoAndIsNeitherCappedNorCalledFinal() {
         UploadMark mark = mark(Map.of("code", 50, "tests", 50), false, 0);
 
         assertThat(mark.points()).isEqualTo(Points.of(45));
-        assertThat(mark.account().get(0)).startsWith("code only: 50 of the 100 points");
-        assertThat(mark.account()).noneMatch(line -> line.startsWith("final mark"));
+        assertThat(mark.account().opensWithMark()).isFalse();
+        assertThat(mark.account().paragraphs().get(0)).startsWith("code only: 50 of the 100 points");
+        assertThat(mark.account().paragraphs()).noneMatch(line -> line.startsWith("final mark"));
     }
 
     @Test
@@ -40,8 +49,8 @@ class UploadMarkTest {
     @Test
     void workAfterTheLastDayGetsNoPointsAndTheReason() {
         assertThat(mark(Map.of(), true, 3))
-                .isEqualTo(
-                        new UploadMark(Points.ZERO, List.of("no mark: 3 days late, and the course accepts at most 2")));
+                .isEqualTo(new UploadMark(
+                        Points.ZERO, new Feedback(List.of("no mark: 3 days late, and the course accepts at most 2"))));
     }
 
     private static UploadMark mark(Map<String, Integer> parts, boolean trusted, long lateDays) {

@@ -84,7 +84,7 @@ final class MarksDesk {
         book.inputs().add(EMMY, Input.CODE, code);
         book.enter(EMMY, MarkingScheme.Work.TESTS, Score.of(Points.of(50), "half"));
         book.enter(EMMY, work, score);
-        account = book.accountOf(EMMY);
+        account = book.accountOf(EMMY).paragraphs();
         sheet = book.sheet();
         book.write(new OutputFolder(out("")));
         opened.showChanges(screen::append);

@@ -8,6 +8,7 @@ import gossipkit.grading.core.result.GuaranteeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.report.text.FailureText;
+import gossipkit.grading.report.text.Feedback;
 import gossipkit.grading.report.text.NotGraded;
 import gossipkit.grading.report.text.OpenTodos;
 import gossipkit.grading.report.text.Paint;
@@ -23,9 +24,9 @@ import java.util.Optional;
  * @param report what to tell
  * @param subject the subject as the user would type it again
  * @param hintSteps how many of a check's hints to show
- * @param feedback what the instructor adds, a paragraph each
+ * @param feedback what the instructor adds
  */
-public record ReportPage(GradeReport report, String subject, int hintSteps, List<String> feedback) {
+public record ReportPage(GradeReport report, String subject, int hintSteps, Feedback feedback) {
 
     /** So much of a failure is told where it is folded. */
     public static final int BRIEF_CHARS_MAX = 400;

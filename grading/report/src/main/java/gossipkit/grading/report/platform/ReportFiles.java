@@ -2,6 +2,7 @@ package gossipkit.grading.report.platform;
 
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.report.html.ReportPage;
+import gossipkit.grading.report.text.Feedback;
 import gossipkit.grading.report.text.JsonReport;
 import gossipkit.grading.report.text.Paint;
 import gossipkit.grading.report.text.TextReport;
@@ -23,11 +24,12 @@ public final class ReportFiles {
      * @param hintSteps how many of a check's hints to show; {@code report.json} has the first, whatever this is
      */
     public static Map<String, String> of(GradeReport report, String subject, int hintSteps) {
-        return of(report, subject, hintSteps, List.of());
+        return of(report, subject, hintSteps, new Feedback(List.of()));
     }
 
     /** The same, with an instructor's paragraphs at the top of the three files that people read. */
-    public static Map<String, String> of(GradeReport report, String subject, int hintSteps, List<String> added) {
+    public static Map<String, String> of(GradeReport report, String subject, int hintSteps, Feedback feedback) {
+        List<String> added = feedback.paragraphs();
         String text = added.isEmpty()
                 ? ""
                 : "From your instructor\n" + String.join("\n", added).indent(2) + "\n";
@@ -35,7 +37,7 @@ public final class ReportFiles {
         Map<String, String> files = new LinkedHashMap<>();
         files.put("report.json", JsonReport.of(report));
         files.put("report.txt", text + TextReport.withAllFailures(report, Paint.PLAIN, subject, hintSteps));
-        files.put("report.html", new ReportPage(report, subject, hintSteps, added).html());
+        files.put("report.html", new ReportPage(report, subject, hintSteps, feedback).html());
         files.put("report.md", markdown + MarkdownReport.of(report, subject, hintSteps));
         files.put("junit.xml", JunitReport.of(report, subject, hintSteps));
         files.put("gradescope.json", GradescopeReport.of(report, subject, hintSteps));

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.report.text.Feedback;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,18 @@ class ReportFilesTest {
 
     private static final List<GradeReport> HOSTILE =
             List.of(Reports.graded(Reports.HOSTILE), Reports.ungraded(Verdict.NOT_COMPILED, Reports.HOSTILE));
+
+    @Test
+    void thePageStressesTheFinalMarkWhateverItsWords() {
+        List<String> paragraphs = List.of("80 in all", "final mark: ask me");
+
+        assertThat(ReportFiles.of(Reports.graded(), "exercise", 1, new Feedback(paragraphs, true))
+                        .get("report.html"))
+                .contains("\"quoted final\">80 in all<", "\"quoted\">final mark: ask me<");
+        assertThat(ReportFiles.of(Reports.graded(), "exercise", 1, new Feedback(paragraphs))
+                        .get("report.html"))
+                .doesNotContain("quoted final");
+    }
 
     @Test
     void areTheSameInEveryLanguage() {

@@ -1,0 +1,23 @@
+package gossipkit.grading.report.text;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The instructor's paragraphs at the top of a report. The first may state the final mark. */
+public record Feedback(List<String> paragraphs, boolean opensWithMark) {
+
+    /** Paragraphs without a final mark. */
+    public Feedback(List<String> paragraphs) {
+        this(paragraphs, false);
+    }
+
+    public Feedback and(List<String> more) {
+        return new Feedback(Stream.concat(paragraphs.stream(), more.stream()).toList(), opensWithMark);
+    }
+
+    /** Explains why the score in a report on code may differ from this account of the mark. */
+    public Feedback aboveChecks() {
+        String note = "the score and the verdict below count only the checks of your code";
+        return paragraphs.isEmpty() ? this : and(List.of(note));
+    }
+}
