@@ -9,8 +9,8 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.result.Points;
@@ -146,8 +146,8 @@ public final class Verification {
         }
         return new Finding(
                         "the starter gets 0.0" + (lab.bonus().isPresent() ? " and bonus 0.0" : ""),
-                        isNothing(report),
-                        isNothing(report) ? "no check passes" : Soak.told(report))
+                        isNothing(report, List.of()),
+                        isNothing(report, List.of()) ? "no check passes" : Soak.told(report))
                 .blaming(starterFile, "each method must throw, and each check must call one");
     }
 
@@ -155,7 +155,13 @@ public final class Verification {
         List<GradeReport> reports = Samples.trivial(lab, subjects.kit(), subjects).stream()
                 .map(sources -> outcomes.grade(load(sources), SEED, Optional.empty()))
                 .toList();
-        boolean kept = isNothing(reports.get(0)) && reports.stream().allMatch(Verification::isNextToNothing);
+        // Code that does nothing shows no symptom of a classic mistake, so a check that only looks for one passes it.
+        List<String> ofSymptoms = lab.classicMistakes().stream()
+                .filter(ClassicMistake::marked)
+                .flatMap(mistake -> mistake.checks().stream())
+                .toList();
+        boolean kept =
+                isNothing(reports.get(0), ofSymptoms) && reports.stream().allMatch(Verification::isNextToNothing);
         String detail = reports.stream()
                 .map(report -> report.subject() + " "
                         + report.reason().orElse(report.score().toString()))
@@ -168,10 +174,13 @@ public final class Verification {
         return report.verdict() == Verdict.GRADED && report.score().compareTo(UNDESERVED_MAX) <= 0;
     }
 
-    private static boolean isNothing(GradeReport report) {
+    private static boolean isNothing(GradeReport report, List<String> mayPass) {
         boolean nonePasses = report.allItems().stream()
-                .noneMatch(item -> item.checks().stream().anyMatch(CheckReport::passed));
-        return report.verdict() == Verdict.GRADED && nonePasses;
+                .flatMap(item -> item.checks().stream())
+                .noneMatch(check -> check.passed() && !mayPass.contains(check.id()));
+        return report.verdict() == Verdict.GRADED
+                && nonePasses
+                && report.score().equals(Points.ZERO);
     }
 
     private Finding reportsAgree() {
