@@ -41,7 +41,7 @@
 `)
 @endif
 @if(!found.untested().isEmpty())
-<h3>Methods for which nothing could be generated</h3>
+<h3>Methods for which nothing, or not everything, could be generated</h3>
 <ul id="untested">
 @for(var method : found.untested().entrySet())
 <li><span class="mono">${method.getKey()}</span>: ${method.getValue()}</li>

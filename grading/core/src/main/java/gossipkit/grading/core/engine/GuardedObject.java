@@ -48,10 +48,7 @@ public final class GuardedObject implements InvocationHandler {
     /** That call of the subject has thrown this. */
     private static void threw(Throwable thrown, Supplier<String> call) {
         RunState.current().threw(thrown, call);
-        if (isError(thrown)
-                || thrown instanceof HostGone
-                || thrown instanceof GraderFault
-                || StarterTodo.is(thrown)) {
+        if (isError(thrown) || thrown instanceof HostGone || thrown instanceof GraderFault || StarterTodo.is(thrown)) {
             RunState.current().stop(thrown);
         }
     }

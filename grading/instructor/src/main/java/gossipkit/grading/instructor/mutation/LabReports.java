@@ -53,7 +53,8 @@ public final class LabReports {
     /** A report holds points, texts of the card and line numbers, so this one depends on more than a mutant's line. */
     private GradeReport grade(SubjectSources reference, MutantRun run) {
         Path file = ResultStore.inCache(kit, reference.lab(), "grade of the reference");
-        ResultStore store = new ResultStore(file, "", Fingerprint.ofSuite(reference.lab().id(), true) + Fingerprint.of(reference.lab()));
+        ResultStore store = new ResultStore(
+                file, "", Fingerprint.ofSuite(reference.lab().id(), true) + Fingerprint.of(reference.lab()));
         return store.get("seeds " + run.seeds(), reference.files().toString(), GradeReport.class, run::reference);
     }
 }

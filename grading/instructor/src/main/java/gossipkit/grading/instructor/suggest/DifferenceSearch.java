@@ -22,13 +22,16 @@ final class DifferenceSearch {
     private static final int MINIMISATIONS_MAX = 4;
     private static final int TRIES_MAX = 600;
 
+    /** A try counts once more for each so many steps of the reference. */
+    private static final int STEPS_OF_TRY = 5_000;
+
     /** A try that runs into the limit of steps costs as much time as this many others. */
     private static final int TRIES_OF_STOP = 30;
 
     private final SequenceProcess process;
     private final Oracle oracle;
     private final Domains domains;
-    private int tries;
+    private long tries;
     private Input smallest;
 
     DifferenceSearch(SequenceProcess process, Oracle oracle, Domains domains) {
@@ -118,12 +121,9 @@ final class DifferenceSearch {
         if (calls.length() == 0 || !before.novelty().containsAll(domains.noveltyOf(calls))) {
             return false;
         }
-        tries++;
-        Sequence test = oracle.answer(List.of(calls)).stream()
-                .findFirst()
-                .orElse(Playback.LOST)
-                .sequence()
-                .assertingLast();
+        Playback answer = oracle.answer(List.of(calls)).stream().findFirst().orElse(Playback.LOST);
+        tries += 1 + answer.steps() / STEPS_OF_TRY;
+        Sequence test = answer.sequence().assertingLast();
         if (test.length() < calls.length() || exceptions(test) > exceptions(before.sequence())) {
             return false;
         }

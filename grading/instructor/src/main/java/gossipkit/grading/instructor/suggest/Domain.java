@@ -29,7 +29,7 @@ final class Domain {
 
     private static final int SIZE_MARGIN = 64;
     private static final BigDecimal REACH_MIN = BigDecimal.valueOf(30);
-private static final BigDecimal CONSTANT_MAX = BigDecimal.valueOf(1_000_000);
+    private static final BigDecimal CONSTANT_MAX = BigDecimal.valueOf(1_000_000);
 
     private final List<Term> examples;
     private final List<BigDecimal> numbers;
@@ -39,7 +39,7 @@ private static final BigDecimal CONSTANT_MAX = BigDecimal.valueOf(1_000_000);
     private final IntSummaryStatistics sizes;
     private final IntSummaryStatistics separators;
     private final boolean isGrid;
-private final Set<String> vocabulary = new HashSet<>();
+    private final Set<String> vocabulary = new HashSet<>();
     private final Set<String> pairs = new HashSet<>();
     private final Set<Novelty> seen = EnumSet.noneOf(Novelty.class);
     private final Map<Term, Set<Novelty>> cache = new HashMap<>();
@@ -68,8 +68,9 @@ private final Set<String> vocabulary = new HashSet<>();
                 .mapToInt(Domain::size)
                 .summaryStatistics();
         separators = texts.stream().mapToInt(Domain::separatorsIn).summaryStatistics();
-        isGrid = texts.stream().anyMatch(text -> text.lines().count() > 2) && texts.stream().noneMatch(Domain::isRagged);
-texts.forEach(text -> pairs.addAll(pairsOf(text)));
+        isGrid = texts.stream().anyMatch(text -> text.lines().count() > 2)
+                && texts.stream().noneMatch(Domain::isRagged);
+        texts.forEach(text -> pairs.addAll(pairsOf(text)));
         examples.stream().filter(Term::isContainer).forEach(one -> seen.addAll(ofElements(one)));
 
         Set<String> keywords =
@@ -110,10 +111,10 @@ texts.forEach(text -> pairs.addAll(pairsOf(text)));
     }
 
     private static boolean isRagged(String text) {
-return text.lines().map(String::length).distinct().count() > 1;
-}
+        return text.lines().map(String::length).distinct().count() > 1;
+    }
 
-private static boolean isFixed(IntSummaryStatistics counts) {
+    private static boolean isFixed(IntSummaryStatistics counts) {
         return counts.getCount() >= EXAMPLES_FOR_SHAPE && counts.getMin() == counts.getMax();
     }
 
@@ -185,7 +186,7 @@ private static boolean isFixed(IntSummaryStatistics counts) {
 
     private Set<Novelty> ofText(String text) {
         boolean hasFields = isFixed(separators) && separators.getMax() > 1;
-if (isGrid ? isRagged(text) : hasFields && separatorsIn(text) != separators.getMax()) {
+        if (isGrid ? isRagged(text) : hasFields && separatorsIn(text) != separators.getMax()) {
             return Set.of(Novelty.MALFORMED);
         } else if (!alphabet.containsAll(Texts.characters(text))) {
             return Set.of(Novelty.CHARACTER);

@@ -56,6 +56,7 @@ final class InputSearch {
 
     /** Adds inputs until a budget of calls, size or steps is spent. Each target has the probes of a line to reach. */
     void round(List<BitSet> targets) {
+        long batchSize = Math.min(BATCH_SIZE, 1 + STEPS_OF_ROUND / oracle.stepsMax());
         calls = 0;
         size = 0;
         steps = 0;
@@ -69,7 +70,7 @@ final class InputSearch {
             List<List<Input>> pools = pools(targets);
             play(Stream.generate(() -> variation.vary(
                             dice.of(dice.of(pools)).sequence(), dice.of(seeds).sequence()))
-                    .limit(BATCH_SIZE)
+                    .limit(batchSize)
                     .toList());
         }
     }

@@ -153,6 +153,25 @@ final class JavaExpressions {
         return typeOf(call) + arguments;
     }
 
+    /** The class to cast a result to, if its declared type lacks a method that the sequence calls on it. */
+    Optional<String> castFor(Statement statement, Sequence sequence) {
+        List<Executable> makers = types.overloads(statement.call());
+        if (makers.isEmpty()
+                || !(makers.get(0) instanceof Method maker
+                        && maker.getGenericReturnType() instanceof Class<?> declared)) {
+            return Optional.empty();
+        }
+        return sequence.calls().stream()
+                .filter(call -> call.kind() == Kind.CALL
+                        && call.parts().get(0).equals(Term.variable(statement.id(), call.type())))
+                .filter(call -> Stream.of(declared, Object.class)
+                        .allMatch(type -> types.overloads(
+                                        Term.of(Kind.CALL, type.getName()).withText(call.text()))
+                                .isEmpty()))
+                .findFirst()
+                .map(this::typeOf);
+    }
+
     /** The type for a variable that is passed as that argument. */
     String argumentType(Term call, int index) {
         return types.overloads(call).stream()

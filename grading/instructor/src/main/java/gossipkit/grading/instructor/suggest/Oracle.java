@@ -1,10 +1,7 @@
 package gossipkit.grading.instructor.suggest;
 
-import java.util.HashMap;
-import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import gossipkit.grading.core.sandbox.SequenceProcess;
+import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.remote.sequence.Comparison;
 import gossipkit.grading.remote.sequence.Members;
 import gossipkit.grading.remote.sequence.PlaySettings;
@@ -17,9 +14,13 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,7 +30,7 @@ final class Oracle {
     /** A correct submission may take many more steps than the reference, and must still stay below the limit. */
     private static final int STEPS_MARGIN = 100;
 
-    /** The margin may shrink to this if the lab's own tests make long calls. */
+    /** The margin may shrink to this if most of the lab's own tests make long calls. */
     private static final int STEPS_MARGIN_MIN = 5;
 
     private static final int CONFIRMATIONS = 100;
@@ -45,7 +46,7 @@ final class Oracle {
     private final Set<Term> printing = new HashSet<>();
     private final Set<Term> varying = new HashSet<>();
     private final Map<Term, SortedSet<String>> unexpected = new HashMap<>();
-private long stepsMax;
+    private long stepsMax;
 
     Oracle(SequenceProcess process, Examples examples, ReferenceTypes types, TestConventions conventions) {
         this.process = process;
@@ -55,11 +56,17 @@ private long stepsMax;
         this.ignoresOrder = conventions.ignoreOrder();
         this.constructors = examples.constructors();
         stepsMax = process.limits().steps() / STEPS_MARGIN_MIN;
-        long ofTests = play(examples.sequences()).stream()
+        long[] ofTests = play(examples.sequences()).stream()
                 .mapToLong(Playback::steps)
-                .max()
-                .orElse(0);
-        stepsMax = Math.max(process.limits().steps() / STEPS_MARGIN, Math.min(stepsMax, 2 * ofTests));
+                .sorted()
+                .toArray();
+        long median = ofTests.length == 0 ? 0 : ofTests[(ofTests.length - 1) / 2];
+        stepsMax = Math.max(Limits.STEPS_OF_CALL / STEPS_MARGIN, Math.min(stepsMax, 2 * median));
+    }
+
+    /** The steps that the reference may take for one call. */
+    long stepsMax() {
+        return stepsMax;
     }
 
     /** The settings for comparing another implementation, with the usual limit of steps. */
@@ -115,20 +122,22 @@ private long stepsMax;
     }
 
     /** The exceptions that each member has thrown, although no test of the lab expects them of it. */
-Map<Term, SortedSet<String>> unexpected() {
-return unexpected;
-}
+    Map<Term, SortedSet<String>> unexpected() {
+        return unexpected;
+    }
 
-private Sequence agreed(Sequence first, Sequence second) {
+    private Sequence agreed(Sequence first, Sequence second) {
         List<Statement> agreed = new ArrayList<>();
         for (int index = 0; index < Math.min(first.length(), second.length()); index++) {
             Statement one = assertable(first.statements().get(index));
             Statement other = assertable(second.statements().get(index));
             boolean same = one.equals(other);
             if ((one.throwsException() || other.throwsException()) && !(same && examples.expects(one))) {
-if (same) {
-unexpected.computeIfAbsent(one.call().member(), member -> new TreeSet<>()).add(one.result().type());
-}
+                if (same) {
+                    unexpected
+                            .computeIfAbsent(one.call().member(), member -> new TreeSet<>())
+                            .add(one.result().type());
+                }
                 break;
             } else if (same) {
                 agreed.add(

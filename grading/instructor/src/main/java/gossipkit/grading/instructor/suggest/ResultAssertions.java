@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.suggest;
 
-import java.util.function.Consumer;
 import gossipkit.grading.remote.sequence.Literals;
 import gossipkit.grading.remote.sequence.ResultMatcher;
 import gossipkit.grading.remote.sequence.Term;
@@ -8,20 +7,26 @@ import gossipkit.grading.remote.sequence.Term.Kind;
 import java.lang.reflect.RecordComponent;
 import java.math.RoundingMode;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Writes the assertions that compare an expression with an expected result. {@link ResultMatcher} must judge as they do. */
-record ResultAssertions(JavaExpressions expressions, Imports imports, ReferenceTypes types, TestConventions conventions, Consumer<String> lines) {
+record ResultAssertions(
+        JavaExpressions expressions,
+        Imports imports,
+        ReferenceTypes types,
+        TestConventions conventions,
+        Consumer<String> lines) {
 
     /** An expected floating-point number keeps so many digits more than its tolerance has. */
     private static final int GUARD_DIGITS = 3;
 
-/** Whether one assertion is enough, so that the result needs no variable. */
-boolean needsOne(Term expected) {
-return expected.isExact() || expected.parts().isEmpty() || isFlatArray(expected);
-}
+    /** Whether one assertion is enough, so that the result needs no variable. */
+    boolean needsOne(Term expected) {
+        return expected.isExact() || expected.parts().isEmpty() || isFlatArray(expected);
+    }
 
     /** @param primitive whether the expression has a primitive type */
-void expect(Term expected, String actual, boolean primitive) {
+    void expect(Term expected, String actual, boolean primitive) {
         if (expected.kind() == Kind.NULL || expected.kind() == Kind.OBJECT) {
             add(expected.kind() == Kind.NULL ? "assertNull" : "assertNotNull", actual);
         } else if (expected.isLiteralOf(Boolean.class) && primitive) {

@@ -19,8 +19,8 @@ final class SequenceVariation {
     private static final int LENGTH_MAX = 150;
     private static final int BURST_MAX = 40;
     private static final int OBSERVERS_MAX = 6;
-private static final int UNCACHED_ONE_IN = 25;
-private static final int FIRST_UNCACHED = 128;
+    private static final int UNCACHED_ONE_IN = 25;
+    private static final int FIRST_UNCACHED = 128;
     private static final List<Type> ERASURES = List.of(Type.getType(Object.class), Type.getType(Comparable.class));
 
     private final Dice dice;
@@ -66,18 +66,26 @@ private static final int FIRST_UNCACHED = 128;
             }
         }
         if (dice.oneIn(UNCACHED_ONE_IN)) {
-statements.replaceAll(one -> one.with(one.call().map(SequenceVariation::withUncachedIntegers)));
-}
-return new Sequence(statements.subList(0, Math.min(LENGTH_MAX, statements.size()))).normalised();
+            statements.replaceAll(one -> one.with(one.call().map(SequenceVariation::withUncachedIntegers)));
+        }
+        return new Sequence(statements.subList(0, Math.min(LENGTH_MAX, statements.size()))).normalised();
     }
 
     /** Java caches small boxed numbers, so code that compares them with == fails only on larger ones. */
-private static Term withUncachedIntegers(Term node) {
-boolean boxes = node.isCall() ? typeArguments(node).size() == node.arguments().size() : !node.type().equals("int");
-return !boxes ? node : node.with(node.parts().stream().map(part -> part.isLiteralOf(Integer.class) ? Literals.of(Integer.parseInt(part.text()) | FIRST_UNCACHED) : part).toList());
-}
+    private static Term withUncachedIntegers(Term node) {
+        boolean boxes = node.isCall()
+                ? typeArguments(node).size() == node.arguments().size()
+                : !node.type().equals("int");
+        return !boxes
+                ? node
+                : node.with(node.parts().stream()
+                        .map(part -> part.isLiteralOf(Integer.class)
+                                ? Literals.of(Integer.parseInt(part.text()) | FIRST_UNCACHED)
+                                : part)
+                        .toList());
+    }
 
-private void changeArgument() {
+    private void changeArgument() {
         List<Statement> choices = statements.stream()
                 .filter(one -> !one.call().arguments().isEmpty())
                 .toList();

@@ -60,9 +60,9 @@ public final class Suggester implements AutoCloseable {
         Domains domains = new Domains(examples, constants);
         Oracle oracle = new Oracle(original.use(probed.subject()), examples, types, conventions);
         Dice dice = new Dice(seed);
-ValueVariation values = new ValueVariation(dice, domains, constants, types);
-SequenceVariation variation = new SequenceVariation(dice, values, examples);
-InputSearch search = new InputSearch(dice, variation, domains, oracle, examples.sequences());
+        ValueVariation values = new ValueVariation(dice, domains, constants, types);
+        SequenceVariation variation = new SequenceVariation(dice, values, examples);
+        InputSearch search = new InputSearch(dice, variation, domains, oracle, examples.sequences());
         List<SequenceProcess> correct = variants.stream().map(this::open).toList();
         Predicate<Sequence> fair = test -> correct.stream().allMatch(variant -> oracle.passes(variant, test));
 
@@ -86,7 +86,7 @@ InputSearch search = new InputSearch(dice, variation, domains, oracle, examples.
         List<Input> chosen = selection.choose();
         TestFiles files = new TestFiles(chosen, checks.lab(), types, conventions);
         UntestedMethods untested = new UntestedMethods(examples, inputs, oracle, types);
-return new Suggestions(
+        return new Suggestions(
                 chosen.stream()
                         .map(test -> selection.resultsOf(test).withSource(files.method(test)))
                         .toList(),
@@ -94,29 +94,31 @@ return new Suggestions(
                 selection.smallestByMutant(),
                 selection.smallerThan(chosen),
                 untested.find(),
-untested.unexpectedExceptions(reference),
+                untested.unexpectedExceptions(reference),
                 ofCohort.incomplete(),
                 inputs.size(),
                 found.size() - valid.size());
     }
 
     /** Each round aims at the mutants that are left. Without a cohort, the search ends when none is. */
-private List<Input> generate(InputSearch search, SurvivorSearch survivors, Predicate<Sequence> fair, Cohort cohort) {
-List<Input> inputs = List.of();
-for (int round = 1; round <= ROUNDS; round++) {
-progress.accept("searching, round " + round + " of " + ROUNDS);
-int tried = inputs.size();
-search.round(survivors.targets());
-inputs = search.inputs();
-survivors.tryInputs(inputs.stream().skip(tried).sorted(Input.BEST_FIRST).toList(), fair);
-if (survivors.targets().isEmpty() && cohort.fullMarks().isEmpty()) {
-break;
-}
-}
-return inputs;
-}
+    private List<Input> generate(
+            InputSearch search, SurvivorSearch survivors, Predicate<Sequence> fair, Cohort cohort) {
+        List<Input> inputs = List.of();
+        for (int round = 1; round <= ROUNDS; round++) {
+            progress.accept("searching, round " + round + " of " + ROUNDS);
+            int tried = inputs.size();
+            search.round(survivors.targets());
+            inputs = search.inputs();
+            survivors.tryInputs(
+                    inputs.stream().skip(tried).sorted(Input.BEST_FIRST).toList(), fair);
+            if (survivors.targets().isEmpty() && cohort.fullMarks().isEmpty()) {
+                break;
+            }
+        }
+        return inputs;
+    }
 
-private SequenceProcess open(CompiledSubject trusted) {
+    private SequenceProcess open(CompiledSubject trusted) {
         SequenceProcess process = sandbox.openForSequences();
         processes.add(process);
         return process.use(trusted);

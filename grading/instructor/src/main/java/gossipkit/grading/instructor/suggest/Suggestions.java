@@ -1,12 +1,12 @@
 package gossipkit.grading.instructor.suggest;
 
-import java.util.SortedSet;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.course.CourseFolder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 
 /**
  * The result of a search.
@@ -26,7 +26,8 @@ public record Suggestions(
         SortedMap<String, String> files,
         SortedMap<Integer, Suggestion> smallest,
         List<Suggestion> simpler,
-        SortedMap<String, String> untested, SortedSet<String> unexpected,
+        SortedMap<String, String> untested,
+        SortedSet<String> unexpected,
         SortedMap<String, String> incomplete,
         int inputs,
         int dropped) {

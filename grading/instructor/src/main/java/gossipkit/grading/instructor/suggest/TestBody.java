@@ -22,7 +22,7 @@ final class TestBody {
     private final TestConventions conventions;
     private final JavaExpressions expressions;
     private final ResultAssertions assertions;
-private final List<String> lines = new ArrayList<>();
+    private final List<String> lines = new ArrayList<>();
 
     TestBody(Sequence sequence, Imports imports, ReferenceTypes types, TestConventions conventions) {
         this.sequence = sequence;
@@ -30,7 +30,7 @@ private final List<String> lines = new ArrayList<>();
 
         this.conventions = conventions;
         this.expressions = new JavaExpressions(imports, types);
-this.assertions = new ResultAssertions(expressions, imports, types, conventions, lines::add);
+        this.assertions = new ResultAssertions(expressions, imports, types, conventions, lines::add);
     }
 
     List<String> write() {
@@ -69,8 +69,10 @@ this.assertions = new ResultAssertions(expressions, imports, types, conventions,
 
     private String assign(Statement statement, String wanted) {
         String name = expressions.declare(statement.id(), wanted);
-        lines.add(expressions.resultType(statement, sequence) + " " + name + " = " + expressions.of(statement.call())
-                + ";");
+        Optional<String> cast = expressions.castFor(statement, sequence);
+        String type = cast.orElseGet(() -> expressions.resultType(statement, sequence));
+        lines.add(type + " " + name + " = " + (cast.isPresent() ? "(" + type + ") " : "")
+                + expressions.of(statement.call()) + ";");
         return name;
     }
 
@@ -125,7 +127,8 @@ this.assertions = new ResultAssertions(expressions, imports, types, conventions,
             captureOutput(start, last.printed());
         }
         for (int index = 0; index < last.arguments().size(); index++) {
-            assertions.expect(last.arguments().get(index), expressions.of(call.arguments().get(index)), false);
+            assertions.expect(
+                    last.arguments().get(index), expressions.of(call.arguments().get(index)), false);
         }
     }
 
@@ -157,5 +160,4 @@ this.assertions = new ResultAssertions(expressions, imports, types, conventions,
         lines.addAll(List.of("} finally {", INDENT + "System.setOut(standardOut);", "}"));
         assertions.expect(expected, "printedBytes.toString(\"UTF-8\").replace(\"\\r\\n\", \"\\n\")", false);
     }
-
 }

@@ -2,22 +2,22 @@ package gossipkit.grading.instructor.suggest;
 
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.submission.CompiledSubject;
-import org.objectweb.asm.Opcodes;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import gossipkit.grading.remote.sequence.Term;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
-import org.objectweb.asm.tree.TypeInsnNode;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.TypeInsnNode;
 
 /** Names the methods of the learners' classes for which the search has generated nothing, and says why. */
 final class UntestedMethods {
@@ -51,18 +51,24 @@ final class UntestedMethods {
     }
 
     /** Sentences on the exceptions that no test expects, as far as the reference's own code makes such exceptions. */
-SortedSet<String> unexpectedExceptions(CompiledSubject reference) {
-Set<String> made = Constants.instructions(reference.classes().values()).filter(instruction -> instruction.getOpcode() == Opcodes.NEW).map(instruction -> ((TypeInsnNode) instruction).desc.replace('/', '.')).collect(Collectors.toSet());
-SortedSet<String> found = new TreeSet<>();
-oracle.unexpected().forEach((call, thrown) -> {
-for (String type : thrown) {
-types.overloads(call).stream().limit(1).filter(any -> made.contains(type)).forEach(member -> found.add(signature(member) + " throws " + ClassFiles.simpleName(type)));
-}
-});
-return found;
-}
+    SortedSet<String> unexpectedExceptions(CompiledSubject reference) {
+        Set<String> made = Constants.instructions(reference.classes().values())
+                .filter(instruction -> instruction.getOpcode() == Opcodes.NEW)
+                .map(instruction -> ((TypeInsnNode) instruction).desc.replace('/', '.'))
+                .collect(Collectors.toSet());
+        SortedSet<String> found = new TreeSet<>();
+        oracle.unexpected().forEach((call, thrown) -> {
+            for (String type : thrown) {
+                types.overloads(call).stream()
+                        .limit(1)
+                        .filter(any -> made.contains(type))
+                        .forEach(member -> found.add(signature(member) + " throws " + ClassFiles.simpleName(type)));
+            }
+        });
+        return found;
+    }
 
-/** Leaves out what tests cannot call, and what javac may have generated. */
+    /** Leaves out what tests cannot call, and what javac may have generated. */
     private static boolean isWritten(Executable member) {
         Class<?> owner = member.getDeclaringClass();
         boolean generated = member.isSynthetic()

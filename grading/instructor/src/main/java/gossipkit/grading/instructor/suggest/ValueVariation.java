@@ -101,13 +101,15 @@ final class ValueVariation {
     }
 
     /** One of the tests' values that can take the place of this one, or else the value itself. */
-private Term exampleFor(Term value, Domain domain) {
-Term example = domain.examples().isEmpty() ? value : dice.of(domain.examples());
-boolean changesType = example.kind() == Kind.LITERAL && value.kind() == Kind.LITERAL && !example.type().equals(value.type());
-return changesType || example.contains(Kind.VARIABLE) ? value : example;
-}
+    private Term exampleFor(Term value, Domain domain) {
+        Term example = domain.examples().isEmpty() ? value : dice.of(domain.examples());
+        boolean changesType = example.kind() == Kind.LITERAL
+                && value.kind() == Kind.LITERAL
+                && !example.type().equals(value.type());
+        return changesType || example.contains(Kind.VARIABLE) ? value : example;
+    }
 
-private Term literal(Term literal, Domain domain, Term other, Term neighbour) {
+    private Term literal(Term literal, Domain domain, Term other, Term neighbour) {
         Object value = Literals.value(literal).orElse(null);
         Optional<BigDecimal> number = Constants.numberOf(literal);
         if (number.isPresent()) {

@@ -83,16 +83,17 @@ class SuggestedForCohortTest {
     }
 
     @Test
-void comparingBoxedNumbersByIdentityIsFound(@TempDir Path folder) throws Exception {
-String shop = "class Shop { static boolean twice(List<Integer> all) { return all.get(0).equals(all.get(1)); } }";
-String wrong = shop.replace(".equals", " == ");
-WeakLab boxed = new WeakLab(folder, "", shop, WeakLab.JUNIT_5.formatted("Shop.twice(List.of(3, 3));"));
+    void comparingBoxedNumbersByIdentityIsFound(@TempDir Path folder) throws Exception {
+        String shop =
+                "class Shop { static boolean twice(List<Integer> all) { return all.get(0).equals(all.get(1)); } }";
+        String wrong = shop.replace(".equals", " == ");
+        WeakLab boxed = new WeakLab(folder, "", shop, WeakLab.JUNIT_5.formatted("Shop.twice(List.of(3, 3));"));
 
-assertThat(boxed.failingOn(wrong, boxed.suggest(Map.of("ada", wrong)))).hasSize(1);
-}
+        assertThat(boxed.failingOn(wrong, boxed.suggest(Map.of("ada", wrong)))).hasSize(1);
+    }
 
-@Test
-void aSubmissionThatHitsALimitCostsOnlyItself() throws Exception {
+    @Test
+    void aSubmissionThatHitsALimitCostsOnlyItself() throws Exception {
         Map<String, String> cohort = Map.of(
                 "endless", SHOP.replace("prices.add", "while (price == 7) {} prices.add"),
                 "exits", SHOP.replace("prices.add", "if (price == 8) System.exit(0); prices.add"),

@@ -48,6 +48,8 @@ class SuggestedForSurvivorsTest {
                 static Price price(int cents) { return new Price(cents / 7.0, List.of("net")); }
                 static List<Tag> tags(int number) { return List.of(new Tag(number * 2)); }
                 static Tag tag(int number) { return new Tag(number - 2); }
+                static Object any(int number) { return new Tag(number * 3); }
+                static Collection<Box> boxes(int count) { return List.of(new Box("tea", count + 4)); }
                 static class Tag {
                     int next;
                     private final int number;
@@ -64,6 +66,7 @@ class SuggestedForSurvivorsTest {
             Shop.fee(20); Shop.third(1.5); Shop.halves(3); Shop.next('a', (byte) 1); Shop.quote("ab"); Shop.larger(Size.M);
             Shop.sort(new int[] {1, 2}); Shop.grid(1); Shop.ends(new ArrayList<>() {{ add(1); }}); Shop.share(Map.of("a", 1));
             Shop.more(new Box("tea", 1)); Shop.price(5); Shop.tags(2).get(0).number(); int next = Shop.tag(3).next;
+            ((Shop.Tag) Shop.any(2)).number(); Shop.boxes(1).iterator().next().count();
             """;
 
     private static final String FEE = "class Shop { static int fee(int grams) { return grams > 750 ? 9 : 4; } }";
@@ -150,7 +153,7 @@ class SuggestedForSurvivorsTest {
         assertThat(WeakLab.source(tests))
                 .contains("assertEquals(1, Shop.length(")
                 .doesNotContain("null", "assertThrows");
-assertThat(tests.found().unexpected()).containsExactly("Shop.length(String) throws IllegalArgumentException");
+        assertThat(tests.found().unexpected()).containsExactly("Shop.length(String) throws IllegalArgumentException");
     }
 
     @Test

@@ -57,7 +57,7 @@ public final class SequenceRecorder {
             expressions.putIfAbsent(result, variable);
         } else if (result instanceof Optional<?> optional) {
             optional.ifPresent(content -> expressions.putIfAbsent(content, OPTIONAL_GET.with(List.of(variable))));
-        } else if (result instanceof List<?> list) {
+        } else if (result instanceof List<?> list && call.text().endsWith("List;")) {
             for (int index = 0; index < Math.min(list.size(), ELEMENTS_MAX); index++) {
                 expressions.putIfAbsent(list.get(index), LIST_GET.with(List.of(variable, Literals.of(index))));
             }

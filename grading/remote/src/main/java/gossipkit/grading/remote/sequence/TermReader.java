@@ -57,7 +57,9 @@ final class TermReader {
     }
 
     static boolean isOfExercise(Object value) {
-        return value != null && value.getClass().getClassLoader() instanceof SubmissionScope scope && scope.isOfSubmission(value.getClass().getName());
+        return value != null
+                && value.getClass().getClassLoader() instanceof SubmissionScope scope
+                && scope.isOfSubmission(value.getClass().getName());
     }
 
     Term read(Object value) {
@@ -110,7 +112,11 @@ final class TermReader {
 
     /** Keeps the class, since correct code may change a collection that the tests let it change. */
     private static Term collection(Kind kind, Object value, List<Term> parts) {
-        String type = Members.supertypes(value.getClass()).filter(COPYABLE::contains).map(Class::getName).findFirst().orElse("");
+        String type = Members.supertypes(value.getClass())
+                .filter(COPYABLE::contains)
+                .map(Class::getName)
+                .findFirst()
+                .orElse("");
         boolean isArrayView = value.getClass().getEnclosingClass() == Arrays.class;
         boolean ordered =
                 kind == Kind.LIST || value instanceof Deque || type.contains("Linked") || type.contains("Tree");

@@ -88,7 +88,7 @@ final class SequenceRunner {
             answered.add(answer.get());
         }
         Coverage.endCall();
-        end();
+        Steps.end();
         return new Playback(new Sequence(answered), Coverage.take(), steps);
     }
 
@@ -97,9 +97,11 @@ final class SequenceRunner {
         List<Comparison> comparisons = new ArrayList<>();
         for (Sequence sequence : sequences) {
             Comparison comparison = compare(sequence, begin(settings, comparisons.size()), settings.alone());
-            end();
+            Steps.end();
             comparisons.add(comparison);
             if (comparison.result() == Result.STOPPED) {
+                // The call may have left a class half initialised.
+                members = hasStaticState ? null : members;
                 break;
             }
         }
@@ -136,13 +138,5 @@ final class SequenceRunner {
         readsInput = false;
         meter = CallMeter.begin(new CallLimits(settings.steps(), Long.MAX_VALUE));
         return new SequencePlayer(members, otherOrder, settings, output, value -> new ValueText().of(value, true));
-    }
-
-    /** A call that was stopped may leave a class half initialised. */
-    private void end() {
-        if (hasStaticState && meter.stopped().isPresent()) {
-            members = null;
-        }
-        Steps.end();
     }
 }
