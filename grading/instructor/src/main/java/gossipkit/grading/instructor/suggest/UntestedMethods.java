@@ -84,14 +84,16 @@ final class UntestedMethods {
             return Optional.of("its answer varies between runs of the reference, and is not asserted where it does");
         } else if (answered.stream().anyMatch(means)) {
             return Optional.empty();
-        } else if (examples.calls().anyMatch(means)) {
+        } else if (examples.sequences().stream()
+                .flatMap(one -> one.calls().stream())
+                .anyMatch(means)) {
             return Optional.of(
                     "outside your tests, the reference throws, takes too long, or uses files or standard input");
         }
         return Optional.of(
                 examples.called().stream().anyMatch(means)
                         ? "your tests call it with, or on, an object that the kit cannot write, such as a lambda, a mock or a very large value"
-                        : "no test calls it directly");
+                        : "no test calls it directly, or only from other threads");
     }
 
     private static String signature(Executable member) {
