@@ -56,8 +56,8 @@ class SuggestTest {
                     stamp: {class: post.StampTest, category: Core, points: 100}
                 """);
         write("in/ada/Stamp.java", STAMP);
-        write("in/bo/Stamp.java", STAMP.replace("<b>", "<i>"));
-        write("in/cy & co/Stamp.java", STAMP.replace("<b>", "<i>"));
+        write("in/bo/Stamp.java", STAMP.replace("<b>", "\\ud800<i>"));
+        write("in/cy & co/Stamp.java", STAMP.replace("<b>", "\\ud800<i>"));
         write("in/di/Stamp.java", STAMP.replace("letter", "card"));
         write("in/ed/Stamp.java", "class Stamp {");
         write("report/suggested/OldSuggestedTest.java", "");

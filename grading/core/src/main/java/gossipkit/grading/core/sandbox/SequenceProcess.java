@@ -20,6 +20,7 @@ import gossipkit.grading.remote.wire.Codec;
 import gossipkit.grading.remote.wire.Decoder;
 import gossipkit.grading.remote.wire.Encoder;
 import gossipkit.grading.remote.wire.Lists;
+import gossipkit.grading.remote.wire.TooMuch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -140,6 +141,11 @@ public final class SequenceProcess implements AutoCloseable {
         List<Sequence> batch = sequences.subList(0, Math.min(BATCH_SIZE, sequences.size()));
         try {
             return hasGivenUp() ? List.of() : play.apply(batch);
+        } catch (TooMuch forOneFrame) {
+            if (batch.size() == 1) {
+                throw forOneFrame;
+            }
+            return playSome(batch.subList(0, batch.size() / 2), play, lost);
         } catch (HostGone gone) {
             if (batch.size() == 1) {
                 losses++;

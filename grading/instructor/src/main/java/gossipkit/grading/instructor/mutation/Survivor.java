@@ -29,7 +29,7 @@ public record Survivor(PitTarget target, PitMutation mutation, Optional<Suggeste
         return suggested.map(tests -> tests.killerOf(mutation)).orElse(OptionalInt.empty());
     }
 
-    /** What stands above its run. */
+    /** The heading of this survivor's witness on the page. */
     public String runHeading() {
         return suggested.isPresent() ? "The smallest test that was found for it" : "The run on the mutant";
     }

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.objectweb.asm.Type;
 
-/** What the recorded calls of the lab's tests allow: the sequences to vary, the members to call, the exceptions to expect. */
+/** The recorded calls of the lab's tests. They give the sequences to vary, the members to call, the exceptions to expect. */
 final class Examples {
 
     private static final String EQUALS = "equals(Ljava/lang/Object;)Z";

@@ -93,6 +93,19 @@ class SuggestedForCohortTest {
     }
 
     @Test
+    void anotherDeclarationIsNoDifference(@TempDir Path folder) throws Exception {
+        String shop = "class Shop { static List<Integer> all(int price) { return List.of(price); } }";
+        WeakLab lenient = new WeakLab(folder, "", shop, WeakLab.JUNIT_5.formatted("new Shop().all(3);"));
+
+        Suggestions found = lenient.suggest(
+                        Map.of("ada", shop.replace("static", ""), "bo", shop.replace("List", "Set")))
+                .found();
+
+        assertThat(found.exposed()).isZero();
+        assertThat(found.incomplete()).containsOnlyKeys("ada", "bo");
+    }
+
+    @Test
     void aSubmissionThatHitsALimitCostsOnlyItself() throws Exception {
         Map<String, String> cohort = Map.of(
                 "endless", SHOP.replace("prices.add", "while (price == 7) {} prices.add"),

@@ -175,6 +175,27 @@ class SuggestedForSurvivorsTest {
     }
 
     @Test
+    @Tag("weekly")
+    void largeArgumentsAndEndlessRecursionGiveTheSameSmallTestsEachTime() throws Exception {
+        String shop = """
+        class Shop {
+            static int sum(int last) { return last == 3 ? 6 : last + sum(last - 1); }
+            static int[] longer(int[] all) { return Arrays.copyOf(all, all.length + 1); }
+        }
+        """;
+        String calls = "Shop.sum(5); for (int i = 0; i < 200; i++) Shop.longer(new Random(i).ints(300).toArray());";
+        WeakLab lab = new WeakLab(folder, "", shop, WeakLab.JUNIT_5.formatted(calls));
+
+        SuggestedTests tests = lab.suggest(Map.of());
+
+        assertThat(tests.survivors())
+                .isNotEmpty()
+                .allMatch(one -> tests.killerOf(one).isPresent());
+        assertThat(WeakLab.source(tests)).hasSizeLessThan(1_000);
+        assertThat(lab.suggest(Map.of())).isEqualTo(tests);
+    }
+
+    @Test
     void theSameSeedGivesTheSameTestsAndACorrectVariantPassesThem() throws Exception {
         WeakLab lab = new WeakLab(folder, "", FEE, WeakLab.JUNIT_5.formatted("Shop.fee(20); Shop.fee(900);"));
         String variant = FEE.replace(">", ">=");

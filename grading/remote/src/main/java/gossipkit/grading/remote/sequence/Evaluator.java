@@ -6,6 +6,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -136,6 +137,9 @@ final class Evaluator {
     private static Object invoke(Executable member, Object target, Object[] arguments)
             throws ReflectiveOperationException {
         if (member instanceof Method method) {
+            if (target == null && !Modifier.isStatic(method.getModifiers())) {
+                throw new NoSuchMethodException(method.getName() + " is not static");
+            }
             Object result = method.invoke(target, arguments);
             return method.getReturnType() == void.class ? Void.class : result;
         }

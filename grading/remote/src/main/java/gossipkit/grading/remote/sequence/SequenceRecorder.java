@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 public final class SequenceRecorder {
 
     private static final int CALLS_OF_CASE_MAX = 100;
+    private static final int SIZE_OF_CASE_MAX = 30_000;
     private static final int CASES_OF_TEST_MAX = 60;
     private static final int ELEMENTS_MAX = 10;
     private static final Term LIST_GET = Term.of(Kind.CALL, "java.util.List").withText("get(I)Ljava/lang/Object;");
@@ -29,6 +30,7 @@ public final class SequenceRecorder {
     private final List<Sequence> sequences = new ArrayList<>();
     private final Set<Term> membersOfCase = new HashSet<>();
     private SortedMap<Integer, Statement> statements = new TreeMap<>();
+    private int sizeOfCase;
 
     /**
      * A call begins. Returns its term, which is empty if a long test repeats a member.
@@ -40,7 +42,7 @@ public final class SequenceRecorder {
                 ? Term.of(method.equals("<init>") ? Kind.NEW : Kind.STATIC_CALL, owner.getName())
                 : Term.of(Kind.CALL, target.getClass().getName());
         Term call = member.withText(method + descriptor);
-        if (!membersOfCase.add(call) && statements.size() >= CALLS_OF_CASE_MAX) {
+        if (!membersOfCase.add(call) && (statements.size() >= CALLS_OF_CASE_MAX || sizeOfCase >= SIZE_OF_CASE_MAX)) {
             return Optional.empty();
         }
         return Optional.of(call.with(
@@ -78,6 +80,9 @@ public final class SequenceRecorder {
                 .forEach(used -> statements.putAll(caseOfStatement.get(used.id())));
         statements.put(statement.id(), statement);
         caseOfStatement.put(statement.id(), statements);
+        sizeOfCase += call.nodes()
+                .mapToInt(node -> node.type().length() + node.text().length())
+                .sum();
         return statement.id();
     }
 
@@ -88,6 +93,7 @@ public final class SequenceRecorder {
         }
         statements = new TreeMap<>();
         membersOfCase.clear();
+        sizeOfCase = 0;
     }
 
     public synchronized List<Sequence> sequences() {

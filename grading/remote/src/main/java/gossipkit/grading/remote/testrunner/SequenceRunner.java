@@ -16,6 +16,7 @@ import gossipkit.grading.remote.sequence.Playback;
 import gossipkit.grading.remote.sequence.Sequence;
 import gossipkit.grading.remote.sequence.SequencePlayer;
 import gossipkit.grading.remote.sequence.Statement;
+import gossipkit.grading.remote.sequence.Term;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -37,6 +38,7 @@ final class SequenceRunner {
     private static final Duration CLOCK_SHIFT = Duration.parse("P101DT7H11M13.017S");
 
     private static final int CLOCK_SHIFTS = 199;
+    private static final Term OVERFLOW = Term.of(Term.Kind.THROWN, StackOverflowError.class.getName());
 
     private final LinkedClasses subject;
     private final Printed output = new Printed(0, OutputStream.nullOutputStream());
@@ -70,19 +72,22 @@ final class SequenceRunner {
 
     List<Playback> observe(List<Sequence> sequences, PlaySettings settings) {
         return IntStream.range(0, sequences.size())
-                .mapToObj(index -> observe(sequences.get(index), begin(settings, index)))
+                .mapToObj(index -> observe(sequences.get(index), begin(settings, index), settings.steps()))
                 .toList();
     }
 
     /** A call that uses files or input ends the sequence: under plain JUnit it would use the real ones. */
-    private Playback observe(Sequence sequence, SequencePlayer player) {
+    private Playback observe(Sequence sequence, SequencePlayer player, long stepsMax) {
         List<Statement> answered = new ArrayList<>();
         long steps = 0;
         Coverage.beginCall();
         for (Statement statement : sequence.statements()) {
             Optional<Statement> answer = player.observe(statement);
-            steps += Steps.renew();
-            if (meter.stopped().isPresent() || answer.isEmpty() || readsInput || CheckFiles.isUsed()) {
+            // How many steps fill the stack differs between runs, and must not steer the search.
+            boolean endless =
+                    meter.stopped().isPresent() || answer.map(Statement::result).equals(Optional.of(OVERFLOW));
+            steps += endless ? stepsMax : Steps.renew();
+            if (endless || answer.isEmpty() || readsInput || CheckFiles.isUsed()) {
                 break;
             }
             answered.add(answer.get());
