@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 public final class HiddenRegrade {
 
-    /** Below 1, because CPU time varies between runs. */
+    /** A submission that comes closer to the limit of steps is graded in full. */
     private static final double SHARE_MAX = 0.75;
 
     private final Grader grader;

@@ -85,15 +85,12 @@ public final class Budget {
     }
 
     /**
-     * The share of one grade's steps or CPU time, whichever is larger, that was used over all renewals. After an
-     * interruption it is 1. The CPU time is known only when the subject is closed.
+     * The share of one grade's steps that was used over all renewals. It is 1 after an interruption, or after a third of
+     * the CPU time, which is known only when the subject is closed. Less time does not show, since it varies between runs.
      */
     public synchronized double shareUsed() {
-        return interrupted
-                ? 1
-                : Math.max(
-                        (double) stepsEver / Limits.STEPS_OF_GRADE,
-                        (double) nanosEver / Limits.COMPUTING_OF_GRADE.toNanos());
+        boolean slow = nanosEver > Limits.COMPUTING_OF_GRADE.toNanos() / 3;
+        return interrupted || slow ? 1 : (double) stepsEver / Limits.STEPS_OF_GRADE;
     }
 
     /** For how long its next process may compute. */
