@@ -153,7 +153,7 @@ final class JavaExpressions {
         return typeOf(call) + arguments;
     }
 
-    /** The class to cast a result to, if its declared type lacks a method that the sequence calls on it. */
+    /** The class to cast a result to, if its declared type lacks a member that the sequence uses. */
     Optional<String> castFor(Statement statement, Sequence sequence) {
         List<Executable> makers = types.overloads(statement.call());
         if (makers.isEmpty()
@@ -162,7 +162,8 @@ final class JavaExpressions {
             return Optional.empty();
         }
         return sequence.calls().stream()
-                .filter(call -> call.kind() == Kind.CALL
+                .filter(call -> call.hasTarget()
+                        && !call.type().equals(declared.getName())
                         && call.parts().get(0).equals(Term.variable(statement.id(), call.type())))
                 .filter(call -> Stream.of(declared, Object.class)
                         .allMatch(type -> types.overloads(
