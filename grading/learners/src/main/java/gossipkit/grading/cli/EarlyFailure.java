@@ -17,7 +17,6 @@ import gossipkit.grading.report.text.Paint;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Shows one failure while the grade is still running. Standard error gets it, so the report stays the same. */
 final class EarlyFailure implements Progress {
@@ -84,7 +83,7 @@ final class EarlyFailure implements Progress {
     /** A stored run was shortened, so it may find a bug that the grade's own runs miss. */
     void noteIfPassedIn(GradeReport report) {
         line.close();
-        Stream.concat(report.allItems().stream().flatMap(task -> task.checks().stream()), report.guarantees().stream())
+        report.allChecks()
                 .filter(check -> check.passed() && shown.equals(Optional.of(check.id())))
                 .forEach(check -> terminal.notice(check.id()
                         + " failed in the extra run above, but passes in the runs that count for this grade"));

@@ -60,7 +60,7 @@ public final class HiddenRegrade {
                 && report.bonusProblem().isEmpty()
                 && shareUsed < SHARE_MAX
                 && report.printed().isEmpty()
-                && checksOf(report).noneMatch(CheckReport::showsPrinted);
+                && report.allChecks().noneMatch(CheckReport::showsPrinted);
     }
 
     /** The report that a whole grade would give; empty if that is not certain. */
@@ -107,7 +107,7 @@ public final class HiddenRegrade {
 
     private GradeReport merged(List<CheckResult> hidden, String printed) {
         Map<String, CheckReport> byId = new HashMap<>();
-        Stream.concat(checksOf(earlier), hidden.stream().map(CheckReport::of))
+        Stream.concat(earlier.allChecks(), hidden.stream().map(CheckReport::of))
                 .forEach(check -> byId.put(check.id(), check));
         List<ItemReport> base = scored(grader.lab().exercise().items(), byId);
         List<ItemReport> bonus =
@@ -144,10 +144,5 @@ public final class HiddenRegrade {
         return FailureGroup.checksOf(SuspectSearch.publicFailures(report)).stream()
                 .map(CheckReport::id)
                 .toList();
-    }
-
-    private static Stream<CheckReport> checksOf(GradeReport report) {
-        return Stream.concat(
-                report.allItems().stream().flatMap(item -> item.checks().stream()), report.guarantees().stream());
     }
 }

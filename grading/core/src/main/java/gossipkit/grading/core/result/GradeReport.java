@@ -200,6 +200,11 @@ public record GradeReport(
                 .toList();
     }
 
+    /** The checks of all tasks, of the bonus, and of the guarantees. */
+    public Stream<CheckReport> allChecks() {
+        return Stream.concat(allItems().stream().flatMap(item -> item.checks().stream()), guarantees.stream());
+    }
+
     /** Whether it has passed, and nothing is left to earn in the exercise and in the bonus. */
     public boolean isPerfect() {
         return passed()

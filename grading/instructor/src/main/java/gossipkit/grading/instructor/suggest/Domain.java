@@ -34,6 +34,7 @@ final class Domain {
     private final List<Term> examples;
     private final List<BigDecimal> numbers;
     private final List<BigDecimal> landmarks;
+    private final BigDecimal magnitudeMax;
     private final List<String> tokens;
     private final List<String> alphabet;
     private final IntSummaryStatistics sizes;
@@ -56,6 +57,10 @@ final class Domain {
                         numbers.stream(),
                         constants.numbers().stream().filter(one -> one.abs().compareTo(largest) <= 0))
                 .toList();
+        magnitudeMax = landmarks.stream()
+                .map(BigDecimal::abs)
+                .reduce(REACH_MIN, BigDecimal::max)
+                .multiply(BigDecimal.TEN);
         List<String> texts =
                 examples.stream().filter(Domain::isText).map(Term::text).toList();
         tokens = Stream.concat(texts.stream(), constants.strings().stream())
@@ -130,11 +135,6 @@ final class Domain {
         return examples;
     }
 
-    /** The examples that are numbers, in ascending order. */
-    List<BigDecimal> numbers() {
-        return numbers;
-    }
-
     /** The numbers of the tests and of the reference. */
     List<BigDecimal> landmarks() {
         return landmarks;
@@ -175,8 +175,8 @@ final class Domain {
 
     private Optional<Novelty> ofNumber(BigDecimal number) {
         BigDecimal smallest = numbers.get(0);
-        BigDecimal reach = landmarks.stream().map(BigDecimal::abs).reduce(REACH_MIN, BigDecimal::max);
-        if (number.abs().compareTo(reach.multiply(BigDecimal.TEN)) > 0) {
+
+        if (number.abs().compareTo(magnitudeMax) > 0) {
             return Optional.of(Novelty.MALFORMED);
         } else if (number.compareTo(smallest) < 0 && number.signum() <= 0) {
             return Optional.of(number.signum() < 0 && smallest.signum() >= 0 ? Novelty.NEGATIVE : Novelty.SMALLER);

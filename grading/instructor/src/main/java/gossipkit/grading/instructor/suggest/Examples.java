@@ -39,8 +39,7 @@ final class Examples {
                 .toList()) {
             called.add(one.call().member());
             if (one.throwsException()) {
-                exceptions.add(List.of(
-                        one.call().type(), one.call().text(), one.result().type()));
+                exceptions.add(exceptionOf(one));
             }
         }
         this.sequences = recorded.stream()
@@ -175,10 +174,14 @@ final class Examples {
 
     /** Whether that member has thrown that exception in a test. */
     boolean expects(Statement throwing) {
-        return exceptions.contains(List.of(
+        return exceptions.contains(exceptionOf(throwing));
+    }
+
+    private static List<String> exceptionOf(Statement throwing) {
+        return List.of(
                 throwing.call().type(),
                 throwing.call().text(),
-                throwing.result().type()));
+                throwing.result().type());
     }
 
     /** The constructors with which a test may write an expected result, because it may rely on their class's equals. */

@@ -60,6 +60,9 @@ final class SurvivorSearch {
                     .filter(input -> line.isEmpty() || input.probes().intersects(line))
                     .filter(input -> input.distance().compareTo(distanceOf(mutant)) < 0)
                     .toList();
+            if (reaching.isEmpty()) {
+                continue;
+            }
             process.use(mutants.get(mutant).classes());
             List<Comparison> answers = search.scan(reaching);
             List<Input> differing = IntStream.range(0, answers.size())

@@ -76,7 +76,8 @@ public final class Coverage {
         reach(value == null || Optional.empty().equals(value) ? firstProbe : firstProbe + 1);
     }
 
-    static void write(Encoder to, BitSet probes) {
+    /** Writes what {@link #read} reads. */
+    public static void write(Encoder to, BitSet probes) {
         to.blob(probes.toByteArray());
     }
 

@@ -19,7 +19,7 @@ public record Playback(Sequence sequence, BitSet probes, long steps) {
 
     public static void write(Encoder to, Playback playback) {
         Sequence.write(to, playback.sequence);
-        to.blob(playback.probes.toByteArray());
+        Coverage.write(to, playback.probes);
         to.i64(playback.steps);
     }
 
