@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Runs the checks on one subject after another. It is cheap to run again, and not for several threads. */
@@ -111,19 +112,21 @@ public final class Suite {
                 progress.ended(results.size(), checks.size());
             }
             // Hidden checks share no runs with visible ones, so that HiddenRegrade can run them alone.
+            // They get their own steps, since playing a run twice must not cost a slow submission points.
             Map<Boolean, List<CheckInfo>> rest = checks.stream()
                     .filter(check -> !check.isPlain())
                     .collect(Collectors.groupingBy(
                             check -> check.hidden() && !OtherOrderRun.isNamed(check),
                             TreeMap::new,
                             Collectors.toList()));
-            for (List<CheckInfo> group : rest.values()) {
+            rest.forEach((hidden, group) -> {
                 int before = results.size();
-                SuiteResult together = runTogether(
+                Supplier<SuiteResult> run = () -> runTogether(
                         subject, seed, group, progress.between(before, checks.size() - before - group.size()));
+                SuiteResult together = hidden ? subject.budget().withOwnSteps(run) : run.get();
                 together.checks().forEach(result -> results.put(result.check(), result));
                 passed.addAll(together.passed());
-            }
+            });
             return new SuiteResult(checks.stream().map(results::get).toList(), printed.text(), passed);
         }
     }

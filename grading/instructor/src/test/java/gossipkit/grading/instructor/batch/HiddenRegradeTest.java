@@ -9,7 +9,9 @@ import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.LoadedSubject;
@@ -20,13 +22,16 @@ import gossipkit.net.Bytes;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.Demands;
+import gossipkit.tests.SharedRuns;
 import gossipkit.tests.Subject;
 import gossipkit.tests.swim.history.Histories;
 import gossipkit.tests.swim.history.Move;
 import gossipkit.versions.Context;
 import gossipkit.versions.Register;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import net.jqwik.api.Example;
@@ -76,6 +81,31 @@ class HiddenRegradeTest {
         void inMoreHistories(@ForAll(supplier = Histories.class) List<Move> history) {
             Histories.demandRulesOf(5, history);
         }
+    }
+
+    @Checks("merge")
+    static class VisibleLongRun {
+        @Example
+        @Check(rules = "V1")
+        void keepsAValueInALongRun() {
+            judgeLongRun("visible");
+        }
+    }
+
+    @Checks("merge")
+    static class HiddenLongRun {
+        @Example
+        @Check(rules = "V1")
+        void keepsAValueInTheSameRun() {
+            judgeLongRun("hidden");
+        }
+    }
+
+    private static void judgeLongRun(String part) {
+        SharedRuns.judge(part, "the long run", () -> {
+            mergeWithItself(100);
+            return Set.of();
+        });
     }
 
     private static void mergeWithItself(int times) {
@@ -130,6 +160,19 @@ class HiddenRegradeTest {
         assertThat(update(sources, without, whole(sources, Essential.class))).isEmpty();
     }
 
+    @Test
+    void aRunThatHiddenChecksPlayAgainCostsASlowSubmissionNoPoints() throws Ungradable {
+        List<Class<?>> visible = new ArrayList<>(CheckCatalogue.shownClasses(LAB));
+        visible.add(VisibleLongRun.class);
+        CheckCatalogue catalogue = new CheckCatalogue(LAB, visible, List.of(HiddenLongRun.class));
+
+        // The long run takes 60 % of a grade's steps.
+        Whole slow = whole(with(IF_RARE + "for (int step = 0; step < 6_000_000; step++) {}"), catalogue);
+
+        assertThat(slow.share()).isGreaterThan(1);
+        assertThat(slow.report().allChecks().map(CheckReport::outcome)).containsOnly(Outcome.PASSED);
+    }
+
     @ParameterizedTest
     @CsvSource({"versions, 2", "swim, 11"})
     @Tag("weekly")
@@ -154,8 +197,11 @@ class HiddenRegradeTest {
 
     private Whole whole(SubjectSources sources, Class<?>... hidden) throws Ungradable {
         Lab lab = sources.lab();
-        Grader grader = new Grader(
-                new CheckCatalogue(lab, CheckCatalogue.shownClasses(lab), List.of(hidden)), SuiteSettings.explaining());
+        return whole(sources, new CheckCatalogue(lab, CheckCatalogue.shownClasses(lab), List.of(hidden)));
+    }
+
+    private Whole whole(SubjectSources sources, CheckCatalogue catalogue) throws Ungradable {
+        Grader grader = new Grader(catalogue, SuiteSettings.explaining());
         try (LoadedSubject subject = subjects.load(sources)) {
             return new Whole(
                     grader,
