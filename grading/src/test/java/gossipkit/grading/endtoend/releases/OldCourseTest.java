@@ -68,12 +68,14 @@ class OldCourseTest {
 
     @Test
     @Tag("weekly")
-    void itsExclusionAndMutantsGiveTheSameMutationScores() throws Exception {
+    void itsExclusionAndMutantsGiveTheSameKills() throws Exception {
         unpack("imported.zip");
 
         instructor.kit(0, "report --with-pit --min-score 100 --out report" + TILL);
 
-        assertKeepsLines("report/report.md", "| written mutants ");
+        // Its mutants are generated, so they count in no score. The table of checks still has their kills.
+        assertKeepsLines("report/report.md", "| price_list.");
+        assertKeepsLines("report/report.md", "| basket.");
         assertKeepsLines("report/report.md", "| PIT on the reference ");
     }
 
