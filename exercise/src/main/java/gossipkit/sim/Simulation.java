@@ -127,6 +127,6 @@ public final class Simulation extends Cluster<MembershipProtocol> {
      * @throws IllegalStateException if {@code node} has crashed
      */
     public void leave(int node) {
-        call(node, "leave()", MembershipProtocol::leave);
+        call(node, TraceEvent.Called.LEAVE, MembershipProtocol::leave);
     }
 }

@@ -17,7 +17,16 @@ public sealed interface TraceEvent {
      * The host called a member: {@code tick()}, {@code handleTimer("…")}, {@code leave()}, …; messages are
      * {@link Arrived} instead.
      */
-    record Called(long atMillis, String member, String call) implements TraceEvent {}
+    record Called(long atMillis, String member, String call) implements TraceEvent {
+
+        /** The call with which a member leaves the cluster. */
+        public static final String LEAVE = "leave()";
+
+        /** Whether the member was told to leave. */
+        public boolean isLeave() {
+            return call.equals(LEAVE);
+        }
+    }
 
     /**
      * A member sent a message.

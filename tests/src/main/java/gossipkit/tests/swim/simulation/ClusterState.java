@@ -136,7 +136,7 @@ public final class ClusterState implements Watcher<MembershipProtocol> {
             hops.lose(lost.number());
         } else if (event instanceof TraceEvent.Called called) {
             hops.call();
-            if (called.call().equals("leave()")) {
+            if (called.isLeave()) {
                 change(called.atMillis(), numberOf(called.member()), state -> true, ProcessState.LEFT);
             }
         } else if (event instanceof TraceEvent.Crashed crashed) {

@@ -2,6 +2,7 @@ package gossipkit.tests.swim.simulation;
 
 import gossipkit.net.Address;
 import gossipkit.sim.Cluster;
+import gossipkit.sim.TraceEvent.Called;
 import gossipkit.swim.GossipAction;
 import gossipkit.swim.MembershipProtocol;
 import gossipkit.tests.simulation.Script;
@@ -83,7 +84,7 @@ public final class Joining<P> implements Script {
     public void leave(int node) {
         if (pool.nodes().contains(node)) {
             left.add(node);
-            call(node, "leave()", MembershipProtocol::leave);
+            call(node, Called.LEAVE, MembershipProtocol::leave);
         }
     }
 

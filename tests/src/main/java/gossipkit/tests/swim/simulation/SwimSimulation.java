@@ -3,6 +3,7 @@ package gossipkit.tests.swim.simulation;
 import gossipkit.sim.Cluster;
 import gossipkit.sim.ProtocolAdapter;
 import gossipkit.sim.SwimAdapter;
+import gossipkit.sim.TraceEvent.Called;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.MembershipProtocol;
 import gossipkit.tests.TracedRun;
@@ -128,7 +129,7 @@ public final class SwimSimulation implements SimulatedLab<MembershipProtocol> {
         if (call.startsWith("bootstrap(")) {
             return Optional.of("join");
         }
-        return call.startsWith("leave(")
+        return call.equals(Called.LEAVE)
                 ? Optional.of("leave")
                 : Optional.of(call).filter(text -> text.startsWith("updateMetadata("));
     }

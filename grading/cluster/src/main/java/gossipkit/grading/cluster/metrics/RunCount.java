@@ -73,7 +73,7 @@ public final class RunCount implements Consumer<TraceEvent> {
         } else if (event instanceof Lost lost) {
             traffic.lose(lost.why());
             rounds.lose();
-        } else if (event instanceof Called called && called.call().equals("leave()")) {
+        } else if (event instanceof Called called && called.isLeave()) {
             disturb(new Happening(List.of(called.member()), "left"), called.atMillis());
         } else if (event instanceof Crashed crashed) {
             disturb(new Happening(List.of(crashed.member()), "crashed"), crashed.atMillis());

@@ -5,6 +5,7 @@ import gossipkit.grading.core.result.Failure;
 import gossipkit.net.Address;
 import gossipkit.sim.ProtocolFactory;
 import gossipkit.sim.Trace;
+import gossipkit.sim.TraceEvent.Called;
 import gossipkit.swim.Member;
 import gossipkit.swim.MembershipProtocol;
 import java.io.IOException;
@@ -146,7 +147,7 @@ public final class Node implements AutoCloseable {
         if (!left) {
             left = true;
             host.announceFarewell();
-            host.act("leave()", MembershipProtocol::leave);
+            host.act(Called.LEAVE, MembershipProtocol::leave);
         }
         return Optional.empty();
     }
