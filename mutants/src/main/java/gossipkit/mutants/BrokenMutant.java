@@ -30,6 +30,6 @@ final class BrokenMutant extends RuntimeException {
 
     /** The same for the user, who has to know which diff it is. */
     UsageError in(String id) {
-        return new UsageError(id + MutantCatalogue.EXTENSION + ": " + getMessage());
+        return new UsageError(id + MutantCatalogue.EXTENSION + ": ", getMessage());
     }
 }

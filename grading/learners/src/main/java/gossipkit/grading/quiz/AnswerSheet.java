@@ -46,7 +46,7 @@ public final class AnswerSheet {
             try {
                 sheet.line(number, lines.get(number - 1).strip());
             } catch (IllegalArgumentException e) {
-                throw new UsageError(named(file) + ", line " + number + ": " + e.getMessage());
+                throw new UsageError(named(file) + ", ", "line " + number + ": " + e.getMessage());
             }
         }
         return sheet.letters;

@@ -5,9 +5,17 @@ public final class UsageError extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
+    private final String withoutFile;
+
     /** @param message what was wrong, where, and what to do */
     public UsageError(String message) {
-        super(message);
+        this("", message);
+    }
+
+    /** @param prefix the file's name with its separator, such as {@code "answers.txt, "} */
+    public UsageError(String prefix, String withoutFile) {
+        super(prefix + withoutFile);
+        this.withoutFile = withoutFile;
     }
 
     /**
@@ -16,5 +24,11 @@ public final class UsageError extends RuntimeException {
      */
     public UsageError(String message, Throwable cause) {
         super(message, cause);
+        this.withoutFile = message;
+    }
+
+    /** The message for a caller that names the file itself. */
+    public String withoutFile() {
+        return withoutFile;
     }
 }

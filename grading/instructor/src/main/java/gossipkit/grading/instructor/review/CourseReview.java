@@ -118,7 +118,7 @@ public final class CourseReview {
         try {
             subjects.mutants().module().sources(mutant, kit.solution(lab));
         } catch (UsageError | IOException e) {
-            String why = e.getMessage().replace(mutant.id() + ".diff: ", "");
+            String why = e instanceof UsageError misfit ? misfit.withoutFile() : e.getMessage();
             String repair = KitCommand.of("mutants", "--lab", lab, "--refresh");
             throw refusal(diff.flaw(why + ". If the reference has changed, run " + repair, "\n@@"));
         }

@@ -85,8 +85,7 @@ final class MutantsReview {
             subjects.compileTogether(new SubjectSources(mutant.argument(), lab, files));
             return Optional.empty();
         } catch (UsageError misfit) {
-            String why = misfit.getMessage().replaceAll("^\\S+\\.diff: |: nothing there reads .*", "");
-            return Optional.of(why + "; run " + command + " --refresh");
+            return Optional.of(misfit.withoutFile() + "; run " + command + " --refresh");
         } catch (Ungradable why) {
             why.requireSubjectAtFault();
             String first = why.reason().lines().findFirst().orElse("");

@@ -53,7 +53,7 @@ final class QuizReview {
         try {
             return Optional.of(reader.get());
         } catch (GraderFault | UsageError wrong) {
-            flaws.add(new Flaw(file, wrong.getMessage().replace(file + ", ", "")));
+            flaws.add(new Flaw(file, wrong instanceof UsageError error ? error.withoutFile() : wrong.getMessage()));
             return Optional.empty();
         }
     }

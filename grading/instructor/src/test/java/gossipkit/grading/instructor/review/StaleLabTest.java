@@ -131,7 +131,8 @@ class StaleLabTest {
         assertThat(flaws(new MutantsReview(new Subjects(kit), LAB).review(() -> List.of(mutant), what -> {})))
                 .singleElement()
                 .asString()
-                .contains("versions/last-writer-wins.diff:", "mutants --lab versions --refresh");
+                .contains("versions/last-writer-wins.diff:", "mutants --lab versions --refresh")
+                .containsPattern("diff:\\d+: no longer fits VersionedRegister.java: nothing there reads .*; run ");
     }
 
     @Test
