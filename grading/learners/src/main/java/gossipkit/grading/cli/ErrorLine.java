@@ -2,9 +2,9 @@ package gossipkit.grading.cli;
 
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.JavaOptions;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.engine.Grader;
 import java.io.PrintWriter;
 import java.nio.file.InvalidPathException;
 import java.util.List;
@@ -18,7 +18,7 @@ public final class ErrorLine {
     /** Prints the line, and returns the status. */
     public static int print(Throwable failure, PrintWriter err) {
         err.println("kit: " + text(failure));
-        if (Boolean.getBoolean(Grader.DEBUG_PROPERTY)) {
+        if (Boolean.getBoolean(InheritedSettings.DEBUG)) {
             failure.printStackTrace(err);
         }
         err.flush();

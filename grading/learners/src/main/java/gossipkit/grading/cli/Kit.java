@@ -2,11 +2,11 @@ package gossipkit.grading.cli;
 
 import gossipkit.grading.compat.OldPlace;
 import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.NearestNames;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.ProjectPlace;
@@ -67,7 +67,7 @@ public final class Kit implements Runnable {
 
     @CommandLine.Option(names = "--debug", scope = ScopeType.INHERIT, description = "Show the stack trace of an error.")
     private void debug(boolean on) {
-        System.setProperty(Grader.DEBUG_PROPERTY, Boolean.toString(on));
+        System.setProperty(InheritedSettings.DEBUG, Boolean.toString(on));
     }
 
     /** Only for the help: {@link CourseLaunch} takes the option out of the command line. */

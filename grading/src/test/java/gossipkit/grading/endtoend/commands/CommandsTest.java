@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.cluster.node.LocalCluster;
+import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -108,7 +109,7 @@ class CommandsTest {
 
     private static Process start(Path home, String... arguments) throws IOException {
         List<String> command = KitProcess.command(List.of(), List.of(arguments));
-        String property = "-D" + KitFolder.HOME + "=";
+        String property = "-D" + InheritedSettings.HOME + "=";
         command.replaceAll(word -> word.startsWith(property) ? property + home : word);
         return new ProcessBuilder(command).redirectErrorStream(true).start();
     }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.fixtures.Programs;
-import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import java.io.IOException;
@@ -190,7 +190,10 @@ class CourseTest {
         List<String> grade = Stream.concat(
                         ThisJava.command().stream(),
                         Stream.of(
-                                "-D" + KitFolder.HOME + "=" + handout, "-jar", "handout/grading/jars/kit.jar", "grade"))
+                                "-D" + InheritedSettings.HOME + "=" + handout,
+                                "-jar",
+                                "handout/grading/jars/kit.jar",
+                                "grade"))
                 .toList();
         assertThat(run(1, grade))
                 .contains("Gossip 101", " / 35", "pass mark 50")

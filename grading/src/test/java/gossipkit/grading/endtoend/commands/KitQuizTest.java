@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
+import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.quiz.AnswerKey;
@@ -143,15 +144,15 @@ class KitQuizTest {
     }
 
     private int kitIn(Path root, String... arguments) {
-        String home = System.getProperty(KitFolder.HOME);
-        System.setProperty(KitFolder.HOME, root.toString());
+        String home = System.getProperty(InheritedSettings.HOME);
+        System.setProperty(InheritedSettings.HOME, root.toString());
         try {
             return kit(arguments);
         } finally {
             if (home == null) {
-                System.clearProperty(KitFolder.HOME);
+                System.clearProperty(InheritedSettings.HOME);
             } else {
-                System.setProperty(KitFolder.HOME, home);
+                System.setProperty(InheritedSettings.HOME, home);
             }
         }
     }

@@ -27,9 +27,6 @@ import java.util.stream.Stream;
 /** Grades subjects, one after another; nothing else knows how to. */
 public final class Grader {
 
-    /** Set to {@code true}, it makes a fault of the grader print its stack trace. */
-    public static final String DEBUG_PROPERTY = InheritedSettings.DEBUG;
-
     private final CheckCatalogue catalogue;
     private final Suite suite;
     private final GuaranteeRun guaranteeRun;
@@ -170,7 +167,7 @@ public final class Grader {
 
     /** What a report says of a fault. */
     static String told(GraderFault fault) {
-        if (Boolean.getBoolean(DEBUG_PROPERTY)) {
+        if (Boolean.getBoolean(InheritedSettings.DEBUG)) {
             fault.printStackTrace();
         }
         return fault.getMessage();

@@ -23,9 +23,6 @@ import java.util.stream.Stream;
  */
 public record KitFolder(Path root) {
 
-    /** The system property by which the launcher script names the root. */
-    public static final String HOME = InheritedSettings.HOME;
-
     /** The page of a handout that explains how a teacher's project is graded. */
     public static final String GRADING_PAGE = "grading/README.md";
 
@@ -36,7 +33,7 @@ public record KitFolder(Path root) {
      * @throws UsageError if none is a kit
      */
     public static KitFolder find() {
-        String home = System.getProperty(HOME);
+        String home = System.getProperty(InheritedSettings.HOME);
         return home != null ? at(Path.of(home)) : around(Path.of("").toAbsolutePath(), CodeSources.of(KitFolder.class));
     }
 
@@ -59,7 +56,8 @@ public record KitFolder(Path root) {
 
     private static KitFolder at(Path root) {
         if (!isKit(root)) {
-            throw new UsageError(HOME + "=" + root + " is not the kit: that folder must hold exercise/ and grading/");
+            throw new UsageError(InheritedSettings.HOME + "=" + root
+                    + " is not the kit: that folder must hold exercise/ and grading/");
         }
         return new KitFolder(root.toAbsolutePath().normalize());
     }

@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.batch;
 
+import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.process.Program;
 import gossipkit.grading.core.process.Worker;
 import gossipkit.grading.core.process.WorkerPool;
@@ -42,7 +42,7 @@ public final class LocalGraders implements Graders, AutoCloseable {
     private Program pinned(int number, List<String> command) {
         Program worker = new Program(
                 Stream.concat(cores.pin(number).stream(), command.stream()).toList());
-        return Boolean.getBoolean(Grader.DEBUG_PROPERTY) ? worker.showingErrors() : worker;
+        return Boolean.getBoolean(InheritedSettings.DEBUG) ? worker.showingErrors() : worker;
     }
 
     /** How many threads may call {@link #grade(SeededRequest)} at the same time. */

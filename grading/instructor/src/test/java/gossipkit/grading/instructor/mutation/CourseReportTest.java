@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.mutation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.KitRun;
+import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
@@ -37,15 +38,15 @@ class CourseReportTest {
         real = KitFolder.find();
         copy = new KitCopy(root);
         copy.mavenHasMutated();
-        home = System.setProperty(KitFolder.HOME, root.toString());
+        home = System.setProperty(InheritedSettings.HOME, root.toString());
     }
 
     @AfterAll
     static void useTheKitAgain() {
         if (home == null) {
-            System.clearProperty(KitFolder.HOME);
+            System.clearProperty(InheritedSettings.HOME);
         } else {
-            System.setProperty(KitFolder.HOME, home);
+            System.setProperty(InheritedSettings.HOME, home);
         }
     }
 
