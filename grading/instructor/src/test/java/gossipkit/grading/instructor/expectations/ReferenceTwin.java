@@ -24,7 +24,7 @@ final class ReferenceTwin {
     private final List<Call> calls;
     private final Set<Integer> runEnds = new TreeSet<>();
 
-    /** Each record that the mutant answered and the reference did not, with the number of its call. */
+    /** Each record that the mutant answered and the reference did not, with the time when its object was made. */
     private final Map<Object, Integer> ownAnswers = new HashMap<>();
 
     /** @param name the first argument of its constructor */
@@ -65,7 +65,8 @@ final class ReferenceTwin {
     }
 
     private InvocationHandler pair(Instances mutants, Instances references, Object[] arguments) throws Throwable {
-        runEnds.add(calls.size());
+        int made = calls.size();
+        runEnds.add(made);
         Object[] shared = Stream.of(arguments).map(ReferenceTwin::repeatable).toArray();
         Twin twin = new Twin(String.valueOf(shared[0]), references.make(shared));
         InvocationHandler mutant = mutants.make(shared);
@@ -85,14 +86,14 @@ final class ReferenceTwin {
             boolean same = String.valueOf(answer).equals(String.valueOf(found));
             Stream.ofNullable(values).flatMap(Stream::of).forEach(this::continueRunOf);
             if (!same && found instanceof Record) {
-                ownAnswers.put(found, calls.size());
+                ownAnswers.put(found, made);
             }
             calls.add(new Call(twin, method.getName(), query, answer, same));
             return found;
         };
     }
 
-    /** A new object that is handed an earlier answer, such as a state to merge, belongs to that answer's run. */
+    /** An object that is handed another's answer, such as a state to merge, belongs to the other's run. */
     private void continueRunOf(Object argument) {
         Integer origin = ownAnswers.get(argument);
         if (origin != null) {
