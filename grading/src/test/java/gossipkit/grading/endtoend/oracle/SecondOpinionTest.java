@@ -18,6 +18,7 @@ import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.endtoend.subjects.EditedReference;
 import gossipkit.grading.endtoend.subjects.PitMutants;
 import gossipkit.grading.instructor.mutation.Samples;
+import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -46,7 +47,7 @@ class SecondOpinionTest {
             Pattern.compile(System.getProperty("mutants", "")).asPredicate();
 
     private final Subjects subjects = new Subjects();
-    private final KillSwitch killSwitch = new KillSwitch(KillSwitch.limit());
+    private final KillSwitch killSwitch = new KillSwitch(Limits.COMPUTING_OF_GRADE);
 
     static Stream<Lab> labs() {
         return Labs.all().stream()
@@ -155,7 +156,7 @@ class SecondOpinionTest {
         return Optional.empty();
     }
 
-    /** Each run has the step limits of a whole grade. */
+    /** Each run has the steps and the CPU time of a whole grade, since it is far longer than a check's. */
     private Optional<String> run(LoadedSubject subject, long seed, boolean laterTasks) {
         OutcomeOracle oracle = oracleOf(subject.lab());
         subject.budget().renew();
