@@ -82,15 +82,18 @@ public class Guarantees {
         inbox.demandAccepted(DAVE, inbox.seal(DAVE, "node2 is up"));
     }
 
-    /** Three neighbours bring bob's messages for four seconds, each at half its rate. Each third one overtakes two. */
+    /**
+     * Three neighbours bring bob's messages for four seconds, each at three quarters of its rate. So each needs three
+     * full buckets, and no two can share one. Each third message overtakes two.
+     */
     private static void keepSending() {
         Inbox inbox = Inbox.withRealDate(CONFIG.withWindow(8).withPeerRate(12).withTotalRate(36));
-        for (int round = 0; round < 24; round++) {
+        for (int round = 0; round < 36; round++) {
             List<Packet> burst = seal(inbox, BOB, 3);
             inbox.demandAccepted(BOB, burst.get(2));
             inbox.demandAccepted(CAROL, burst.get(0));
             inbox.demandAccepted(DAVE, burst.get(1));
-            inbox.pass(SECOND_MILLIS / 6);
+            inbox.pass(SECOND_MILLIS / 9);
         }
     }
 
