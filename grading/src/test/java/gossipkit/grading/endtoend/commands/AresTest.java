@@ -2,6 +2,7 @@ package gossipkit.grading.endtoend.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.endtoend.releases.WorkingFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -97,8 +98,7 @@ class AresTest {
         }
     }
 
-    private static void write(String path, String text) throws IOException {
-        Files.createDirectories(folder.resolve(path).getParent());
-        Files.writeString(folder.resolve(path), text);
+    private static void write(String path, String text) {
+        OutputFolder.writeFile(folder.resolve(path), text);
     }
 }
