@@ -1,11 +1,10 @@
 package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.sandbox.SubjectThread;
+import gossipkit.grading.remote.host.AbandonableThread;
 
-/** A thread that runs the subject. Java cannot kill it, so one that does not return is abandoned. */
-final class WorkerThread extends Thread implements SubjectThread {
-
-    private volatile boolean abandoned;
+/** A thread that runs the subject. */
+final class WorkerThread extends AbandonableThread implements SubjectThread {
 
     WorkerThread(Runnable work) {
         super(work, "subject");
@@ -13,14 +12,9 @@ final class WorkerThread extends Thread implements SubjectThread {
         setContextClassLoader(WorkerThread.class.getClassLoader());
     }
 
-    void abandon() {
-        abandoned = true;
-        interrupt();
-    }
-
     /** Ends the current thread's work if it was abandoned: should it wake up, it must not meddle with later checks. */
     static void requireNotAbandoned() {
-        if (Thread.currentThread() instanceof WorkerThread worker && worker.abandoned) {
+        if (isCurrentAbandoned()) {
             throw new Abandoned();
         }
     }

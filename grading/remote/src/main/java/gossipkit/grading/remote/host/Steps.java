@@ -27,9 +27,13 @@ public final class Steps {
      * One step more.
      *
      * @param site a {@link StepSite}
-     * @throws EndlessCall if the budget is spent
+     * @throws EndlessCall if the budget is spent, or the thread was abandoned
      */
     public static void count(int site) {
+        // All threads share the count, so an abandoned call would use up the steps of later ones.
+        if (AbandonableThread.isCurrentAbandoned()) {
+            throw EndlessCall.stopped("was stopped: " + EndlessCall.SLOW_OR_ENDLESS);
+        }
         if (--left < watchedBelow) {
             watch(site);
         }
