@@ -142,6 +142,7 @@ class SecondOpinionTest {
         System.out.printf(
                 "%s: %d of %d mutants pass; %d of these are harmed, and %d more only with later tasks%n",
                 lab, passing, tried, harms.size(), laterHarms.size());
+        assertThat(passing).as("mutants that pass, and so get a second opinion").isPositive();
         return harms;
     }
 
