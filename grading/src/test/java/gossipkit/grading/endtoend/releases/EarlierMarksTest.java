@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** This kit knows the marks that a release has exported, although 1.2.0 kept no record of them. */
@@ -28,9 +29,10 @@ class EarlierMarksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"moodle", "canvas"})
-    void aRegradeReplacesThemAndAppliesTheAdjustmentsThatTheFolderHasKept(String platform) throws IOException {
-        assertThat(regrade("1.3.0", platform))
+    @CsvSource({"1.3.0, moodle", "1.3.0, canvas", "1.4.0, moodle", "1.4.0, canvas"})
+    void aRegradeReplacesThemAndAppliesTheAdjustmentsThatTheFolderHasKept(String release, String platform)
+            throws IOException {
+        assertThat(regrade(release, platform))
                 .containsPattern("the upload changes .*Kahn")
                 .containsPattern("Byron.*final mark: 85.0 .*no design note: -15.0")
                 .doesNotContainPattern("(not written for|the upload changes) .*Byron")

@@ -121,7 +121,9 @@ class OldCommandsTest {
     @MethodSource("tokens")
     @Tag("exhaustive")
     void aTokenStillShowsTheMistake(String subject, String token) {
-        assertThat(KitRun.of("replay", token, subject).ending(1)).contains("expected");
+        String label = token.startsWith("guarantee.") ? "    found " : "expected";
+
+        assertThat(KitRun.of("replay", token, subject).ending(1)).contains(label);
     }
 
     @ParameterizedTest

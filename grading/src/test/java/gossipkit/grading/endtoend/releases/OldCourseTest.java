@@ -15,15 +15,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A course that began with release 1.3.0 goes on with this kit. Its imported lab, {@code till}, has two classes, a
- * resource, a hidden check, hints, an exclusion and recorded failures.
+ * A course that began with a release goes on with this kit. Its imported lab, {@code till}, has two classes, a
+ * resource, a hidden check, hints and an exclusion. The lab of 1.3.0 also has recorded failures.
  */
 @Tag("exhaustive")
 class OldCourseTest {
 
-    private static final Release RELEASE = new Release("1.3.0");
     private static final String TILL = " --lab till --course course";
 
     @TempDir
@@ -40,9 +41,10 @@ class OldCourseTest {
         instructor = new WorkingFolder(folder);
     }
 
-    @Test
-    void aRegradeGivesTheSameScoresOutcomesHintsAndMatchingMutants() throws Exception {
-        unpack("imported.zip");
+    @ParameterizedTest
+    @MethodSource(Release.EACH_WITH_COURSE)
+    void aRegradeGivesTheSameScoresOutcomesHintsAndMatchingMutants(Release release) throws Exception {
+        unpack(release, "imported.zip");
 
         assertThat(instructor.kit(0, "batch submissions --out results --jobs 1" + TILL))
                 .contains("come from another version");
@@ -55,9 +57,10 @@ class OldCourseTest {
         assertKeepsLines("results/reports/fails-shown/report.txt", "    hint ");
     }
 
-    @Test
-    void itsTokensStillShowTheBugs() throws Exception {
-        unpack("imported.zip");
+    @ParameterizedTest
+    @MethodSource(Release.EACH_WITH_COURSE)
+    void itsTokensStillShowTheBugs(Release release) throws Exception {
+        unpack(release, "imported.zip");
 
         assertThat(Files.readAllLines(folder.resolve("tokens.txt")))
                 .isNotEmpty()
@@ -66,10 +69,11 @@ class OldCourseTest {
                         .containsAnyOf("expected: <750> but was: <250>", "UnknownArticle"));
     }
 
-    @Test
+    @ParameterizedTest
+    @MethodSource(Release.EACH_WITH_COURSE)
     @Tag("weekly")
-    void itsExclusionAndMutantsGiveTheSameKills() throws Exception {
-        unpack("imported.zip");
+    void itsExclusionAndMutantsGiveTheSameKills(Release release) throws Exception {
+        unpack(release, "imported.zip");
 
         instructor.kit(0, "report --with-pit --min-score 100 --out report" + TILL);
 
@@ -80,12 +84,13 @@ class OldCourseTest {
     }
 
     /** The bundle has the handout, with empty jars, as the branch main. The branch learner adds two commits. */
-    @Test
+    @ParameterizedTest
+    @MethodSource(Release.EACH_WITH_COURSE)
     @Tag("weekly")
-    void aLearnerPullsTheUpdatedHandoutAndKeepsTheirWorkAndScore() throws Exception {
+    void aLearnerPullsTheUpdatedHandoutAndKeepsTheirWorkAndScore(Release release) throws Exception {
         Programs.require("git");
-        unpack("imported.zip");
-        Files.copy(RELEASE.file("handout.bundle"), folder.resolve("handout.bundle"));
+        unpack(release, "imported.zip");
+        Files.copy(release.file("handout.bundle"), folder.resolve("handout.bundle"));
         instructor.git("clone --branch main handout.bundle handout");
         instructor.git("clone --branch learner handout.bundle ada");
         WorkingFolder learner = new WorkingFolder(folder.resolve("ada"));
@@ -107,8 +112,9 @@ class OldCourseTest {
     @Tag("weekly")
     void theHandoutKeepsItsLayoutAfterTheLabWasImportedAnew() throws Exception {
         Programs.require("git");
-        unpack("imported.zip");
-        Files.copy(RELEASE.file("handout.bundle"), folder.resolve("handout.bundle"));
+        Release release = new Release("1.3.0");
+        unpack(release, "imported.zip");
+        Files.copy(release.file("handout.bundle"), folder.resolve("handout.bundle"));
         instructor.git("clone --branch learner handout.bundle ada");
         Path old = folder.resolve("course/labs/till");
         Path project = Files.createDirectories(folder.resolve("till/resources")).getParent();
@@ -137,21 +143,37 @@ class OldCourseTest {
         assertThat(learner.run(0, List.of("grading/kit", "grade", "till"))).contains("passed: 75.0 of 100");
     }
 
-    /** The learners are on time, within the grace, two days late, too late, and within an extension. */
-    @Test
-    void clonesGetTheSameMarksByTheLatePolicy() throws Exception {
-        assertSameMarksOfClones("late");
-    }
-
+    /** Since 1.4.0, a lab has a copy of its project, which an update reads. */
     @Test
     @Tag("weekly")
-    void clonesGetTheSameMarksAtTheDeadline() throws Exception {
-        assertSameMarksOfClones("at-deadline");
+    void anUpdateOfTheLabKeepsItsScoresAndHints() throws Exception {
+        unpack(new Release("1.4.0"), "imported.zip");
+
+        assertThat(instructor.kit(0, "lab import till --update --course course"))
+                .doesNotContain("New check", "In no task");
+        instructor.kit(0, "batch submissions --out results --no-mutants --jobs 1" + TILL);
+
+        assertSameColumns("results/grades.csv", 8);
+        assertKeepsLines("results/reports/fails-shown/report.txt", "    hint ");
+    }
+
+    /** The learners are on time, within the grace, two days late, too late, and within an extension. */
+    @ParameterizedTest
+    @MethodSource(Release.EACH_WITH_COURSE)
+    void clonesGetTheSameMarksByTheLatePolicy(Release release) throws Exception {
+        assertSameMarksOfClones(release, "late");
+    }
+
+    @ParameterizedTest
+    @MethodSource(Release.EACH_WITH_COURSE)
+    @Tag("weekly")
+    void clonesGetTheSameMarksAtTheDeadline(Release release) throws Exception {
+        assertSameMarksOfClones(release, "at-deadline");
     }
 
     /** The results folder has kept the adjustments, and whether to grade at the deadline. */
-    private void assertSameMarksOfClones(String results) throws Exception {
-        unpack("clones.zip");
+    private void assertSameMarksOfClones(Release release, String results) throws Exception {
+        unpack(release, "clones.zip");
 
         assertThat(instructor.kit(0, "batch clones --roster roster.csv --no-mutants --jobs 1 --out " + results + TILL))
                 .contains("come from another version");
@@ -160,9 +182,9 @@ class OldCourseTest {
         assertSameColumns(results + "/gradebook.csv", 3);
     }
 
-    private void unpack(String zip) throws IOException {
-        RELEASE.unpack(zip, "", folder);
-        RELEASE.unpack(zip, "", recorded);
+    private void unpack(Release release, String zip) throws IOException {
+        release.unpack(zip, "", folder);
+        release.unpack(zip, "", recorded);
     }
 
     private void assertKeepsLines(String file, String prefix) throws IOException {

@@ -20,6 +20,9 @@ public record Release(String name) {
     /** The source of a test that runs once for each release that has labs: all but the first. */
     public static final String EACH_WITH_LABS = "gossipkit.grading.endtoend.releases.Release#withLabs";
 
+    /** The source of a test that runs once for each release whose record has a course with a handout: from 1.3.0. */
+    static final String EACH_WITH_COURSE = "gossipkit.grading.endtoend.releases.Release#withCourse";
+
     static final Release FIRST = new Release("c999d64b");
 
     private static final Path ALL = Checkout.path("grading/src/test/resources/releases");
@@ -33,6 +36,10 @@ public record Release(String name) {
 
     static Stream<Release> withLabs() {
         return all().filter(release -> !release.equals(FIRST));
+    }
+
+    static Stream<Release> withCourse() {
+        return all().filter(release -> Files.exists(release.file("handout.bundle")));
     }
 
     /** Unpacks the files of one of its zips whose names begin with that prefix. */
