@@ -43,6 +43,11 @@ public final class CausalChain {
             return MARGIN + 2 * backlog;
         }
 
+        /** How often timers fire in that time, if each member has one that sets itself again as fast as it may. */
+        long idleTimers(long millis) {
+            return members * (millis / Math.max(1, realDelayMillis));
+        }
+
         long messages() {
             return MARGIN + 2L * members;
         }

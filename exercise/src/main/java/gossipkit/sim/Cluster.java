@@ -163,8 +163,7 @@ public class Cluster<P> {
     public void pause(int node, Duration howLong) {
         long millis = Millis.roundedUp("howLong", howLong);
         Life life = running(node);
-        note(life.node(), "pause " + millis + " ms");
-        life.pauseUntil(Millis.sum(nowMillis(), millis));
+        life.pause(nowMillis(), millis, trace);
         timeline.schedule(new PlannedVerb(() -> life.resume(nowMillis(), host)), millis);
     }
 
@@ -242,7 +241,8 @@ public class Cluster<P> {
 
     /**
      * From now on, an endless {@link CausalChain} ends the run with {@link BudgetExhausted}. This is not for a protocol
-     * whose messages answer each other for ever, such as a token ring.
+     * whose messages answer each other for ever, such as a token ring. In return, one timer of each member may set itself
+     * again for ever without using up the event budget.
      */
     public void limitChains(CausalChain.Limits limits) {
         host.limitChains(limits);

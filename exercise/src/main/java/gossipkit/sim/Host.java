@@ -59,10 +59,17 @@ final class Host {
         for (Object action : actions) {
             carryOut(life, action, chain);
         }
+        if (limits != null && isIdleTimer(event, actions)) {
+            timeline.refundEvent(limits.idleTimers(timeline.nowMillis()));
+        }
         if (!invariants.isEmpty()) {
             check(life, event, actions);
         }
         event.handled(timeline);
+    }
+
+    private static boolean isIdleTimer(MemberEvent event, Object[] actions) {
+        return event instanceof TimerFiring && actions.length == 1 && actions[0] instanceof TimerRequest;
     }
 
     private CausalChain chainOf(Life life, MemberEvent event) {

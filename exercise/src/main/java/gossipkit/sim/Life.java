@@ -2,6 +2,7 @@ package gossipkit.sim;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 
 /** One process of a member, from its start to its crash. Its timers and ticks end with it. */
 final class Life {
@@ -14,6 +15,7 @@ final class Life {
     private boolean ended;
     private boolean paused;
     private long pausedUntilMillis;
+    private TraceEvent pauseNote;
 
     /** @param number 0 for the first life of a member, one more after each restart */
     Life(Node node, int number, Object protocol, ProtocolAdapter<Object> adapter) {
@@ -55,10 +57,22 @@ final class Life {
         }
     }
 
-    /** Handles nothing before that instant; a pause under way is only ever prolonged. */
-    void pauseUntil(long atMillis) {
+    /** Handles nothing for that long. A pause under way is only ever prolonged, and stays one event of the trace. */
+    void pause(long nowMillis, long millis, Trace trace) {
+        pausedUntilMillis = Math.max(pausedUntilMillis, Millis.sum(nowMillis, millis));
+        if (paused) {
+            TraceEvent whole = noteOfPause(pauseNote.atMillis(), pausedUntilMillis - pauseNote.atMillis());
+            trace.merge(pauseNote, noteOfPause(nowMillis, millis), whole);
+            pauseNote = whole;
+        } else {
+            pauseNote = noteOfPause(nowMillis, millis);
+            trace.add(pauseNote);
+        }
         paused = true;
-        pausedUntilMillis = Math.max(pausedUntilMillis, atMillis);
+    }
+
+    private TraceEvent noteOfPause(long atMillis, long millis) {
+        return new TraceEvent.Noted(atMillis, Optional.of(node.name()), "pause " + millis + " ms");
     }
 
     /** Ends the pause if it is over at that instant, and handles in order what it held up. */

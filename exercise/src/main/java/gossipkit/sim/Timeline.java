@@ -12,6 +12,7 @@ final class Timeline {
     private final long eventBudget;
     private long scheduled;
     private long events;
+    private long freeEvents;
     private boolean running;
 
     /** @param ties shuffles the events of one millisecond; null leaves them first-in-first-out */
@@ -86,8 +87,15 @@ final class Timeline {
         }
     }
 
+    /** The current event does not count against the budget, unless so many have been free already. */
+    void refundEvent(long freeEventsMax) {
+        if (freeEvents < freeEventsMax) {
+            freeEvents++;
+        }
+    }
+
     private void spendOneEvent() {
-        if (events == eventBudget) {
+        if (events - freeEvents == eventBudget) {
             throw new BudgetExhausted(eventBudget, nowMillis());
         }
         events++;

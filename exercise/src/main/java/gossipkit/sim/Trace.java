@@ -30,6 +30,7 @@ public final class Trace {
 
     private long endMillis;
     private Consumer<TraceEvent> follower;
+    private boolean followed;
 
     /** @param header the seed and the settings of the run, in one line */
     public Trace(String header) {
@@ -73,10 +74,24 @@ public final class Trace {
      * @throws IllegalStateException if there is already a consumer
      */
     public void follow(Consumer<TraceEvent> newFollower) {
-        if (follower != null) {
+        if (followed) {
             throw new IllegalStateException("the trace is followed already");
         }
-        follower = newFollower;
+        followed = true;
+        observe(newFollower);
+    }
+
+    /** As {@link #follow}, but for any number of consumers. */
+    public void observe(Consumer<TraceEvent> observer) {
+        follower = follower == null ? observer : follower.andThen(observer);
+    }
+
+    /** An event continues an earlier one: consumers get it as it is, and the trace keeps one event for both. */
+    void merge(TraceEvent earlier, TraceEvent event, TraceEvent both) {
+        if (follower != null) {
+            follower.accept(event);
+        }
+        Arrays.asList(ring).replaceAll(kept -> kept == earlier ? both : kept);
     }
 
     private void append(Object event, long time) {
