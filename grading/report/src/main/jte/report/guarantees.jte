@@ -17,8 +17,8 @@
 @template.report.guaranteeFailure(page = page, check = guarantee.check())
 @endif
 @for(var run : guarantee.brokenLater())
-<p>It is ${GuaranteesText.brokenWith(run)}.</p>
-@template.report.guaranteeFailure(page = page, check = run.check())
+<p>It is ${GuaranteesText.brokenWith(page.report().lab(), run)}.</p>
+@template.report.guaranteeFailure(page = page, check = run)
 @endfor
 @endfor
 @if(!holding.isEmpty())

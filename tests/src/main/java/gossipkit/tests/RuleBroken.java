@@ -1,6 +1,7 @@
 package gossipkit.tests;
 
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /** A check failed: what the rule demands, and what happened instead. */
 public final class RuleBroken extends AssertionError {
@@ -12,6 +13,7 @@ public final class RuleBroken extends AssertionError {
     private final String found;
     private final String about;
     private final boolean symptom;
+    private boolean omission;
 
     /**
      * @param rule the id of the clause that is broken, such as {@code G1.no-duplicate}, or that of its rule
@@ -41,6 +43,19 @@ public final class RuleBroken extends AssertionError {
     /** The same, where what was found is the symptom of the classic mistake that lists this check in the card. */
     public RuleBroken asSymptom() {
         return new RuleBroken(clause, expected, found, about, true);
+    }
+
+    /** This failure as a symptom that comes from a task that is not begun. It prevents a pass, but is no mistake. */
+    @API(status = API.Status.INTERNAL)
+    public RuleBroken asOmission() {
+        RuleBroken marked = asSymptom();
+        marked.omission = true;
+        return marked;
+    }
+
+    @API(status = API.Status.INTERNAL)
+    public boolean isOmission() {
+        return omission;
     }
 
     /** Whether what was found is the symptom of a classic mistake. */

@@ -12,11 +12,16 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public final class RunState {
 
+    /** The system property with which a test of the checks varies the runs of {@link #withDefaultSeed} too. */
+    public static final String ANY_SEED = "gossipkit.anySeed";
+
+    private static final long DEFAULT_SEED = 1;
+
     private static volatile RunState current = new RunState(null, 0);
 
-    private final long seed;
     private final Optional<SharedRuns> sharedRuns;
     private final Map<String, List<?>> scripts = new HashMap<>();
+    private long seed;
     private Subject.Maker maker;
     private Run lastRun;
     private Supplier<Holdings> offer;
@@ -56,6 +61,21 @@ public final class RunState {
 
     long seed() {
         return seed;
+    }
+
+    /**
+     * Plays runs that decide the pass with the default seed, whatever the grade's is. Otherwise a bug that strikes by
+     * chance would pass with some seeds and fail with others.
+     */
+    public static void withDefaultSeed(Runnable runs) {
+        RunState state = current;
+        long ofGrade = state.seed;
+        state.seed = Boolean.getBoolean(ANY_SEED) ? ofGrade : DEFAULT_SEED;
+        try {
+            runs.run();
+        } finally {
+            state.seed = ofGrade;
+        }
     }
 
     /** Empty where nobody says when the class changes, as under a mutation tester. */

@@ -1,7 +1,11 @@
 package gossipkit.tests.protocol;
 
 import gossipkit.sim.ProtocolCrash;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.Supplier;
+import org.apiguardian.api.API;
 
 /** Calls members under test, so that a report shows an exception as their crash, and not as a fault of the check. */
 public final class Guard {
@@ -16,17 +20,30 @@ public final class Guard {
      * @throws ProtocolCrash if it throws, or returns null
      */
     public static <T> T call(String member, String text, Supplier<T> call) {
+        T result;
         try {
-            return present(call.get());
+            result = call.get();
         } catch (Exception | StackOverflowError thrown) {
             throw new ProtocolCrash(member, text, thrown);
         }
-    }
-
-    static <T> T present(T result) {
         if (result == null) {
-            throw new IllegalStateException("it returned null");
+            throw ProtocolCrash.returned(member, text, "null");
         }
         return result;
+    }
+
+    /**
+     * Copies the list that a call returns.
+     *
+     * @throws ProtocolCrash also if the list holds null
+     */
+    @API(status = API.Status.INTERNAL)
+    public static <T> List<T> list(String member, String text, Supplier<? extends List<? extends T>> call) {
+        List<? extends T> returned = call(member, text, call);
+        List<T> copy = call(member, text, () -> new ArrayList<>(returned));
+        if (copy.contains(null)) {
+            throw ProtocolCrash.returned(member, text, "a list that holds null");
+        }
+        return Collections.unmodifiableList(copy);
     }
 }

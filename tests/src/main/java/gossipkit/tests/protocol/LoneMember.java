@@ -80,7 +80,7 @@ public final class LoneMember<P> {
     }
 
     private Actions carryOut(String text, Function<P, List<?>> call) {
-        Actions actions = ask(text, called -> new Actions(Guard.present(call.apply(called))));
+        Actions actions = new Actions(Guard.list(name, text, () -> call.apply(member)));
         timers.add(now, actions.all());
         trace.returned(now, actions.all());
         trace.lasts(now);

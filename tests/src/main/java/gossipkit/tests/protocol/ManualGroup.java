@@ -191,7 +191,8 @@ public final class ManualGroup<P> {
     }
 
     private Actions carryOut(int node, String text, Function<P, List<?>> call) {
-        Actions actions = ask(node, text, member -> new Actions(Guard.present(call.apply(member))));
+        P member = node(node).member();
+        Actions actions = new Actions(Guard.list(Nodes.name(node), text, () -> call.apply(member)));
         for (Object action : actions.all()) {
             if (action instanceof Outgoing send) {
                 post(node, send);

@@ -4,6 +4,7 @@ import gossipkit.swim.GossipConfig;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.RuleBroken;
+import gossipkit.tests.SymptomSearch;
 import gossipkit.tests.swim.RefutationChecks.Carrier;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Peer;
@@ -68,8 +69,10 @@ record Accusations(
                 member -> member.receive(Peer.number(3), Peer.gossip(ACCUSER.dead(0))),
                 member -> member.updateMetadata("role", "leader"));
         for (int others : List.of(0, 1, 20)) {
-            pasts.forEach(past ->
-                    new Accusations(others, Carrier.PING, MemberState.SUSPECT, 0, past, Arrival.ALONE).judge(1, 2));
+            SymptomSearch.inEach(
+                    pasts,
+                    past -> new Accusations(others, Carrier.PING, MemberState.SUSPECT, 0, past, Arrival.ALONE)
+                            .judge(1, 2));
         }
         new Accusations(4, Carrier.GOSSIP, MemberState.SUSPECT, 0, nothing, Arrival.ALONE).judge(3, 4, 6, 17);
     }

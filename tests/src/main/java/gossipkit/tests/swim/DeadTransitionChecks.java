@@ -1,8 +1,5 @@
 package gossipkit.tests.swim;
 
-import static gossipkit.tests.swim.harness.Demands.demand;
-
-import gossipkit.sim.ProtocolCrash;
 import gossipkit.sim.ScheduleSearch;
 import gossipkit.sim.SimulationSettings;
 import gossipkit.swim.GossipConfig;
@@ -11,12 +8,12 @@ import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
-import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Claim;
 import gossipkit.tests.swim.harness.Cluster;
 import gossipkit.tests.swim.harness.Invariants;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.SoloMember;
+import gossipkit.tests.swim.harness.Tasks;
 import gossipkit.tests.swim.harness.Wording;
 import gossipkit.tests.swim.history.Histories;
 import gossipkit.tests.swim.history.Move;
@@ -25,7 +22,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -160,7 +156,9 @@ public class DeadTransitionChecks {
     @Check(rules = "T3")
     void withoutLossOnlyTheCrashedAreDead(@ForAll boolean pair, @ForAll boolean hasty) {
         int members = pair ? 2 : 4;
-        boolean deathsAreDue = hasBegunTask6();
+        // The author of a class that refutes nothing is at an earlier task.
+        boolean deathsAreDue = Tasks.isBegun(Tasks.REFUTATION);
+        boolean isNext = Tasks.noneBegunFrom(TASK);
         PossibleCause ofFalseDeath = PossibleCause.in(DeadTransitionChecks::playAnsweredProbes);
         PossibleCause ofNoDeath = PossibleCause.in(DeadTransitionChecks::playSilence);
         GossipConfig config = hasty ? HASTY : GossipConfig.defaults();
@@ -184,7 +182,9 @@ public class DeadTransitionChecks {
                 String expected = "node" + viewer + " to hold node" + members + " DEAD, 40 s after its crash";
                 RuleBroken unnoticed =
                         new RuleBroken("T3.crash-is-noticed", expected, Wording.ofAny(held), "node" + members);
-                throw ofNoDeath.addedTo(deathsAreDue ? unnoticed.asSymptom() : unnoticed);
+                RuleBroken explained = ofNoDeath.addedTo(unnoticed);
+                RuleBroken symptom = isNext ? explained.asOmission() : explained.asSymptom();
+                throw deathsAreDue ? symptom : explained;
             }
         }
     }
@@ -203,21 +203,6 @@ public class DeadTransitionChecks {
                 .ticks(2)
                 .hears(Peer.number(4).suspect(0))
                 .ticks(8);
-    }
-
-    /**
-     * Whether the class answers a suspicion of itself in any way. If not, its author is at an earlier task. Then nobody
-     * dies because that part is not written yet, which is no classic mistake.
-     */
-    private static boolean hasBegunTask6() {
-        SoloMember member = SoloMember.start();
-        try {
-            member.learns(Peer.numbers(2, 5));
-            Actions answer = member.receive(Peer.number(2), Peer.gossip(member.accusation()));
-            return member.incarnation() > 0 || !answer.sends().isEmpty();
-        } catch (ProtocolCrash reportedByTask6) {
-            return false;
-        }
     }
 
     /** One of three has crashed, and is said to be suspect: the timers race with the probes. */
@@ -241,11 +226,6 @@ public class DeadTransitionChecks {
                     !held.equals(Optional.of(MemberState.SUSPECT)),
                     "node3 no longer SUSPECT at node1, since the time to refute is over",
                     held);
-            demand(
-                    "T1.suspicion-is-reported",
-                    !cluster.changesTo(MemberState.SUSPECT).isEmpty(),
-                    "a MembershipChange of the crashed node3 to SUSPECT",
-                    "none");
         });
     }
 
@@ -255,17 +235,10 @@ public class DeadTransitionChecks {
     void noOrderEndsANewSuspicionByAnOldTimer() {
         GossipConfig config = GossipConfig.defaults().withSuspicionMultiplier(1);
         SimulationSettings settings = Cluster.talkative(2, 0).withConfig(config);
-        AtomicInteger suspected = new AtomicInteger();
         new ScheduleSearch(Cluster.SEARCHED_EVENTS, 2).explore(schedule -> {
             Cluster cluster = new Cluster(schedule, settings, Invariants.timelyDeaths(config));
             cluster.introduceAll().runForSeconds(3);
-            suspected.addAndGet(cluster.changesTo(MemberState.SUSPECT).size());
         });
-        demand(
-                "T1.suspicion-is-reported",
-                suspected.get() > 0,
-                "a MembershipChange to SUSPECT in one of the runs in which a Ping is lost",
-                "none");
         TimerCollisions.demandHarmless(TASK);
     }
 

@@ -41,32 +41,32 @@ final class FailedProbes {
     private Actions lastTick;
     private long incarnation;
 
-    private FailedProbes(int task, GossipConfig config, int others, Consumer<Failure> judge) {
+    private FailedProbes(int task, long stream, GossipConfig config, int others, Consumer<Failure> judge) {
         this.others = Peer.numbers(2, others + 1);
-        this.member = SoloMember.start(config).forTask(task).among(this.others);
+        this.member = SoloMember.start(config, stream).forTask(task).among(this.others);
         this.judge = judge;
     }
 
     /** Short runs with no relay, with one, and with enough. */
     static void playAmongFew(int task, Consumer<Failure> judge) {
         for (int others : List.of(1, 2, 5)) {
-            new FailedProbes(task, PATIENT, others, judge).play(0);
+            new FailedProbes(task, 0, PATIENT, others, judge).play(0);
         }
     }
 
     /** No run has indirectProbes 1, where one relay too few would look like no indirect probe. */
-    static void play(int task, Consumer<Failure> judge) {
-        new FailedProbes(task, PATIENT, 5, judge).play(130);
-        new FailedProbes(task, PATIENT, 2, judge).play(0);
-        new FailedProbes(task, PATIENT.withIndirectProbes(5).withProbeTimeout(Duration.ofMillis(800)), 4, judge)
+    static void play(int task, long stream, Consumer<Failure> judge) {
+        new FailedProbes(task, stream, PATIENT, 5, judge).play(130);
+        new FailedProbes(task, stream, PATIENT, 2, judge).play(0);
+        new FailedProbes(task, stream, PATIENT.withIndirectProbes(5).withProbeTimeout(Duration.ofMillis(800)), 4, judge)
                 .play(0);
-        new FailedProbes(task, PATIENT.withIndirectProbes(2).withProbeInterval(Duration.ofSeconds(3)), 3, judge)
+        new FailedProbes(task, stream, PATIENT.withIndirectProbes(2).withProbeInterval(Duration.ofSeconds(3)), 3, judge)
                 .play(0);
-        new FailedProbes(task, PATIENT.withMaxPiggyback(2), 70, judge).play(0);
+        new FailedProbes(task, stream, PATIENT.withMaxPiggyback(2), 70, judge).play(0);
         GossipConfig fast = PATIENT.withProbeTimeout(Duration.ofMillis(30)).withProbeInterval(Duration.ofMillis(100));
-        new FailedProbes(task, fast, 3, judge).play(0);
+        new FailedProbes(task, stream, fast, 3, judge).play(0);
         for (MemberState state : List.of(MemberState.SUSPECT, MemberState.DEAD, MemberState.LEFT)) {
-            FailedProbes run = new FailedProbes(task, PATIENT, 3, judge);
+            FailedProbes run = new FailedProbes(task, stream, PATIENT, 3, judge);
             List<Peer> failed = Peer.numbers(10, 17);
             run.member.among(failed).receive(Peer.number(2), Peer.sync(Peer.claims(failed, state, 0)));
             run.play(0);

@@ -5,16 +5,18 @@ import static gossipkit.tests.swim.harness.Scenario.CUTS;
 import static gossipkit.tests.swim.harness.Scenario.FAST;
 import static gossipkit.tests.swim.harness.Scenario.IDLE;
 import static gossipkit.tests.swim.harness.Scenario.LEAVE;
+import static gossipkit.tests.swim.harness.Scenario.LOST_REFUTATION;
 import static gossipkit.tests.swim.harness.Scenario.METADATA;
 import static gossipkit.tests.swim.harness.Scenario.PAUSES;
 import static gossipkit.tests.swim.harness.Scenario.RESTARTS;
 import static gossipkit.tests.swim.harness.Scenario.SLOW;
-import static gossipkit.tests.swim.harness.Scenario.demandNo;
 
 import gossipkit.swim.GossipConfig;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.RunState;
 import gossipkit.tests.swim.harness.Joins;
+import gossipkit.tests.swim.harness.Scenario;
 import gossipkit.tests.swim.harness.Scenario.Harm;
 import net.jqwik.api.Example;
 
@@ -30,7 +32,16 @@ public class Guarantees {
             rules = {},
             falseAlarm = Joins.FALSE_ALARM)
     void everyJoinIsNoticed() {
-        Joins.demandCompleteViews(12, GossipConfig.defaults());
+        RunState.withDefaultSeed(() -> Joins.demandCompleteViews(12, GossipConfig.defaults()));
+    }
+
+    /** The news does not fit into one message. A pass does not need this, since task 4 allows a plain queue. */
+    @Example
+    @Check(
+            rules = {},
+            falseAlarm = Joins.FALSE_ALARM)
+    void everyJoinIsNoticedAtScale() {
+        Joins.demandCompleteViewsWithBacklog();
     }
 
     /** The news does not fit into one message, so some has to wait until other news has retired. */
@@ -39,7 +50,7 @@ public class Guarantees {
             rules = {},
             falseAlarm = Joins.FALSE_ALARM)
     void everyJoinIsNoticedWithMetadataPropagation() {
-        Joins.demandCompleteViews(2, GossipConfig.defaults().withMaxPiggyback(3));
+        Joins.demandCompleteViewsWithBacklog();
         demandNo(Harm.STALE_METADATA, METADATA);
     }
 
@@ -58,7 +69,7 @@ public class Guarantees {
     @Example
     @Check(rules = {})
     void noRunningMemberIsDeclaredDead() {
-        demandNo(Harm.FALSE_DEATH, PAUSES, CUTS, CRASHES, RESTARTS, SLOW, FAST);
+        demandNo(Harm.FALSE_DEATH, PAUSES, CUTS, CRASHES, RESTARTS, SLOW, FAST, LOST_REFUTATION);
     }
 
     @Example
@@ -107,5 +118,9 @@ public class Guarantees {
     @Check(rules = {})
     void theClusterFallsQuietWithFanoutLimit() {
         demandNo(Harm.NOISE, IDLE);
+    }
+
+    private static void demandNo(Harm harm, Scenario... scenarios) {
+        RunState.withDefaultSeed(() -> Scenario.demandNo(harm, scenarios));
     }
 }

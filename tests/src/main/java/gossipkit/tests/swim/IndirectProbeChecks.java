@@ -10,6 +10,7 @@ import gossipkit.swim.GossipMessage.PingReq;
 import gossipkit.swim.MemberState;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.RunState;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Cluster;
 import gossipkit.tests.swim.harness.Invariants;
@@ -43,7 +44,11 @@ public class IndirectProbeChecks {
     @Property(tries = 10)
     @Check(rules = "P4")
     void silenceAsksTheRelays(@ForAll @IntRange(min = 1, max = 4) int relays) {
-        demandNoSuspicionWithoutRelays();
+        RunState.withDefaultSeed(() -> demandRelays(relays));
+    }
+
+    private static void demandRelays(int relays) {
+        SkippedRelays.demandNone(IndirectProbeChecks::demandNoSuspicionWithoutRelays);
         GossipConfig config = GossipConfig.defaults().withIndirectProbes(relays);
         Scene.demandExplained(
                 () -> demandRequests(config),
@@ -64,8 +69,8 @@ public class IndirectProbeChecks {
     }
 
     /** Classic mistake A. Too few PingReqs, or late ones, are other mistakes. */
-    private static void demandNoSuspicionWithoutRelays() {
-        SoloMember member = SoloMember.start().among(Peer.numbers(2, 6));
+    private static void demandNoSuspicionWithoutRelays(long stream) {
+        SoloMember member = SoloMember.start(GossipConfig.defaults(), stream).among(Peer.numbers(2, 6));
         Actions actions = member.tick();
         Peer target = Pinged.in(actions, "P1.one-ping-per-tick").target();
         actions = actions.and(member.advance(member.config().probeTimeout()));
@@ -84,8 +89,13 @@ public class IndirectProbeChecks {
     @Example
     @Check(rules = "P4")
     void nobodyIsSuspectedWithoutRelays() {
+        RunState.withDefaultSeed(() -> SkippedRelays.demandNone(IndirectProbeChecks::demandRelaysInEachProbe));
+    }
+
+    private static void demandRelaysInEachProbe(long stream) {
         FailedProbes.play(
                 TASK,
+                stream,
                 probe -> demandNoSymptom(
                         "P4.relays-are-asked",
                         probe.hadCandidate() && !probe.askedRelay(),
@@ -96,7 +106,8 @@ public class IndirectProbeChecks {
     @Property(tries = Histories.COUNT)
     @Check(rules = "P4")
     void noHistorySkipsTheRelays(@ForAll(supplier = Histories.class) List<Move> history) {
-        Histories.demandNo(Symptom.NO_INDIRECT_PROBE, history);
+        SkippedRelays.demandNone(
+                stream -> Histories.demandNo(Symptom.NO_INDIRECT_PROBE, Histories.withStream(history, stream)));
     }
 
     @Property(tries = 20)

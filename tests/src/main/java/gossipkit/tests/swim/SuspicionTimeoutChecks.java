@@ -6,16 +6,14 @@ import static gossipkit.tests.swim.harness.Demands.demandNoSymptom;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage;
 import gossipkit.swim.MemberState;
+import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
-import gossipkit.tests.RuleBroken;
-import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Cluster;
 import gossipkit.tests.swim.harness.Invariants;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Pinged;
 import gossipkit.tests.swim.harness.SoloMember;
-import gossipkit.tests.swim.harness.Wording;
 import gossipkit.tests.swim.history.Histories;
 import gossipkit.tests.swim.history.Move;
 import gossipkit.tests.swim.history.Scene;
@@ -80,45 +78,21 @@ public class SuspicionTimeoutChecks {
         } else {
             scene.ticks(2);
         }
+        scene.pass(Active.suspicionTime(config, others));
     }
 
     @Property(tries = 8)
     @Check(rules = "T4")
     void hearingASuspicionAgainChangesNothing(
             @ForAll @IntRange(min = 1, max = 4) int repeats, @ForAll boolean silentToo) {
-        SoloMember member = SoloMember.start().among(Peer.numbers(2, 5));
-        Peer suspect = Peer.number(5);
-        Duration time = Active.suspicionTime(member, 4);
-        Actions first = member.receive(Peer.number(2), Peer.gossip(suspect.suspect(0)));
-        if (!first.timers().contains(time)) {
-            // The model says what is wrong with the timer.
-            Scene.judging(TASK, "T2")
-                    .learns(Peer.numbers(2, 5))
-                    .receive(Peer.number(2), Peer.gossip(suspect.suspect(0)));
-            throw new RuleBroken(
-                    "T2.timer-is-scheduled", "a timer of " + Wording.ofAny(time) + " for " + suspect, first.toString());
-        }
-        Duration step = time.dividedBy(repeats + 1L);
+        Scene scene = Scene.judging(TASK, "T4").learns(Peer.numbers(2, 5));
+        MemberUpdate suspicion = Peer.number(5).suspect(0);
+        Duration time = Active.suspicionTime(scene.config(), 4);
+        scene.hears(suspicion);
         for (int repeat = 0; repeat < repeats; repeat++) {
-            pass(member, step, silentToo);
-            Actions again = member.receive(Peer.number(3), Peer.gossip(suspect.suspect(0)));
-            demand(
-                    "T4",
-                    !again.timers().contains(time),
-                    "no second timer of " + time.toMillis() + " ms for the same suspicion",
-                    again);
+            scene.ticks(silentToo ? 1 : 0).pass(time.dividedBy(repeats + 1L)).hears(suspicion);
         }
-    }
-
-    /** Time passes, with a tick in each period if the member probes; nobody answers. */
-    private static void pass(SoloMember member, Duration time, boolean probing) {
-        Duration end = member.now().plus(time);
-        Duration period = member.config().probeInterval();
-        while (probing && member.now().plus(period).compareTo(end) <= 0) {
-            member.advance(period);
-            member.tick();
-        }
-        member.advance(end.minus(member.now()));
+        scene.pass(time);
     }
 
     @Property(tries = 4)

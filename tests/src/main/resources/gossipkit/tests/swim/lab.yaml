@@ -61,10 +61,10 @@ exercise:
     P7: a relay pings the target with a seq of its own, and forwards the target's Ack with the requester's seq
     P8: a member forgets a probe or a relayed Ping when the Ack comes, or within two periods
     T1: "a member's own probing never takes another one from ALIVE directly to DEAD: it is SUSPECT in between"
-    T2: "a new suspicion schedules a timer: probeTimeout x suspicionMultiplier x ceil(log2(n + 1))"
-    T3: if the member is still SUSPECT at that incarnation when the timer fires, it becomes DEAD; otherwise nothing
+    T2: "a timer fires when a suspicion ends: after probeTimeout x suspicionMultiplier x ceil(log2(n + 1))"
+    T3: if the member is still SUSPECT at that incarnation when its suspicion ends, it becomes DEAD; otherwise nothing
       happens
-    T4: hearing the same suspicion again neither restarts its timer nor adds one
+    T4: hearing the same suspicion again does not restart it
     T5: unknown, out-of-date and repeated timer names do nothing
     T6: an Ack alone does not end a suspicion; every Ping to a suspect carries the suspicion, so that it can refute
     T7: an Ack or Sync to a member believed SUSPECT, DEAD or LEFT carries that claim
@@ -505,14 +505,15 @@ exercise:
       says: at probeTimeout without a valid Ack, the member sends PingReqs, and does not suspect the target yet
       hints:
         - Does tick schedule a timer of probeTimeout? Which condition can keep handleTimer from sending PingReqs, and
-          to whom do they go?
+          to whom do they go? A timer that polls is late.
         - Check that the probe is still open then, that a SUSPECT target counts too, and how you find candidates (P4).
         - Schedule probeTimeout with each Ping. When it fires and the probe is open, send PingReqs to ALIVE others, and
           keep the probe open.
     P4.no-candidate:
       says: if no other ALIVE member can relay, the target is suspected at probeTimeout
       hints:
-        - Look at what handleTimer does at probeTimeout when the list of possible relays is empty.
+        - Does a timer fire exactly config.probeTimeout() after the Ping, and what does it do when the list of possible
+          relays is empty? A timer that polls is late.
         - Without a relay, there is nothing to wait for (P4).
         - If there is no candidate, suspect the target at once, and end the probe.
     P4.number-of-relays:
@@ -570,7 +571,7 @@ exercise:
       says: if no valid Ack has come probeInterval after a Ping, the target becomes SUSPECT
       hints:
         - Look at the timer or tick that ends a period. Does it still find this probe, and which condition keeps it from
-          suspecting the target?
+          suspecting the target? A timer that polls is late.
         - Check its delay, each place that removes or replaces an open probe, and how you compare incarnations (P5).
         - Keep the probe until a valid Ack or the end of its period. Then, if the target is ALIVE at the pinged
           incarnation, store it as SUSPECT.
@@ -580,7 +581,8 @@ exercise:
         - Look at the timer or tick that suspects the target. How long after this Ping does it run, and does it belong
           to this probe?
         - After probeTimeout, a relay may still bring the Ack (P4, P5).
-        - At probeTimeout, only ask the relays. Suspect the target when probeInterval has passed since its own Ping.
+        - At probeTimeout, ask the relays if there are any. Then suspect the target when config.probeInterval() has passed
+          since its own Ping.
     P5.only-after-failed-probe:
       says: without a claim, a member suspects only the target of its own unanswered Ping
       hints:
@@ -723,23 +725,24 @@ exercise:
         - Look at the end of a period (P5, T1), and at where you report changes (M4).
         - When a probe fails, store SUSPECT and return MembershipChange(target, ALIVE, SUSPECT).
     T2.timer-is-scheduled:
-      says: each new suspicion schedules a timer, whether it comes from a probe or from a claim, also at a higher
+      says: a timer fires exactly when a suspicion ends, whether it came from a probe or from a claim, also at a higher
         incarnation
       hints:
-        - Look at the code that stores this SUSPECT entry. Under which condition does it return a ScheduleTimer for the
-          suspicion?
-        - Check a failed probe, a claim about an unknown or DEAD member, and SUSPECT at a higher incarnation (T2).
-        - Schedule the timer in the one place that stores a SUSPECT entry, whatever the entry before it was.
+        - Which timer is to fire when this suspicion ends, and under which condition does your code set it? A timer that
+          polls is late, and so is a tick.
+        - Check a failed probe, a claim about an unknown or DEAD member, and SUSPECT at a higher incarnation. If you keep
+          one alarm, check the deadline that you store, and that you set the alarm again (T2).
+        - Schedule a timer in the one place that stores a SUSPECT entry, whatever the entry before it was.
     T2.delay:
-      says: the timer of a suspicion has the delay probeTimeout x suspicionMultiplier x L(n)
+      says: a suspicion lasts probeTimeout x suspicionMultiplier x L(n)
       hints:
         - Look at how you compute the delay of a suspicion. Which of the three factors above differs in your code, and
           whom does your n count?
         - n counts you and the ALIVE and SUSPECT others, just after this claim is stored. L(n) is ceil(log2(n + 1))
-          (T2).
+          (T2). A timer that polls is late.
         - Use probeTimeout.multipliedBy((long) suspicionMultiplier * (32 - Integer.numberOfLeadingZeros(n))).
     T3.suspect-dies:
-      says: a member that is still SUSPECT at the same incarnation becomes DEAD when the timer of its suspicion fires
+      says: a member that is still SUSPECT at the same incarnation becomes DEAD when its suspicion ends
       hints:
         - Look at handleTimer for the timer of this suspicion. Does it find the member and the incarnation again, and
           which condition keeps it from storing DEAD?
@@ -748,7 +751,7 @@ exercise:
         - Keep a map from each timer name to the id and the long incarnation. If the member is still SUSPECT at that
           incarnation, store DEAD.
     T3.not-too-early:
-      says: a suspect is not declared DEAD before the timer of its suspicion fires
+      says: a suspect is not declared DEAD before its suspicion ends
       hints:
         - Look at the code that stores DEAD in the last call. Is this call the timer of that suspicion, or another
           timer, a tick or a message?
@@ -774,7 +777,7 @@ exercise:
       says: a suspect becomes DEAD exactly when the time of its suspicion is over, in every order of messages and timers
       hints:
         - Look at when this suspicion began, and which timer ends it. Is the delay right, and does the timer belong to
-          this suspicion?
+          this suspicion? A timer that polls is late.
         - Check the delay (T2), what handleTimer compares (T3), and what a repeated suspicion does (T4).
         - Each new suspicion gets one timer. It stores DEAD if the member is still SUSPECT at that incarnation.
     T3.crash-is-noticed:
@@ -794,7 +797,7 @@ exercise:
         - Compare ids with equals, because each message brings new objects. A probe that was answered makes no suspect.
     T4:
       hints:
-        - Look at your merge for a SUSPECT claim that equals the entry in the view. Does it schedule a timer again?
+        - Look at your merge for a SUSPECT claim that equals the entry in the view. Does it start the time again?
         - Such a claim does not win, so it causes no action (T4, M3).
         - Schedule the timer only when the claim wins and is stored. The first timer then decides.
     T5:
@@ -1540,7 +1543,7 @@ guarantees:
       - How does a member hear of one that joins later, and of what that one says about itself?
       - Follow the claim of a newcomer from its SyncRequest (J1, J2) into your queue (M4), and into your Pings (G2).
         From task 8 on, follow its metadata too (K1, M2, S1).
-      - Merge the updates of every message, and queue each claim that wins. Pings carry what is queued, and an update
+      - Merge the updates of every message, and queue each claim that wins. Pings carry the least-sent updates, and each
         stays queued until it has been sent 3 x L(n) times.
   every-crash-is-noticed:
     says: all members declare a crashed member dead

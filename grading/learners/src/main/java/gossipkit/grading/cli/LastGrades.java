@@ -140,9 +140,8 @@ public record LastGrades(Path file) {
 
     private static Grade gradeOf(Subject subject, GradeReport report) {
         Stream<CheckReport> ofBonus = report.bonusItems().stream().flatMap(item -> item.writtenFailures().stream());
-        Stream<CheckReport> withLaterTasks = GuaranteeReport.of(report).stream()
-                .flatMap(guarantee -> guarantee.brokenLater().stream())
-                .map(GuaranteeReport.LaterRun::check);
+        Stream<CheckReport> withLaterTasks =
+                GuaranteeReport.of(report).stream().flatMap(guarantee -> guarantee.brokenLater().stream());
         Stream<Item> ofGuarantees =
                 Stream.of(Item.GUARANTEES).filter(any -> !report.guarantees().isEmpty());
         return new Grade(

@@ -120,7 +120,7 @@ public final class ItemTests {
         LoadedSubject subject = load(item);
         steps.begin(subject);
         return grader.catalogue().of(item).stream()
-                .filter(check -> lab.laterTask(check.id()).isEmpty())
+                .filter(check -> lab.decidesPass(check.id()))
                 .map(check -> DynamicTest.dynamicTest(check.id(), () -> run(subject, check)))
                 .onClose(subject::close);
     }

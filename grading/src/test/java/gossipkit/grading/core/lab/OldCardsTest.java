@@ -28,6 +28,7 @@ class OldCardsTest {
 
             assertThat(checks.guarantees())
                     .map(CheckInfo::id)
+                    .filteredOn(id -> !id.endsWith("-at-scale"))
                     .hasSameElementsAs(
                             lab.guarantees().stream().flatMap(Guarantee::checks).toList());
             assertThat(checks.checks())

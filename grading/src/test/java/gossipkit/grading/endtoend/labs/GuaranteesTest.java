@@ -86,9 +86,7 @@ class GuaranteesTest {
                         .grade(subjects.load(minimal), FIRST_SEED, Optional.empty())
                         .passed())
                 .isTrue();
-        assertPassesWithEverySeed(
-                minimal,
-                check -> check.isGuarantee() && lab.laterTask(check.id()).isEmpty());
+        assertPassesWithEverySeed(minimal, check -> check.isGuarantee() && lab.decidesPass(check.id()));
     }
 
     private void assertPassesWithEverySeed(SubjectSources sources, Predicate<CheckInfo> applies) throws Ungradable {

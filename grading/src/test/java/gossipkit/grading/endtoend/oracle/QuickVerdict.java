@@ -31,7 +31,7 @@ final class QuickVerdict {
         grader = new Grader(catalogue, SuiteSettings.outcomesOnly());
         suite = new Suite(catalogue, SuiteSettings.outcomesOnly());
         catalogue.guarantees().stream()
-                .filter(check -> lab.laterTask(check.id()).isEmpty())
+                .filter(check -> lab.decidesPass(check.id()))
                 .forEach(deciding::add);
         lab.classicMistakes().stream()
                 .flatMap(mistake -> mistake.checks().stream())

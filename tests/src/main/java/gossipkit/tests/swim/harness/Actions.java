@@ -32,12 +32,12 @@ public record Actions(List<GossipAction> all) {
         all = List.copyOf(all);
     }
 
-    /** What the call returns, or nothing if it stops at a TODO. */
+    /** What the call returns, or nothing if it stops at a TODO or returns null. */
     public static Actions ifWritten(Supplier<Actions> call) {
         try {
             return call.get();
         } catch (ProtocolCrash crash) {
-            if (crash.getCause() instanceof UnsupportedOperationException) {
+            if (crash.getCause() == null || crash.getCause() instanceof UnsupportedOperationException) {
                 return NONE;
             }
             throw crash;

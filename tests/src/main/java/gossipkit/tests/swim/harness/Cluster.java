@@ -23,6 +23,7 @@ import gossipkit.tests.Subject;
 import gossipkit.tests.protocol.Guard;
 import gossipkit.tests.swim.Active;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -50,6 +51,11 @@ public final class Cluster {
     private final List<RuleInvariant> invariants;
     private final SimulationSettings settings;
     private final Simulation simulation;
+
+    /** The trace keeps only the newest events, and idle timers may push all others out. */
+    private final List<TraceEvent.Sent> messages = new ArrayList<>();
+
+    private final List<Change> changes = new ArrayList<>();
 
     /**
      * @param settings what rules the run; the seed of the grade is mixed into its seed
@@ -82,7 +88,15 @@ public final class Cluster {
         this.invariants = List.of(invariants);
         this.simulation = guarded(() -> simulation.apply(settings));
         this.simulation.limitChains(limits(size(), 4L * size(), Simulation.configOf(settings)));
+        this.simulation.trace().observe(this::remember);
         Subject.began(SwimWords.run(this.simulation.trace()));
+    }
+
+    private void remember(TraceEvent event) {
+        if (event instanceof TraceEvent.Sent message) {
+            messages.add(message);
+        }
+        Change.of(event).ifPresent(changes::add);
     }
 
     /** A scheduled cluster for a check of that task: a timer that stops at the TODO of a later task does nothing. */
@@ -280,17 +294,12 @@ public final class Cluster {
 
     /** The reports so far that somebody is now in that state. */
     public List<Change> changesTo(MemberState state) {
-        return simulation.trace().events().stream()
-                .flatMap(event -> Change.of(event).stream())
-                .filter(change -> change.after() == state)
-                .toList();
+        return changes.stream().filter(change -> change.after() == state).toList();
     }
 
     /** The messages so far. */
     public Stream<TraceEvent.Sent> sent() {
-        return simulation.trace().events().stream()
-                .filter(TraceEvent.Sent.class::isInstance)
-                .map(TraceEvent.Sent.class::cast);
+        return List.copyOf(messages).stream();
     }
 
     /** How many members there are. */
@@ -299,7 +308,7 @@ public final class Cluster {
     }
 
     List<Member> members(int viewer) {
-        return ask(viewer, "allMembers()", protocol -> List.copyOf(protocol.allMembers()));
+        return Guard.list(simulation.name(viewer), "allMembers()", simulation.node(viewer)::allMembers);
     }
 
     <T> T ask(int viewer, String text, Function<MembershipProtocol, T> query) {

@@ -5,7 +5,6 @@ import gossipkit.sim.ProtocolFactory;
 import gossipkit.sim.Step;
 import gossipkit.swim.AdvancedMembershipProtocol;
 import gossipkit.swim.MembershipProtocol;
-import gossipkit.tests.Referee;
 import gossipkit.tests.Subject;
 import gossipkit.tests.protocol.SimulatedGroup;
 import java.lang.reflect.InvocationHandler;
@@ -29,11 +28,12 @@ final class ClusterMembers {
         return (id, address, config, random, clock) -> {
             MembershipProtocol member = plain().create(id, address, config, random, clock);
             InvocationHandler handler = (proxy, method, arguments) -> {
+                boolean isTimer = method.getName().equals(Step.TIMER);
                 try {
-                    return method.invoke(member, arguments);
+                    Object result = method.invoke(member, arguments);
+                    return result == null && isTimer && task < Tasks.SUSPICION ? List.of() : result;
                 } catch (InvocationTargetException thrown) {
-                    if (method.getName().equals(Step.TIMER)
-                            && Referee.todoOf(thrown.getCause()).orElse(task) > task) {
+                    if (isTimer && Tasks.isLaterTimer(thrown.getCause(), task)) {
                         return List.of();
                     }
                     throw thrown.getCause();

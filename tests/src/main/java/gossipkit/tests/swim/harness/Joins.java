@@ -4,6 +4,7 @@ import gossipkit.sim.Simulation;
 import gossipkit.swim.GossipConfig;
 import gossipkit.tests.GuaranteeBroken;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * Runs in which all members join at once. Even a correct class may retire an update before it has reached everybody, so
@@ -17,6 +18,7 @@ public final class Joins {
     private static final int FAILED_RUNS_MAX = 5;
     private static final int RUNS_PER_FAILURE = 8;
     private static final int MEMBERS = 7;
+    private static final int SMALL_MESSAGE = 3;
 
     /** With one update in each tick, the seed needs 54 s to pass on all its news. */
     private static final int SECONDS_MAX = 90;
@@ -42,6 +44,23 @@ public final class Joins {
                                 + " as a member",
                         missing);
             }
+        }
+    }
+
+    /** Small messages make a small cluster behave like a large one: not all news fits into one message. */
+    @API(status = API.Status.INTERNAL)
+    public static void demandCompleteViewsWithBacklog() {
+        try {
+            demandCompleteViews(2, GossipConfig.defaults().withMaxPiggyback(SMALL_MESSAGE));
+        } catch (GuaranteeBroken broken) {
+            int usual = GossipConfig.defaults().maxPiggyback();
+            throw new GuaranteeBroken(
+                    "with maxPiggyback " + SMALL_MESSAGE + ", " + broken.getMessage()
+                            + ". The runs that decide have " + MEMBERS + " members and maxPiggyback " + usual
+                            + ", so all their news fits into one message. Expect incomplete views in clusters of more than about "
+                            + usual
+                            + " members. Each queued update needs its turn: send the least-sent ones first, and keep what does not fit (G2)",
+                    broken.about().orElse(null));
         }
     }
 

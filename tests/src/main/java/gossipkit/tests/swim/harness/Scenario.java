@@ -3,7 +3,9 @@ package gossipkit.tests.swim.harness;
 import gossipkit.sim.SimulationSettings;
 import gossipkit.swim.GossipConfig;
 import gossipkit.tests.SharedRuns;
+import gossipkit.tests.Subject;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -28,7 +30,9 @@ public enum Scenario {
     /** Task 9: a member leaves, and restarts. */
     LEAVE(3, ScenarioScripts::leave),
     /** Task 10: nothing happens. */
-    IDLE(3, ScenarioScripts::idle);
+    IDLE(3, ScenarioScripts::idle),
+    /** Two members miss a refutation, and then hear the next suspicion. */
+    LOST_REFUTATION(4, ScenarioScripts::lostRefutation);
 
     /** A suspicion lasts 15 s among four or five members, and 10 s among fewer. A short run outlasts the retention. */
     static final GossipConfig CONFIG =
@@ -61,7 +65,7 @@ public enum Scenario {
     /** @throws gossipkit.tests.GuaranteeBroken at the first step of these scenarios that shows that harm */
     public static void demandNo(Harm harm, Scenario... scenarios) {
         for (Scenario scenario : scenarios) {
-            SharedRuns.judge(harm, scenario, () -> {
+            SharedRuns.judge(harm, List.of(scenario, Subject.seed()), () -> {
                 WatchedCluster watched = new WatchedCluster(scenario.settings(), harm);
                 scenario.script.accept(new ScenarioScripts(watched));
                 return watched.found();
@@ -73,7 +77,7 @@ public enum Scenario {
     private SimulationSettings settings() {
         SimulationSettings settings = WholeRuns.settings(name(), members).withConfig(CONFIG);
         return switch (this) {
-            case PAUSES, METADATA -> settings.withLatency(Duration.ZERO, Duration.ZERO);
+            case PAUSES, METADATA, LOST_REFUTATION -> settings.withLatency(Duration.ZERO, Duration.ZERO);
             case SLOW ->
                 settings.withConfig(frugal(2300, 1000, 14))
                         .withSeed(2) // With this seed, the relay ticks while it waits for the Ack.

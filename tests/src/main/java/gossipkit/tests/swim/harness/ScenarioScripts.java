@@ -110,7 +110,9 @@ final class ScenarioScripts {
 
     /** The timer of one suspicion fires during the next. The last refutation reaches node1 only if it is passed on. */
     void pauses() {
-        cluster.introduceAll().runUntilQuiet(DRAINED);
+        // The others hear only the refutation. If they ignore it, their later suspicions are too old to be refuted.
+        cluster.introduceAll().tell(last, Peer.gossip(Peer.number(last).suspect(0)));
+        cluster.runUntilQuiet(DRAINED);
         for (int pause = 1; pause <= 3; pause++) {
             watched.await(PATIENCE_SECONDS, () -> allBelieveAlive(last));
             pause();
@@ -121,6 +123,36 @@ final class ScenarioScripts {
         watched.await(LONG_SECONDS, () -> allBelieveAlive(last));
         cluster.act(Simulation::heal);
         settle();
+    }
+
+    /** Each suspicion is refuted in time, but the two together last longer than one may. */
+    void lostRefutation() {
+        cluster.introduceAll();
+        suspectWhilePaused(0);
+        cluster.act(simulation -> {
+            simulation.cut(last, 1);
+            simulation.cut(last, 2);
+        });
+        cluster.runFor(Duration.ofMillis(1)).act(Simulation::heal);
+        suspectWhilePaused(1);
+        cluster.runForSeconds(2);
+    }
+
+    private void suspectWhilePaused(long incarnation) {
+        for (int node = 1; node < last; node++) {
+            cluster.tell(
+                    node,
+                    Peer.gossip(new MemberUpdate(
+                            id(last),
+                            MemberState.SUSPECT,
+                            incarnation,
+                            Peer.number(last).address(),
+                            Map.of())));
+        }
+        pauseFor(
+                Duration.ofSeconds(SUSPECTED_SECONDS + 1),
+                id(last) + " had only paused, for less than the suspicion timeout"
+                        + (incarnation == 0 ? "" : ", twice; node1 and node2 had missed its first refutation"));
     }
 
     /** In its first life, the member had another address. */
@@ -226,16 +258,15 @@ final class ScenarioScripts {
 
     /** Returns just before the member wakes up. */
     private void pause() {
+        String words = "there were only pauses of " + id(last) + ", each shorter than the suspicion timeout";
         for (int tenths = 0; tenths < 10 * SUSPECTED_SECONDS && allBelieveAlive(last); tenths++) {
-            pauseFor(Duration.ofMillis(100));
+            pauseFor(Duration.ofMillis(100), words);
         }
-        pauseFor(Duration.ofSeconds(SUSPECTED_SECONDS));
+        pauseFor(Duration.ofSeconds(SUSPECTED_SECONDS), words);
     }
 
-    private void pauseFor(Duration time) {
-        watched.inject(
-                "there were only pauses of " + id(last) + ", each shorter than the suspicion timeout",
-                simulation -> simulation.pause(last, time.plusMillis(1)));
+    private void pauseFor(Duration time, String words) {
+        watched.inject(words, simulation -> simulation.pause(last, time.plusMillis(1)));
         cluster.runFor(time);
     }
 

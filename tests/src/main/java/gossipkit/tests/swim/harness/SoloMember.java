@@ -2,7 +2,6 @@ package gossipkit.tests.swim.harness;
 
 import gossipkit.net.Address;
 import gossipkit.sim.BudgetExhausted;
-import gossipkit.sim.ProtocolCrash;
 import gossipkit.sim.ProtocolFactory;
 import gossipkit.sim.SettingsText;
 import gossipkit.swim.GossipAction;
@@ -15,8 +14,8 @@ import gossipkit.swim.MemberUpdate;
 import gossipkit.swim.MembershipProtocol;
 import gossipkit.tests.HeldObjects;
 import gossipkit.tests.Holdings;
-import gossipkit.tests.Referee;
 import gossipkit.tests.Subject;
+import gossipkit.tests.protocol.Guard;
 import gossipkit.tests.protocol.LoneTrace;
 import gossipkit.tests.protocol.PendingTimers;
 import java.time.Duration;
@@ -129,20 +128,23 @@ public final class SoloMember {
     public Actions fire(String name) {
         return call("handleTimer(\"" + name + "\")", () -> {
             try {
-                return protocol.handleTimer(name);
+                List<GossipAction> actions = protocol.handleTimer(name);
+                if (actions != null || task >= Tasks.SUSPICION) {
+                    return actions;
+                }
             } catch (UnsupportedOperationException thrown) {
-                if (Referee.todoOf(thrown).orElse(task) <= task) {
+                if (!Tasks.isLaterTimer(thrown, task)) {
                     throw thrown;
                 }
-                skippedTimer = true;
-                return List.of();
             }
+            skippedTimer = true;
+            return List.of();
         });
     }
 
     /**
      * From now on, a timer that stops at the TODO of a later task does nothing. Task 2 schedules a timer, but
-     * {@code handleTimer} is written in task 4.
+     * {@code handleTimer} is written in task 4, and may return null until then.
      */
     public SoloMember forTask(int checked) {
         task = checked;
@@ -308,12 +310,12 @@ public final class SoloMember {
 
     /** What it holds of all members. */
     public List<Member> allMembers() {
-        return guarded("allMembers()", () -> List.copyOf(present(protocol.allMembers())));
+        return guardedList("allMembers()", protocol::allMembers);
     }
 
     /** What it holds ALIVE. */
     public List<Member> aliveMembers() {
-        return guarded("aliveMembers()", () -> List.copyOf(present(protocol.aliveMembers())));
+        return guardedList("aliveMembers()", protocol::aliveMembers);
     }
 
     /** What it holds of a peer. */
@@ -377,7 +379,7 @@ public final class SoloMember {
     }
 
     private Actions carryOut(String text, Supplier<List<GossipAction>> call) {
-        Actions actions = guarded(text, () -> new Actions(present(call.get())));
+        Actions actions = new Actions(guardedList(text, call));
         timers.add(now, actions.all());
         trace.returned(now, actions.all());
         return actions;
@@ -385,17 +387,11 @@ public final class SoloMember {
 
     <T> T guarded(String text, Supplier<T> call) {
         Holdings.offer(holdings);
-        try {
-            return present(call.get());
-        } catch (Exception | StackOverflowError thrown) {
-            throw new ProtocolCrash(self.id().value(), text, thrown);
-        }
+        return Guard.call(self.id().value(), text, call);
     }
 
-    private static <T> T present(T result) {
-        if (result == null) {
-            throw new NullPointerException("it returned null");
-        }
-        return result;
+    private <T> List<T> guardedList(String text, Supplier<List<T>> call) {
+        Holdings.offer(holdings);
+        return Guard.list(self.id().value(), text, call);
     }
 }

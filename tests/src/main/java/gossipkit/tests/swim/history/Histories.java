@@ -11,8 +11,10 @@ import gossipkit.tests.swim.model.Clause;
 import gossipkit.tests.swim.model.Symptom;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ArbitrarySupplier;
+import org.apiguardian.api.API;
 
 /**
  * The histories of a grade, and what they show about one task. All items get the same ones, over the inputs of all tasks:
@@ -24,7 +26,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     public static final int COUNT = 300;
 
     /** Stands for the check of crashes, in place of a task. */
-    private static final int CRASHES = 0;
+    static final int CRASHES = 0;
 
     private static final int EVENTS_MIN = 6;
     private static final int EVENTS_MAX = 30;
@@ -73,6 +75,15 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     /** Fails only for that classic mistake. A history that another check has played costs no calls. */
     public static void demandNo(Symptom symptom, List<Move> history) {
         demandRulesOf(symptom.task(), history);
+    }
+
+    /** The history with another random stream for the member. Stream 0 leaves it as it is. */
+    @API(status = API.Status.INTERNAL)
+    public static List<Move> withStream(List<Move> history, long stream) {
+        return stream == 0
+                ? history
+                : Stream.concat(history.stream(), Stream.of(Setting.Name.RANDOM_STREAM.is(Math.toIntExact(stream))))
+                        .toList();
     }
 
     /** Returns the other tasks that the history blames. */

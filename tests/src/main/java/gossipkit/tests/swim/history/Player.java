@@ -21,6 +21,7 @@ final class Player {
     void play(List<Move> history) {
         watched.stall(Duration.ZERO);
         history.forEach(move -> move.play(this));
+        watched.awaitSuspicions();
     }
 
     WatchedMember watched() {

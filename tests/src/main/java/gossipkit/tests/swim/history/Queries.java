@@ -131,7 +131,8 @@ final class Queries {
     }
 
     private void refuse(String text, Clause clause, Consumer<MembershipProtocol> call) {
-        if (!member.refuses(text, call)) {
+        int task = clause == Clause.R1_NULL_IS_REFUSED ? Histories.CRASHES : clause.task();
+        if (!watched.callOfTask(task, () -> member.refuses(text, call))) {
             clause.stop(referee, text + " to throw a NullPointerException", "no exception");
         }
         Clause unchanged = clause == Clause.R1_NULL_IS_REFUSED

@@ -17,7 +17,7 @@ record Setting(Name name, int value) implements Move {
         SUSPICION_MULTIPLIER("suspicionMultiplier"),
         FANOUT("fanout"),
         MAX_PIGGYBACK("maxPiggyback"),
-        /** In tenths of a period; 0 is one millisecond, and below that it is endless. */
+        /** In tenths of a period; 0 is one millisecond, and below that it is a year. */
         RETENTION_TENTHS(""),
         /** Which of the awkward names the first peer has. */
         NAMES(""),
@@ -56,7 +56,7 @@ record Setting(Name name, int value) implements Move {
             case NAMES -> Optional.of("the unusual names or addresses of the peers");
             case LINE_BREAKS -> Optional.of("a line break of Unicode in the name of a peer");
             case TICK_FIRST -> Optional.of("a tick that comes before the timers of the same instant");
-            case RETENTION_TENTHS -> Optional.of("an endless deadRetention").filter(text -> value < 0);
+            case RETENTION_TENTHS -> Optional.of("a deadRetention of a year").filter(text -> value < 0);
             default -> Optional.of(name.count + " " + value).filter(text -> isLarge());
         };
     }

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 /** What a history fixes before the member is born: its settings, and the names of its peers. */
 final class Setup {
 
+    /** Too long for an int of milliseconds, but an Instant or a long of nanoseconds can take it. */
+    private static final Duration LONG_RETENTION = Duration.ofDays(365);
+
     private static final List<Peer> LINE_BREAKS = Peer.withLineBreaks();
 
     private final Map<Name, Integer> values = new EnumMap<>(Name.class);
@@ -62,7 +65,7 @@ final class Setup {
                 values.getOrDefault(Name.MAX_PIGGYBACK, usual.maxPiggyback()),
                 Optional.ofNullable(values.get(Name.RETENTION_TENTHS))
                         .map(tenths ->
-                                tenths < 0 ? Awkward.ENDLESS : Duration.ofMillis(Math.max(1, interval * tenths / 10)))
+                                tenths < 0 ? LONG_RETENTION : Duration.ofMillis(Math.max(1, interval * tenths / 10)))
                         .orElse(usual.deadRetention()));
     }
 

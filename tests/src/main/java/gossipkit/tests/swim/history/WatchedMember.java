@@ -1,13 +1,16 @@
 package gossipkit.tests.swim.history;
 
 import gossipkit.net.Address;
+import gossipkit.sim.ProtocolCrash;
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipMessage;
 import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.tests.Referee;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.SoloMember;
+import gossipkit.tests.swim.harness.Tasks;
 import gossipkit.tests.swim.model.Call;
+import gossipkit.tests.swim.model.Clause;
 import gossipkit.tests.swim.model.Clause.Reason;
 import gossipkit.tests.swim.model.Model;
 import java.time.Duration;
@@ -15,12 +18,16 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** A member with the model beside it, and a host that keeps to what the model relies on. */
 final class WatchedMember {
 
     /** The rules need at most two. More are allowed, but all histories together may take long with them. */
     private static final int TIMERS_PER_INPUT = 10;
+
+    /** A member with a timer that sets itself again gets many calls in a long wait. */
+    private static final Duration LAST_WAIT_MAX = Duration.ofSeconds(60);
 
     private final SoloMember member;
     private final Model model;
@@ -66,17 +73,39 @@ final class WatchedMember {
     }
 
     void updateMetadata(String key, String value) {
-        after(member.updateMetadata(key, value), call -> model.updateMetadata(key, value, call));
+        after(
+                callOfTask(Tasks.METADATA, () -> member.updateMetadata(key, value)),
+                call -> model.updateMetadata(key, value, call));
     }
 
     void leave() {
-        after(member.leave(), model::leave);
+        after(callOfTask(Tasks.LEAVE, member::leave), model::leave);
+    }
+
+    /** A crash in a method that only one task writes is blamed on that task. */
+    <T> T callOfTask(int task, Supplier<T> call) {
+        referee.begins(task);
+        T result = call.get();
+        referee.begins(Histories.CRASHES);
+        return result;
+    }
+
+    /** Null from handleTimer is blamed on that task: the earlier ones may leave the method unwritten. */
+    private Actions fire(String name, int task) {
+        try {
+            return member.fire(name);
+        } catch (ProtocolCrash crash) {
+            if (crash.getCause() == null) {
+                referee.begins(task);
+            }
+            throw crash;
+        }
     }
 
     /** Fires a timer that the member does not wait for, unless it has just asked for one of that name. */
     void fireStale(String name) {
         if (!member.timers().has(name)) {
-            after(member.fire(name), call -> model.timer(name, call, true));
+            after(fire(name, Clause.T5.task()), call -> model.timer(name, call, true));
         }
     }
 
@@ -110,6 +139,12 @@ final class WatchedMember {
         passUntil(member.now().plus(time));
     }
 
+    /** Time passes until each suspicion without a timer of its own has shown whether it ends on time. */
+    void awaitSuspicions() {
+        model.undecidedUntil(member.clock(), member.clock().plus(LAST_WAIT_MAX))
+                .ifPresent(end -> stall(Duration.between(member.clock(), end)));
+    }
+
     private void passUntil(Duration end) {
         member.passUntil(end, timer -> {
             if (!timer.due().equals(member.now())) {
@@ -120,7 +155,7 @@ final class WatchedMember {
                 referee.endIfBlamed();
             }
             firedTimers.add(timer.name());
-            judge(member.fire(timer.name()), call -> model.timer(timer.name(), call, false));
+            judge(fire(timer.name(), Tasks.SUSPICION), call -> model.timer(timer.name(), call, false));
         });
         settle();
     }

@@ -65,7 +65,7 @@ final class Beliefs {
         } else {
             view.lost(claim);
             queue.heardInVain(claim.id());
-            suspicions.heardInVain(claim);
+            suspicions.heardInVain(claim, now);
         }
     }
 

@@ -15,6 +15,11 @@ import java.util.List;
  */
 public record Call(Instant now, Actions actions, List<Member> view) {
 
+    /** No call, only an instant. */
+    static Call nothing(Instant now) {
+        return new Call(now, Actions.NONE, List.of());
+    }
+
     /** Whether at least so much time has passed. Nothing is added to an instant, since a duration may be endless. */
     boolean isAtLeast(Duration duration, Instant after) {
         return Duration.between(after, now).compareTo(duration) >= 0;

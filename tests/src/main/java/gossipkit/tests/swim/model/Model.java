@@ -15,12 +15,12 @@ import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.Referee;
-import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Wording;
 import gossipkit.tests.swim.model.Clause.Reason;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.apiguardian.api.API;
 
 /**
  * Judges the calls of one member. Its host must run each timer when it is due, and tick at most once in a period.
@@ -48,6 +49,7 @@ public final class Model {
     private final Referee referee;
     private final View view;
     private final NewsQueue queue;
+    private final Wakeups wakeups;
     private final SuspicionTimers suspicions;
     private final Beliefs beliefs;
     private final Probes probes;
@@ -64,10 +66,11 @@ public final class Model {
         view = new View(new Member(self.id(), MemberState.ALIVE, 0, self.address(), Map.of(), birth.now()));
         ProbeOrder order = new ProbeOrder();
         queue = new NewsQueue(view, referee);
-        suspicions = new SuspicionTimers(config, view);
+        wakeups = new Wakeups(config);
+        suspicions = new SuspicionTimers(config, view, wakeups, referee);
         beliefs = new Beliefs(view, queue, order, suspicions);
         relays = new Relays(config, view, referee);
-        probes = new Probes(config, view, referee);
+        probes = new Probes(config, view, wakeups, referee);
         pings = new Pings(view, order, probes, referee);
         timeouts = new Timeouts(view, beliefs, new TimeoutBlame(config, view, probes, suspicions), suspicions, referee);
         answers = new Answers(view, referee);
@@ -155,17 +158,26 @@ public final class Model {
     /** All timers that are due have run: what they and the ticks so far had to do must be done. */
     public void settled(Instant now) {
         if (!view.hasLeft()) {
-            Call nothing = new Call(now, Actions.NONE, List.of());
-            suspicions.judgeOverdue(nothing, referee);
-            probes.judgeOverdue(nothing);
+            probes.judgeOverdue(Call.nothing(now));
+            suspicions.judgeOverdue(now);
             endCall();
         }
+    }
+
+    /** Until when time must pass to show whether each suspicion ends on time; no later than {@code limit}. */
+    @API(status = API.Status.INTERNAL)
+    public Optional<Instant> undecidedUntil(Instant now, Instant limit) {
+        return suspicions
+                .undecidedUntil(now)
+                .filter(end -> !view.hasLeft() && !end.isAfter(limit))
+                .max(Comparator.naturalOrder());
     }
 
     /** The host has called {@code handleMessage}. */
     public void message(Address from, GossipMessage message, Call call) {
         boolean refuting = merge(message.updates(), call);
         Sends sends = sends(call, refuting);
+        suspicions.judgeTimers(call, 0);
         pings.judgeNumbers(call, true);
         if (message instanceof Ping ping) {
             answers.judgeAck(from, ping.seq(), ping.from(), sends);
@@ -207,7 +219,6 @@ public final class Model {
                     : MergeBlame.ofOther(
                             difference, before.getOrDefault(difference.id(), difference.expected()), about);
         });
-        suspicions.judgeTimers(call, 0, referee);
         return refuting;
     }
 
@@ -261,6 +272,7 @@ public final class Model {
     }
 
     private Sends sends(Call call, boolean renewed) {
+        wakeups.add(call);
         probes.noteRequests(call);
         Sends sends = new Sends(call, renewed, config, view, referee);
         sends.judgeFlood();

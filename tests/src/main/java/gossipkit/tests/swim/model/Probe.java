@@ -16,6 +16,7 @@ final class Probe {
     final Member target;
     final Instant start;
     boolean timeoutHandled;
+    boolean missedTimeout;
     boolean tickAfterPeriod;
     boolean answered;
     boolean answeredAfterTimeout;

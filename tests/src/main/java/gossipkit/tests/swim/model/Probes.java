@@ -11,25 +11,33 @@ import gossipkit.tests.Referee;
 import gossipkit.tests.swim.harness.ViewText;
 import gossipkit.tests.swim.harness.Wording;
 import gossipkit.tests.swim.model.Clause.Reason;
+import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** P4 to P6: the member's own probes. */
 final class Probes {
 
     private final GossipConfig config;
     private final View view;
+    private final Wakeups wakeups;
     private final Referee referee;
     private final PingReqs requests;
 
     /** By seq. One that is answered stays until its period is over, to tell which rule a later suspicion breaks. */
     private final Map<Long, Probe> probes = new LinkedHashMap<>();
 
-    Probes(GossipConfig config, View view, Referee referee) {
+    /** Targets that were still ALIVE after their probe had failed. A late suspicion is no second mistake. */
+    private final Set<Member> spared = new HashSet<>();
+
+    Probes(GossipConfig config, View view, Wakeups wakeups, Referee referee) {
         this.config = config;
         this.view = view;
+        this.wakeups = wakeups;
         this.referee = referee;
         this.requests = new PingReqs(config, view, referee);
     }
@@ -68,7 +76,7 @@ final class Probes {
         return probes.values().stream()
                 .filter(probe -> !probe.answered && probe.target.id().equals(id))
                 .findFirst()
-                .map(probe -> "probe: timeout " + ViewText.time(probe.start.plus(config.probeTimeout())) + ", end "
+                .map(probe -> "probe: timeout " + ViewText.time(timeoutOf(probe)) + ", end "
                         + ViewText.time(probe.start.plus(config.probeInterval())));
     }
 
@@ -118,13 +126,29 @@ final class Probes {
                 probe.owedSeveralRequests = needsSeveralRelays(probe);
                 judgeSuspicionWithoutRelays(probe);
                 broken = Clause.P4_RELAYS_ARE_ASKED.since("at probeTimeout the member has to send PingReqs, and wait");
+            } else if (probe.timeoutHandled
+                    && !probe.sawRequest
+                    && probe.relayCandidatesIn(view).isEmpty()) {
+                // This is the suspicion of P4, from a late timer. The missed timeout has been reported.
+                return Optional.empty();
             } else if (!explained) {
-                broken = Clause.P5_NOT_TOO_EARLY.since(
-                        probe + " may be answered until " + ViewText.time(probe.start.plus(config.probeInterval())));
+                broken = tooEarly(probe);
             }
             explained = true;
         }
-        return Optional.of(broken);
+        return view.get(id).filter(spared::contains).isPresent() ? Optional.empty() : Optional.of(broken);
+    }
+
+    /** Without a relay, P4 says when the target is suspected, and P5 does not apply. */
+    private Reason tooEarly(Probe probe) {
+        String until = probe + " may be answered until ";
+        return !probe.timeoutHandled && probe.relayCandidatesIn(view).isEmpty()
+                ? Clause.P4_NO_CANDIDATE.since(until + "probeTimeout is over, at " + ViewText.time(timeoutOf(probe)))
+                : Clause.P5_NOT_TOO_EARLY.since(until + ViewText.time(probe.start.plus(config.probeInterval())));
+    }
+
+    private Instant timeoutOf(Probe probe) {
+        return probe.start.plus(config.probeTimeout());
     }
 
     /** Where only one is due, one relay too few would look like no indirect probe. */
@@ -173,8 +197,7 @@ final class Probes {
         } else if (!isTimedOut(probe, call)) {
             Clause.P4_ONCE_AT_TIMEOUT.note(
                     referee,
-                    "PingReqs for " + probe + " only once, at "
-                            + ViewText.time(probe.start.plus(config.probeTimeout())),
+                    "PingReqs for " + probe + " only once, at " + ViewText.time(timeoutOf(probe)),
                     "at " + ViewText.time(call.now()) + ": " + found);
         } else if (!probe.isUnchangedIn(view)) {
             Clause.P4_TARGET_HAS_CHANGED.note(
@@ -184,6 +207,7 @@ final class Probes {
                     found);
         } else {
             probe.timeoutHandled = true;
+            probe.invalidAck = Optional.empty();
             requests.judge(probe, sent);
         }
     }
@@ -196,6 +220,7 @@ final class Probes {
                     view.get(probe.target.id()).filter(held -> open && held.state() == MemberState.ALIVE);
             if (isTimedOut(probe, call)) {
                 probe.timeoutHandled = true;
+                probe.missedTimeout = !wakeups.anyBetween(timeoutOf(probe), timeoutOf(probe));
                 if (open && !probe.relayCandidatesIn(view).isEmpty()) {
                     probe.owedSeveralRequests = needsSeveralRelays(probe);
                     blame(probe, Clause.P4_RELAYS_ARE_ASKED, requests.expected(probe), "no PingReq");
@@ -205,6 +230,7 @@ final class Probes {
                 }
             }
             if (alive.isPresent() && probe.tickAfterPeriod) {
+                spared.add(alive.get());
                 view.isOverdue(probe.target.id(), MemberState.SUSPECT);
                 blame(
                         probe,
@@ -217,15 +243,17 @@ final class Probes {
         probes.values().removeIf(probe -> probe.tickAfterPeriod);
     }
 
-    /** A probe has not gone on. If an Ack came that nearly fits it, the member has probably taken that for valid. */
+    /** A probe has not gone on. If its timer was on time, the member has probably accepted an Ack that nearly fits. */
     private void blame(Probe probe, Clause otherwise, String expected, Object found) {
-        probe.invalidAck.ifPresentOrElse(
-                ack -> Clause.P6_OTHER_ACKS_ARE_IGNORED.note(
-                        referee,
-                        expected + "; " + Wording.nameOf(ack) + " does not answer Ping " + probe.seq + " to "
-                                + probe.target.id(),
-                        found),
-                () -> otherwise.note(referee, expected, found));
+        probe.invalidAck
+                .filter(ack -> !probe.missedTimeout)
+                .ifPresentOrElse(
+                        ack -> Clause.P6_OTHER_ACKS_ARE_IGNORED.note(
+                                referee,
+                                expected + "; " + Wording.nameOf(ack) + " does not answer Ping " + probe.seq + " to "
+                                        + probe.target.id(),
+                                found),
+                        () -> otherwise.note(referee, expected, found));
     }
 
     private boolean isTimedOut(Probe probe, Call call) {

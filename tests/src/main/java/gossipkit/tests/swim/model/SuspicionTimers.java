@@ -1,7 +1,6 @@
 package gossipkit.tests.swim.model;
 
 import gossipkit.swim.GossipConfig;
-import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
@@ -9,57 +8,92 @@ import gossipkit.tests.Referee;
 import gossipkit.tests.swim.Active;
 import gossipkit.tests.swim.harness.ViewText;
 import gossipkit.tests.swim.harness.Wording;
+import gossipkit.tests.swim.model.Clause.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** T2 and T3: when each suspicion ends. */
+/**
+ * T2 to T4: when each suspicion ends. Any arrangement of timers will do. Nobody dies before task 7, so T2 asks only that
+ * a timer fires at the end, and T3 asks for the death.
+ */
 final class SuspicionTimers {
 
     /** @param size n just after the claim */
     private record Begun(MemberUpdate claim, int size) {}
 
-    private record Timer(MemberUpdate claim, Instant start, Duration delay, Instant end) {
+    private final class Suspicion {
 
-        Timer(MemberUpdate claim, Instant start, Duration delay) {
-            this(claim, start, delay, start.plus(delay));
+        private final MemberUpdate claim;
+        private final int size;
+        private final Call start;
+        private final Instant earliestEnd;
+        private final Instant end;
+        private final boolean hasOwnTimer;
+
+        /** When it would end if hearing it again had restarted it. */
+        private Instant restartedEnd;
+
+        /** @param sizeMax n with the members that died in the same call, which may count or not */
+        Suspicion(Begun begun, int sizeMax, Call start) {
+            this.claim = begun.claim();
+            this.size = begun.size();
+            this.start = start;
+            earliestEnd = start.now().plus(delay(size));
+            end = start.now().plus(delay(sizeMax));
+            restartedEnd = end;
+            List<Duration> delays = start.actions().timers();
+            hasOwnTimer = delays.contains(delay(size)) || delays.contains(delay(sizeMax));
         }
 
-        boolean isDue(Call call) {
-            return !call.now().isBefore(end);
+        boolean mayEnd(Call call) {
+            return !call.now().isBefore(earliestEnd);
+        }
+
+        String formula() {
+            return "probeTimeout %s x suspicionMultiplier %d x L(n) %d, with n = %d"
+                    .formatted(
+                            Wording.ofAny(config.probeTimeout()),
+                            config.suspicionMultiplier(),
+                            Active.sizeFactor(size - 1),
+                            size);
+        }
+
+        String expectedDeath() {
+            return claim.id() + " DEAD, since its suspicion is over (it began at " + ViewText.time(start.now())
+                    + ", and lasts " + Wording.ofAny(delay(size)) + ")";
         }
     }
 
     private final GossipConfig config;
     private final View view;
+    private final Wakeups wakeups;
+    private final Referee referee;
     private final Map<MemberId, Begun> begun = new TreeMap<>();
 
     /** A suspicion whose timer was missing, or did nothing, is not among them: that mistake is reported only once. */
-    private final Map<MemberId, Timer> running = new TreeMap<>();
+    private final Map<MemberId, Suspicion> running = new TreeMap<>();
 
-    private final Set<Timer> repeatedInCall = new HashSet<>();
+    /** Suspicions that a claim has ended. If the same suspicion comes again, the effect of their timers is free. */
+    private final List<Suspicion> outdated = new ArrayList<>();
 
-    /** The suspicions for which the member has scheduled another timer when it heard the suspicion again. */
-    private final Set<Timer> restarted = new HashSet<>();
-
-    /** Timers of suspicions that have ended otherwise. If the same suspicion comes again, their effect is free. */
-    private final List<Timer> outdated = new ArrayList<>();
-
-    SuspicionTimers(GossipConfig config, View view) {
+    SuspicionTimers(GossipConfig config, View view, Wakeups wakeups, Referee referee) {
         this.config = config;
         this.view = view;
+        this.wakeups = wakeups;
+        this.referee = referee;
     }
 
     /** The view has a new claim about another member. */
     void update(MemberUpdate claim, Instant now) {
         Optional.ofNullable(begun.remove(claim.id()))
-                .ifPresent(brief -> outdated.add(new Timer(brief.claim(), now, delay(brief.size()))));
+                .ifPresent(brief -> outdated.add(new Suspicion(brief, brief.size(), Call.nothing(now))));
         Optional.ofNullable(running.remove(claim.id())).ifPresent(outdated::add);
         if (claim.state() == MemberState.SUSPECT) {
             begun.put(claim.id(), new Begun(claim, view.clusterSize()));
@@ -67,62 +101,42 @@ final class SuspicionTimers {
     }
 
     /** A claim has lost. */
-    void heardInVain(MemberUpdate claim) {
-        Optional.ofNullable(running.get(claim.id()))
-                .filter(timer -> timer.claim().equals(claim))
-                .ifPresent(repeatedInCall::add);
+    void heardInVain(MemberUpdate claim, Instant now) {
+        Suspicion suspicion = running.get(claim.id());
+        if (suspicion != null && suspicion.claim.equals(claim)) {
+            suspicion.restartedEnd = Collections.max(List.of(suspicion.end, now.plus(delay(view.clusterSize()))));
+        }
     }
 
     /**
-     * T2: the call must have a timer for each suspicion that began in it.
+     * T2: for each suspicion that began in the call, some timer must fire in time.
      *
      * @param deaths how many members died in the same instant, so that n may count them or not
      */
-    void judgeTimers(Call call, int deaths, Referee referee) {
-        noteRestarts(call);
-        List<Duration> delays = begun.isEmpty() ? List.of() : call.actions().timers();
-        for (Begun suspicion : begun.values()) {
-            Duration delay = delay(suspicion.size());
-            if (deaths > 0 && !delays.contains(delay)) {
-                delay = delay(view.clusterSize() + deaths);
-            }
-            if (delays.contains(delay)) {
-                running.put(suspicion.claim().id(), new Timer(suspicion.claim(), call.now(), delay));
+    void judgeTimers(Call call, int deaths) {
+        for (Begun one : begun.values()) {
+            Suspicion suspicion = new Suspicion(one, one.size() + deaths, call);
+            if (wakeups.anyBetween(call.now(), suspicion.end)) {
+                running.put(one.claim().id(), suspicion);
             } else {
-                reportMissing(suspicion, call, referee);
+                reportMissingTimer(suspicion);
             }
         }
         begun.clear();
     }
 
-    private void reportMissing(Begun suspicion, Call call, Referee referee) {
-        List<Duration> delays = call.actions().timers();
-        boolean probing = !call.actions().sends(Ping.class).isEmpty();
-        Duration probeMax = config.probeInterval().multipliedBy(2);
-        boolean none = delays.stream().allMatch(delay -> probing && delay.compareTo(probeMax) <= 0);
-        String formula = "probeTimeout %s x suspicionMultiplier %d x L(n) %d, with n = %d"
-                .formatted(
-                        Wording.ofAny(config.probeTimeout()),
-                        config.suspicionMultiplier(),
-                        Active.sizeFactor(suspicion.size() - 1),
-                        suspicion.size());
-        (none ? Clause.T2_TIMER_IS_SCHEDULED : Clause.T2_DELAY)
+    private void reportMissingTimer(Suspicion suspicion) {
+        List<Duration> delays = wakeups.otherDelays(suspicion.start);
+        (delays.isEmpty() ? Clause.T2_TIMER_IS_SCHEDULED : Clause.T2_DELAY)
                 .note(
                         referee,
-                        "a timer of " + Wording.ofAny(delay(suspicion.size())) + " for " + Wording.of(suspicion.claim())
-                                + ": " + formula,
-                        delays.isEmpty() ? "no timer" : "only timers of " + Wording.ofAny(delays));
-    }
-
-    /** Only a timer that belongs to no new suspicion and to no relayed Ping is taken for a restart. */
-    private void noteRestarts(Call call) {
-        if (!repeatedInCall.isEmpty()
-                && begun.isEmpty()
-                && call.actions().sends(Ping.class).isEmpty()
-                && call.actions().timers().contains(delay(view.clusterSize()))) {
-            restarted.addAll(repeatedInCall);
-        }
-        repeatedInCall.clear();
+                        "a timer of " + Wording.ofAny(delay(suspicion.size)) + " for " + Wording.of(suspicion.claim)
+                                + ", or any timer that fires at " + ViewText.time(suspicion.earliestEnd) + ": "
+                                + suspicion.formula(),
+                        "no timer for that moment"
+                                + (delays.isEmpty()
+                                        ? ""
+                                        : "; the suspicion began with timers of " + Wording.ofAny(delays)));
     }
 
     private Duration delay(int size) {
@@ -130,49 +144,85 @@ final class SuspicionTimers {
     }
 
     boolean hasRunOut(MemberId id, Call call) {
-        return running.containsKey(id) && running.get(id).isDue(call);
+        return running.containsKey(id) && running.get(id).mayEnd(call);
     }
 
-    /** Whether the suspect may be declared dead now. */
-    boolean allowsDeath(MemberId id, Call call) {
-        Timer timer = running.get(id);
-        return timer == null
-                || timer.isDue(call)
-                || outdated.stream()
-                        .anyMatch(old -> old.isDue(call) && old.claim().equals(timer.claim()));
+    /** The member has declared a suspect dead. Reports a late death, and returns why the death is too early, if it is. */
+    Optional<Reason> died(MemberId id, Call call) {
+        Suspicion suspicion = running.get(id);
+        if (suspicion == null) {
+            return Optional.empty();
+        }
+        if (call.now().isAfter(suspicion.end)) {
+            reportLateDeath(suspicion, call.now());
+        }
+        if (suspicion.mayEnd(call)
+                || outdated.stream().anyMatch(old -> old.mayEnd(call) && old.claim.equals(suspicion.claim))) {
+            return Optional.empty();
+        }
+        String end = "its " + note(id).orElseThrow();
+        return outdatedNow(id, call)
+                .map(old -> Clause.T3_TIMER_OF_ONE_SUSPICION.since(
+                        end + "; now only the older timer for " + Wording.of(old) + " is due"))
+                .or(() -> Optional.of(
+                        suspicion.hasOwnTimer
+                                ? Clause.T3_NOT_TOO_EARLY.since(end)
+                                : Clause.T2_DELAY.since(end + ", after " + suspicion.formula())));
+    }
+
+    private void reportLateDeath(Suspicion suspicion, Instant now) {
+        String found = suspicion.claim.id() + " DEAD only at " + ViewText.time(now);
+        if (now.equals(suspicion.restartedEnd)) {
+            Clause.T4.note(
+                    referee, suspicion.expectedDeath(), found + ", as if hearing the suspicion again had restarted it");
+        } else {
+            reportOverdue(suspicion, found);
+        }
     }
 
     /** The suspicion of that member that is over, but whose timer fires now. */
     Optional<MemberUpdate> outdatedNow(MemberId id, Call call) {
         return outdated.stream()
-                .filter(old -> old.claim().id().equals(id) && old.isDue(call))
-                .map(Timer::claim)
+                .filter(old -> old.claim.id().equals(id)
+                        && old.mayEnd(call)
+                        && !call.now().isAfter(old.end))
+                .map(old -> old.claim)
                 .findFirst();
     }
 
     /** When the suspicion of that member ends, if one runs. */
     Optional<String> note(MemberId id) {
-        return Optional.ofNullable(running.get(id)).map(timer -> "suspicion ends at " + ViewText.time(timer.end()));
+        return Optional.ofNullable(running.get(id)).map(one -> "suspicion ends at " + ViewText.time(one.earliestEnd));
     }
 
-    /** T3: all timers that are due have run. */
-    void judgeOverdue(Call call, Referee referee) {
-        for (Timer timer : running.values()) {
-            if (timer.isDue(call)) {
-                view.isOverdue(timer.claim().id(), MemberState.DEAD);
-                (restarted.contains(timer) ? Clause.T4 : Clause.T3_SUSPECT_DIES)
-                        .note(
-                                referee,
-                                timer.claim().id() + " DEAD, since its suspicion is over (it began at "
-                                        + ViewText.time(timer.start()) + ", and lasts "
-                                        + Wording.ofAny(timer.delay()) + ")"
-                                        + (restarted.contains(timer)
-                                                ? "; hearing the suspicion again must not start a new timer"
-                                                : ""),
-                                timer.claim());
+    /** The instants until which the suspicions that only time can judge may last. */
+    Stream<Instant> undecidedUntil(Instant now) {
+        return running.values().stream()
+                .filter(one -> !one.hasOwnTimer || !now.isBefore(one.end))
+                .map(one -> one.restartedEnd);
+    }
+
+    /** All timers that are due have run. A suspicion that may have been restarted gets the time to show that. */
+    void judgeOverdue(Instant now) {
+        for (Suspicion suspicion : running.values()) {
+            if (!now.isBefore(suspicion.restartedEnd)) {
+                view.isOverdue(suspicion.claim.id(), MemberState.DEAD);
+                reportOverdue(suspicion, Wording.of(suspicion.claim));
             }
         }
-        running.values().removeIf(timer -> timer.isDue(call));
-        outdated.removeIf(old -> old.isDue(call));
+        running.values().removeIf(one -> !now.isBefore(one.restartedEnd));
+        outdated.removeIf(old -> !now.isBefore(old.end));
+        if (running.isEmpty()) {
+            wakeups.forgetBefore(now);
+        }
+    }
+
+    /** If only a probe's timer has fired at the end, this run cannot tell T2 from T3, and leaves that to other runs. */
+    private void reportOverdue(Suspicion suspicion, String found) {
+        if (!wakeups.anyBetween(suspicion.earliestEnd, suspicion.end)) {
+            reportMissingTimer(suspicion);
+        } else if (suspicion.hasOwnTimer || !wakeups.onlyProbesAt(suspicion.end)) {
+            Clause.T3_SUSPECT_DIES.note(referee, suspicion.expectedDeath(), found);
+        }
     }
 }

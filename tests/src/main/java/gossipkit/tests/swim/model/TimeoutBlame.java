@@ -27,15 +27,8 @@ record TimeoutBlame(GossipConfig config, View view, Probes probes, SuspicionTime
                             ? Clause.P7_RELAY_DOES_NOT_PROBE.since(
                                     "a Ping that the member has only relayed is no reason to suspect")
                             : reason);
-        } else if (suspicions.allowsDeath(id, call)) {
-            return Optional.empty();
         }
-        String end = "its " + suspicions.note(id).orElseThrow();
-        return Optional.of(suspicions
-                .outdatedNow(id, call)
-                .map(old -> Clause.T3_TIMER_OF_ONE_SUSPICION.since(
-                        end + "; now only the older timer for " + Wording.of(old) + " is due"))
-                .orElse(Clause.T3_NOT_TOO_EARLY.since(end)));
+        return suspicions.died(id, call);
     }
 
     /** The state that a failed probe or the end of a suspicion gives that member now, if one does. */

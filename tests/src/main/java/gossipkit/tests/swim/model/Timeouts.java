@@ -59,7 +59,7 @@ final class Timeouts {
                     .forEach(difference ->
                             difference.blame(staleTimer ? STALE : blame.ofOther(difference, call), view, referee));
         }
-        suspicions.judgeTimers(call, sizeBefore - view.clusterSize(), referee);
+        suspicions.judgeTimers(call, sizeBefore - view.clusterSize());
         return replaced;
     }
 

@@ -75,8 +75,8 @@ public final class CheckCatalogue {
         }
         // The card of an earlier release lacks the newer guarantees, which then do not run.
         return lab.guarantees().stream()
-                .flatMap(Guarantee::checks)
-                .sorted(Comparator.comparing(id -> lab.laterTask(id).isPresent()))
+                .flatMap(Guarantee::possibleChecks)
+                .sorted(Comparator.comparing(id -> !lab.decidesPass(id)))
                 .flatMap(id -> find(found, id).stream())
                 .toList();
     }

@@ -19,9 +19,18 @@ public record Guarantee(String check, String sentence, List<Item> laterTasks, Li
         return check + "-with-" + CheckInfo.kebab(laterTask.id());
     }
 
-    /** The ids of all its checks, beginning with the one that decides the pass. */
+    /** The id of an optional check with more members or news than a pass needs. It decides nothing. */
+    public String checkAtScale() {
+        return check + "-at-scale";
+    }
+
+    /** The ids of the checks that it needs, beginning with the one that decides the pass. */
     public Stream<String> checks() {
         return Stream.concat(Stream.of(check), laterTasks.stream().map(this::checkWith));
+    }
+
+    Stream<String> possibleChecks() {
+        return Stream.concat(checks(), Stream.of(checkAtScale()));
     }
 
     Guarantee withoutDroppedTasks(CourseTerms terms) {

@@ -177,7 +177,7 @@ public record Lab(
     /** The guarantee that the check with that id is about. */
     public Optional<Guarantee> guarantee(String checkId) {
         return guarantees.stream()
-                .filter(one -> one.checks().anyMatch(checkId::equals))
+                .filter(one -> one.possibleChecks().anyMatch(checkId::equals))
                 .findFirst();
     }
 
@@ -187,6 +187,11 @@ public record Lab(
                 .flatMap(one -> one.laterTasks().stream()
                         .filter(task -> one.checkWith(task).equals(checkId))
                         .findFirst());
+    }
+
+    /** Whether that check of a guarantee decides the pass. */
+    public boolean decidesPass(String checkId) {
+        return guarantee(checkId).map(one -> one.check().equals(checkId)).orElse(true);
     }
 
     /** All rules, those of the bonus last. */

@@ -190,7 +190,7 @@ public final class LabCard {
                             .orElse(List.of()));
             guarantees.add(guarantee);
             guarantee
-                    .checks()
+                    .possibleChecks()
                     .forEach(check -> hints.put(check, node.get("hints").texts()));
         });
         return List.copyOf(guarantees);

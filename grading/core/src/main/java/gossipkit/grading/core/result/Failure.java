@@ -21,6 +21,7 @@ import java.util.function.UnaryOperator;
  * @param calls how many calls the check made in the first try that failed; 0 if that is not known
  * @param state what the member held then, if the lab tells it
  * @param symptom whether the check has marked it as the symptom of a classic mistake
+ * @param omission whether that symptom only shows that the check's task is not begun, nor any later one
  * @param clause the id of the clause that is broken, or of its rule if it has no clauses
  * @param awkward the unusual values of the run without which it does not fail in this way
  * @param exception the simple name of the exception that the submission threw, if it did
@@ -38,6 +39,7 @@ public record Failure(
         int calls,
         Optional<StateTable> state,
         boolean symptom,
+        boolean omission,
         Optional<String> clause,
         List<String> awkward,
         Optional<String> exception,
@@ -103,6 +105,7 @@ public record Failure(
                 0,
                 Optional.empty(),
                 false,
+                false,
                 clause,
                 List.of(),
                 Optional.empty(),
@@ -124,6 +127,11 @@ public record Failure(
     /** This, as the symptom of a classic mistake. */
     public Failure asSymptom() {
         return with(copy -> copy.symptom = true);
+    }
+
+    /** This symptom, as that of a task that is not begun. */
+    public Failure asOmission() {
+        return with(copy -> copy.omission = true);
     }
 
     /** This, with a sentence added to what was found. */
@@ -179,6 +187,7 @@ public record Failure(
                 copy.calls,
                 copy.state,
                 copy.symptom,
+                copy.omission,
                 clause,
                 copy.awkward,
                 copy.exception,
@@ -190,6 +199,7 @@ public record Failure(
     /** The parts of a failure that are added after it was found. */
     private final class Copy {
         private boolean symptom = symptom();
+        private boolean omission = omission();
         private String found = found();
         private Optional<String> exception = exception();
         private int calls = calls();

@@ -65,6 +65,7 @@ public record GradeDiagnosis(GradeReport report) {
         return report.unmetGuarantees().stream()
                 .findFirst()
                 .filter(first -> report.classicMistakes().isEmpty()
+                        && report.omittedTask().isEmpty()
                         && (report.hasEnoughPoints() || !ItemReport.anyIsNotBegun(report.items())));
     }
 }

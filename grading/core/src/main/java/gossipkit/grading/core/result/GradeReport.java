@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.ClassicMistake;
+import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
 import java.util.Comparator;
@@ -166,15 +167,17 @@ public record GradeReport(
         return hasEnoughPoints() && works();
     }
 
-    /** Whether all guarantees hold, and it makes no classic mistake. */
+    /** Whether all guarantees hold, and it shows no symptom of a classic mistake. */
     public boolean works() {
-        return unmetGuarantees().isEmpty() && classicMistakes().isEmpty();
+        return unmetGuarantees().isEmpty()
+                && classicMistakes().isEmpty()
+                && omittedTask().isEmpty();
     }
 
-    /** The checks of guarantees that decide the pass: all but those with a later task. */
+    /** The checks of guarantees that decide the pass: all but those with a later task, or at scale. */
     public List<CheckReport> decidingGuarantees() {
         return guarantees.stream()
-                .filter(check -> lab().laterTask(check.id()).isEmpty())
+                .filter(check -> lab().decidesPass(check.id()))
                 .toList();
     }
 
@@ -196,8 +199,18 @@ public record GradeReport(
     public List<ClassicMistake> classicMistakes() {
         List<CheckReport> failures = failures();
         return lab().classicMistakes().stream()
-                .filter(mistake -> failures.stream().anyMatch(check -> check.shows(mistake)))
+                .filter(mistake -> failures.stream().anyMatch(check -> check.shows(mistake) && !check.isOmission()))
                 .toList();
+    }
+
+    /** The next task to write, if its absence has the symptom of a classic mistake. */
+    public Optional<Item> omittedTask() {
+        return items.stream()
+                .filter(task -> task.failures().stream()
+                        .anyMatch(check -> check.isOmission()
+                                && lab().classicMistakes().stream().anyMatch(check::shows)))
+                .map(ItemReport::item)
+                .findFirst();
     }
 
     /** The checks of all tasks, of the bonus, and of the guarantees. */

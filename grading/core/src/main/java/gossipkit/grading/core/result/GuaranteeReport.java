@@ -2,8 +2,10 @@ package gossipkit.grading.core.result;
 
 import gossipkit.grading.core.lab.Guarantee;
 import gossipkit.grading.core.lab.Item;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -12,10 +14,15 @@ import java.util.stream.Stream;
  * @param sentence what the guarantee says
  * @param check the check that decides the pass
  * @param laterRuns its checks with the later tasks that are written
+ * @param atScale its check with more members or news than a pass needs, if the lab has one
  * @param brokenRule a rule that it depends on, and that a check of a task has found broken
  */
 public record GuaranteeReport(
-        String sentence, CheckReport check, List<LaterRun> laterRuns, Optional<String> brokenRule) {
+        String sentence,
+        CheckReport check,
+        List<LaterRun> laterRuns,
+        Optional<CheckReport> atScale,
+        Optional<String> brokenRule) {
 
     /** The check of a guarantee with the operations of a task that a pass does not need. */
     public record LaterRun(Item task, CheckReport check) {}
@@ -26,7 +33,7 @@ public record GuaranteeReport(
         HOLDS,
         /** It held in its runs, but a rule that it depends on is broken. */
         AT_RISK,
-        /** It is broken only with a later task. */
+        /** It is broken only with a later task, or at scale. */
         IN_PART,
         /** A run has measured the opposite. */
         BROKEN,
@@ -58,7 +65,10 @@ public record GuaranteeReport(
                         .anyMatch(guarantee.dependsOn()::contains))
                 .findFirst()
                 .flatMap(Failure::rule);
-        return new GuaranteeReport(guarantee.sentence(), check, laterRuns, brokenRule);
+        Optional<CheckReport> atScale = report.guarantees().stream()
+                .filter(run -> run.id().equals(guarantee.checkAtScale()))
+                .findFirst();
+        return new GuaranteeReport(guarantee.sentence(), check, laterRuns, atScale, brokenRule);
     }
 
     /** The worst that was found. */
@@ -72,10 +82,13 @@ public record GuaranteeReport(
         return brokenRule.isPresent() ? State.AT_RISK : State.HOLDS;
     }
 
-    /** The later tasks that break it; none if it does not even hold without them. */
-    public List<LaterRun> brokenLater() {
-        return laterRuns.stream()
-                .filter(run -> check.passed() && run.check().breaksGuarantee())
+    /** The further runs that break it, each finding once; none if it does not even hold in the runs that decide. */
+    public List<CheckReport> brokenLater() {
+        Set<Optional<String>> findings = new HashSet<>();
+        return Stream.concat(atScale.stream(), laterRuns.stream().map(LaterRun::check))
+                .filter(run -> check.passed()
+                        && run.breaksGuarantee()
+                        && findings.add(run.message().map(Message::found)))
                 .toList();
     }
 }

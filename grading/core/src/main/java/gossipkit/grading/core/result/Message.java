@@ -38,7 +38,7 @@ public record Message(
                 failure,
                 lab.guarantee(check).map(Guarantee::sentence),
                 lab.classicMistakes().stream()
-                        .filter(mistake -> shows(mistake, check, failure))
+                        .filter(mistake -> shows(mistake, check, failure) && !failure.omission())
                         .findFirst()
                         .map(ClassicMistake::toString),
                 failure.clause().flatMap(lab::clause).map(Clause::sentence));

@@ -6,7 +6,6 @@ import gossipkit.grading.core.lab.Prerequisites;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.GuaranteeReport;
-import gossipkit.grading.core.result.GuaranteeReport.LaterRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -99,9 +98,12 @@ public final class GuaranteesText {
         });
     }
 
-    /** What a failed run with a later task means. */
-    public static String brokenWith(LaterRun run) {
-        return "broken with task " + run.task().task() + " (" + run.task().id() + "); this does not prevent a pass";
+    /** What a failed run that does not decide the pass means. */
+    public static String brokenWith(Lab lab, CheckReport run) {
+        return lab.laterTask(run.id())
+                        .map(task -> "broken with task " + task.task() + " (" + task.id() + ")")
+                        .orElse("broken at a larger scale")
+                + "; this does not prevent a pass";
     }
 
     /** Explains "at risk", if the report uses these words. */
@@ -133,10 +135,10 @@ public final class GuaranteesText {
                 lines.addAll(found(check));
                 lines.addAll(allHints || showsHints(report, check) ? failures.advice(check) : failures.replay(check));
             }
-            for (LaterRun run : guarantee.brokenLater()) {
-                lines.addAll(Labelled.lines("note", brokenWith(run)));
-                lines.addAll(found(run.check()));
-                lines.addAll(failures.replay(run.check()));
+            for (CheckReport run : guarantee.brokenLater()) {
+                lines.addAll(Labelled.lines("note", brokenWith(report.lab(), run)));
+                lines.addAll(found(run));
+                lines.addAll(failures.replay(run));
             }
         }
         legend(guarantees).ifPresent(text -> lines.add(paint.weak("  " + text)));

@@ -92,6 +92,7 @@ public final class JsonReport {
             putRun(node, guarantee.check());
             node.put("state", guarantee.state().name());
             putIfPresent(node, "brokenRule", guarantee.brokenRule());
+            guarantee.atScale().ifPresent(run -> putRun(node.putObject("atScale"), run));
             for (GuaranteeReport.LaterRun run : guarantee.laterRuns()) {
                 putRun(
                         node.withArray("laterTasks")

@@ -74,6 +74,7 @@ public final class Result {
             reasons.add("too few points");
         }
         report.classicMistakes().forEach(mistake -> reasons.add("classic mistake " + mistake.letter()));
+        nextTask(report).ifPresent(reasons::add);
         if (!report.unmetGuarantees().isEmpty()) {
             reasons.add("guarantees: " + GuaranteesText.countUnmet(report));
         }
@@ -105,6 +106,7 @@ public final class Result {
     public static Optional<String> obstacle(GradeReport report) {
         return mistakes(report)
                 .map(mistakes -> "it makes " + mistakes)
+                .or(() -> nextTask(report))
                 .or(() -> report.diagnosis()
                         .leadingGuarantee()
                         .map(check -> (check.breaksGuarantee()
@@ -116,12 +118,17 @@ public final class Result {
     /** What prevents the pass, as a noun: {@code classic mistake A (no indirect probe)}. */
     public static Optional<String> cause(GradeReport report) {
         return mistakes(report)
+                .or(() -> report.omittedTask().map(task -> "the unwritten task " + task.task()))
                 .or(() -> report.diagnosis()
                         .leadingGuarantee()
                         .map(check -> (check.breaksGuarantee()
                                         ? "breaking "
                                         : isCrash(check) ? "a crash in the run for " : "an unfinished run for ")
                                 + guarantees(report, check)));
+    }
+
+    private static Optional<String> nextTask(GradeReport report) {
+        return report.omittedTask().map(task -> "task " + task.task() + " is next");
     }
 
     private static Optional<String> mistakes(GradeReport report) {

@@ -154,8 +154,8 @@ public final class TextReport {
             otherFailures(groups.subList(1, groups.size()));
         }
         Optional<String> later = unwritten.brokenRules(FailureGroup.of(items));
-        later.ifPresent(rules ->
-                line((groups.size() > 1 ? "" : "\n") + "  Later tasks still have a TODO, and fail on " + rules));
+        later.ifPresent(
+                rules -> line((groups.size() > 1 ? "" : "\n") + "  Later tasks look unwritten, and fail on " + rules));
         if (!allFailures && (groups.size() > 1 || later.isPresent())) {
             line(paint.weak("  to see all in full: grade again with --all-failures"));
         }

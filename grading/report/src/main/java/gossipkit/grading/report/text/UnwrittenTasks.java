@@ -11,14 +11,19 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The tasks that have a TODO in the sources and no points. A learner may leave a TODO in written code, so a report
- * only shortens their failures: it still names each broken rule.
+ * The tasks without points that have a TODO in the sources, or of which the checks saw no sign. A learner may leave a
+ * TODO in written code, so a report only shortens their failures: it still names each broken rule.
  */
 record UnwrittenTasks(List<ItemReport> tasks) {
 
     static UnwrittenTasks of(GradeReport report, Predicate<Item> hasTodo) {
         return new UnwrittenTasks(report.items().stream()
-                .filter(task -> task.points().tenths() == 0 && hasTodo.test(task.item()))
+                .filter(task -> task.points().tenths() == 0
+                        && (hasTodo.test(task.item())
+                                || report.omittedTask()
+                                        .filter(next ->
+                                                next.number() <= task.item().number())
+                                        .isPresent()))
                 .toList());
     }
 
@@ -36,7 +41,8 @@ record UnwrittenTasks(List<ItemReport> tasks) {
                 && report.diagnosis().leadingGuarantee().isEmpty()
                 && report.diagnosis().guaranteeFailures().stream().allMatch(CheckReport::breaksGuarantee)
                 && GuaranteeReport.of(report).stream()
-                        .allMatch(guarantee -> guarantee.brokenLater().isEmpty())
+                        .flatMap(guarantee -> guarantee.brokenLater().stream())
+                        .allMatch(run -> report.lab().laterTask(run.id()).isEmpty())
                 && tasks.stream().anyMatch(task -> task.item().number() <= GuaranteesText.lastTaskNeeded(report.lab()));
     }
 

@@ -1,0 +1,53 @@
+package gossipkit.tests.swim;
+
+import gossipkit.tests.RuleBroken;
+import gossipkit.tests.RunState;
+import gossipkit.tests.swim.harness.Tasks;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
+
+/** Decides what it means that a run has seen a suspicion for which no relay was asked. */
+final class SkippedRelays {
+
+    /** A member that finds no relay in one probe of 30 rarely does so in each of this many runs. */
+    private static final int CONTROL_RUNS = 8;
+
+    private SkippedRelays() {}
+
+    /**
+     * The run shows classic mistake A only if other random numbers show it too. Otherwise the member draws its relays
+     * badly, which costs points in other checks, but not the pass.
+     *
+     * @param run plays it with a random stream, of which 0 is the usual one
+     */
+    static void demandNone(LongConsumer run) {
+        Optional<RuleBroken> symptom = symptomOf(() -> run.accept(0));
+        if (symptom.isEmpty() || !repeats(run)) {
+            return;
+        }
+        boolean isNext = Tasks.noneBegunFrom(Tasks.INDIRECT_PROBE);
+        // A report draws the last run.
+        RuleBroken shown = symptomOf(() -> run.accept(0)).orElseGet(symptom::get);
+
+        throw isNext ? shown.asOmission() : shown;
+    }
+
+    private static boolean repeats(LongConsumer run) {
+        return LongStream.rangeClosed(1, CONTROL_RUNS)
+                .allMatch(stream -> symptomOf(() -> RunState.withDefaultSeed(() -> run.accept(stream)))
+                        .isPresent());
+    }
+
+    private static Optional<RuleBroken> symptomOf(Runnable run) {
+        try {
+            run.run();
+            return Optional.empty();
+        } catch (RuleBroken broken) {
+            if (!broken.isSymptom()) {
+                throw broken;
+            }
+            return Optional.of(broken);
+        }
+    }
+}

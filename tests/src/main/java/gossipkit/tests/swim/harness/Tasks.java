@@ -1,0 +1,69 @@
+package gossipkit.tests.swim.harness;
+
+import gossipkit.sim.ProtocolCrash;
+import gossipkit.swim.GossipMessage.Gossip;
+import gossipkit.swim.GossipMessage.PingReq;
+import gossipkit.swim.MemberState;
+import gossipkit.tests.Referee;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.apiguardian.api.API;
+
+/** Which tasks a submission has begun, judged by what it does: learners delete some TODOs early, and keep others. */
+@API(status = API.Status.INTERNAL)
+public final class Tasks {
+
+    public static final int SUSPICION = 4;
+    public static final int INDIRECT_PROBE = 5;
+    public static final int REFUTATION = 6;
+    public static final int DEATH = 7;
+    public static final int METADATA = 8;
+    public static final int LEAVE = 9;
+    public static final int FANOUT = 10;
+
+    private static final Peer OTHER = Peer.number(2);
+
+    private Tasks() {}
+
+    /** Whether the submission shows no sign of that task, nor of a later one. It plays runs of its own. */
+    public static boolean noneBegunFrom(int task) {
+        return IntStream.rangeClosed(task, FANOUT).noneMatch(Tasks::isBegun);
+    }
+
+    /** Whether the submission does anything, right or wrong, in the simplest example of a task from 5 on. */
+    public static boolean isBegun(int task) {
+        SoloMember member = SoloMember.start();
+        try {
+            member.learns(Peer.numbers(2, 5));
+            return switch (task) {
+                case INDIRECT_PROBE -> member.tick().and(member.nextTick()).count(PingReq.class) > 0;
+                case REFUTATION -> renews(member, member.receive(OTHER, Peer.gossip(member.accusation())));
+                case DEATH -> buriesOrForgets(member);
+                case METADATA -> renews(member, member.updateMetadata("role", "leader"));
+                case LEAVE -> renews(member, member.leave());
+                case FANOUT -> member.tick().count(Gossip.class) > 0;
+                default -> throw new IllegalArgumentException("no example of task " + task);
+            };
+        } catch (ProtocolCrash reportedByThatTask) {
+            return false;
+        }
+    }
+
+    private static boolean renews(SoloMember member, Actions actions) {
+        return member.incarnation() > 0 || !actions.sends().isEmpty();
+    }
+
+    private static boolean buriesOrForgets(SoloMember member) {
+        Peer dead = OTHER.another();
+        member.receive(Peer.number(4), Peer.gossip(OTHER.suspect(0), dead.dead(0)));
+        member.advance(member.config().deadRetention().plusSeconds(1));
+        member.tick();
+        return member.state(OTHER).equals(Optional.of(MemberState.DEAD))
+                || member.state(dead).isEmpty();
+    }
+
+    /** Whether handleTimer has thrown this only because a task after the checked one is not written. */
+    static boolean isLaterTimer(Throwable thrown, int checked) {
+        return Referee.todoOf(thrown).orElse(checked) > checked;
+    }
+}

@@ -1,0 +1,76 @@
+package gossipkit.tests.swim.model;
+
+import gossipkit.swim.GossipAction;
+import gossipkit.swim.GossipAction.ScheduleTimer;
+import gossipkit.swim.GossipConfig;
+import gossipkit.swim.GossipMessage.Ping;
+import gossipkit.swim.GossipMessage.PingReq;
+import gossipkit.tests.protocol.PendingTimers;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The instants for which the member has set timers. What a timer is meant for cannot be seen, only guessed. */
+final class Wakeups {
+
+    /** @param withProbe whether it was set with a Ping or a PingReq, and is short enough to belong to that */
+    private record Wakeup(Duration delay, boolean withProbe) {}
+
+    private final Duration probeDelayMax;
+    private final NavigableMap<Instant, List<Wakeup>> byInstant = new TreeMap<>();
+    private final Set<Duration> pollingIntervals = new HashSet<>();
+
+    Wakeups(GossipConfig config) {
+        probeDelayMax = config.probeInterval().multipliedBy(2);
+    }
+
+    void add(Call call) {
+        for (GossipAction action : call.actions().all()) {
+            if (action instanceof ScheduleTimer timer) {
+                Wakeup wakeup = new Wakeup(timer.delay(), isWithProbe(timer.delay(), call));
+                if (call.actions().all().size() == 1 && at(call.now()).contains(wakeup)) {
+                    pollingIntervals.add(timer.delay());
+                }
+                Instant due = call.now().plus(Collections.min(List.of(timer.delay(), PendingTimers.FOR_EVER)));
+                byInstant.computeIfAbsent(due, any -> new ArrayList<>()).add(wakeup);
+            }
+        }
+    }
+
+    private boolean isWithProbe(Duration delay, Call call) {
+        return delay.compareTo(probeDelayMax) <= 0
+                && (call.actions().count(Ping.class) > 0 || call.actions().count(PingReq.class) > 0);
+    }
+
+    private List<Wakeup> at(Instant instant) {
+        return byInstant.getOrDefault(instant, List.of());
+    }
+
+    /** Both instants are included. */
+    boolean anyBetween(Instant first, Instant last) {
+        return !byInstant.subMap(first, true, last, true).isEmpty();
+    }
+
+    boolean onlyProbesAt(Instant instant) {
+        return at(instant).stream().allMatch(Wakeup::withProbe);
+    }
+
+    /** The delays of a call's timers, without those that probing or polling explains. */
+    List<Duration> otherDelays(Call call) {
+        return call.actions().timers().stream()
+                .filter(delay -> !isWithProbe(delay, call) && !pollingIntervals.contains(delay))
+                .toList();
+    }
+
+    void forgetBefore(Instant instant) {
+        while (!byInstant.isEmpty() && byInstant.firstKey().isBefore(instant)) {
+            byInstant.pollFirstEntry();
+        }
+    }
+}
