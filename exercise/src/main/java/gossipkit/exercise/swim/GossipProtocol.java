@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * One member of a SWIM cluster: the class that you write. {@code exercise/swim/README.md} has the tasks and the rules (V1,
- * M1, …). {@link MembershipProtocol} describes each call.
+ * M1, …). {@code exercise/swim/SUMMARY.md} shows them on one page. {@link MembershipProtocol} describes each call.
  *
  * <p>Replace each {@code throw new UnsupportedOperationException(…)} with your code, and delete its {@code TODO}
  * comments when they are done. Helper classes in this package are welcome. Run {@code grading/kit grade} as often as
@@ -56,12 +56,13 @@ public final class GossipProtocol implements MembershipProtocol {
         throw new UnsupportedOperationException("TODO 1: bootstrap");
     }
 
-    /** Tasks 2, 7 and 10, probe_cycle, dead_transition and fanout_limit: rules P1, P2, M6, G2, G3, G6. */
+    /** Tasks 2, 4, 7 and 10: rules P1, P2, M6, G2, G3, G6. */
     @Override
     public List<GossipAction> tick() {
         // TODO 2: ping the next member.
-        // TODO 7: before that, forget members that have been DEAD or LEFT for long.
-        // TODO 10: after that, send queued news to a few more members, within the fanout.
+        // TODO 4: keep a queue of the claims that win, and let the Ping carry the least-sent ones.
+        // TODO 7: before the Ping, forget members that have been DEAD or LEFT for long.
+        // TODO 10: after the Ping, send queued news to a few more members, within the fanout.
         throw new UnsupportedOperationException("TODO 2: tick");
     }
 
