@@ -131,6 +131,22 @@ class ProcessFaultsTest {
     }
 
     @Test
+    void aProlongedPauseIsOneEventOfTheTrace() {
+        Simulation simulation = new Simulation(StubProtocol::new, SimulationSettings.of(2, 1), List.of());
+        simulation.pause(2, Duration.ofMillis(101));
+        simulation.runFor(Duration.ofMillis(100));
+        simulation.pause(2, Duration.ofMillis(700));
+        simulation.runFor(SECOND);
+        simulation.pause(2, Duration.ofMillis(5));
+
+        assertThat(simulation.trace().events())
+                .filteredOn(TraceEvent.Noted.class::isInstance)
+                .containsExactly(
+                        new TraceEvent.Noted(0, Optional.of("node2"), "pause 800 ms"),
+                        new TraceEvent.Noted(1100, Optional.of("node2"), "pause 5 ms"));
+    }
+
+    @Test
     void a_pause_keeps_its_order_when_ties_are_shuffled() {
         Simulation shuffled = cluster(STEADY.withShuffledTies(true));
         for (int i = 10; i < 30; i++) {

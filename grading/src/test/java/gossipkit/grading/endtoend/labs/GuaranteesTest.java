@@ -18,12 +18,15 @@ import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.endtoend.subjects.EditedReference;
 import gossipkit.grading.instructor.mutation.Samples;
+import gossipkit.tests.RunState;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -43,6 +46,17 @@ class GuaranteesTest {
     private static final Optional<Item> GUARANTEES = Optional.of(Item.GUARANTEES);
 
     private final Subjects subjects = new Subjects();
+
+    /** Another correct class draws other random numbers, so the runs with a fixed seed must hold with any. */
+    @BeforeAll
+    static void varyAllRuns() {
+        System.setProperty(RunState.ANY_SEED, "true");
+    }
+
+    @AfterAll
+    static void fixTheDecidingRuns() {
+        System.clearProperty(RunState.ANY_SEED);
+    }
 
     static Stream<Lab> labs() {
         return Labs.all().stream()

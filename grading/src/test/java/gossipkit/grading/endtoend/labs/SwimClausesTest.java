@@ -134,6 +134,23 @@ class SwimClausesTest {
     }
 
     @Test
+    void aTimerThatPollsIsToldThatItIsLate() throws Ungradable {
+        Slip polls = new Slip("looks every 300 ms", "Timers", "lastNumber++;", """
+        Duration step = Duration.ofMillis(300);
+        if (purpose.startsWith("suspicion") && !delay.equals(step)) {
+            Duration rest = delay.minus(step);
+            schedule(purpose, step, rest.isNegative() ? task : later -> schedule(purpose, rest, task, later), out);
+            return;
+        }
+        lastNumber++;""");
+
+        CheckReport check = run(polls, "suspicion_timeout.the-time-to-refute-grows-with-the-cluster");
+
+        assertThat(failureOf(check).clause()).contains("T2.timer-is-scheduled");
+        assertThat(check.hints().get(0)).contains("polls is late");
+    }
+
+    @Test
     void theOrderOfTheViewIsNoMistakeOfASync() throws Ungradable {
         Slip unsorted = new Slip(
                 "sorts backwards",

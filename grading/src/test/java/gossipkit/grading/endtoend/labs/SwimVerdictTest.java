@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A SWIM class passes if it works, and is named with a classic mistake only if it shows the symptom. */
 @Tag("slow")
@@ -89,6 +90,15 @@ class SwimVerdictTest {
         assertThat(report.passed()).isEqualTo(broken.isEmpty());
     }
 
+    private static Slip skipsNewerClaims(String state) {
+        return new Slip(
+                "skips " + state + " at a higher incarnation",
+                "Membership",
+                "!claim.supersedes(held.claim())",
+                "(!claim.supersedes(held.claim()) || held.state() == claim.state() && claim.state() == MemberState."
+                        + state + ")");
+    }
+
     static Stream<Arguments> harms() {
         String sends = "SENDS_PER_ROUND * others.sizeFactor()";
         return Stream.of(
@@ -137,6 +147,8 @@ class SwimVerdictTest {
                                 "config.probeTimeout().withSeconds(0)"),
                         "no-running-member-is-declared-dead"),
                 arguments(DEATH_DESPITE_REFUTATION, "no-running-member-is-declared-dead"),
+                arguments(skipsNewerClaims("ALIVE"), "no-running-member-is-declared-dead"),
+                arguments(skipsNewerClaims("SUSPECT"), "no-running-member-is-declared-dead"),
                 arguments(
                         new Slip("forgets the multiplier", "Membership", "config.suspicionMultiplier() * ", ""),
                         "no-running-member-is-declared-dead"),
@@ -256,6 +268,39 @@ class SwimVerdictTest {
                         .filter(mistake -> mistake.letter().equals(letter))
                         .map(ClassicMistake::toString)
                         .toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    @Tag("exhaustive")
+    void relaysThatAreRarelyMissedByChanceCostPointsButNotThePass(int seed) throws Ungradable {
+        Slip slip =
+                new Slip("draws members until it gives up", "FailureDetector", "membership.others().active(),", """
+      random.ints(3L * membership.others().clusterSize(), 0, membership.others().clusterSize())
+          .filter(place -> place > 0).distinct()
+          .mapToObj(place -> membership.others().active().get(place - 1)).toList(),""");
+
+        GradeReport report =
+                new Grader(catalogue, SuiteSettings.outcomesOnly()).grade(slip.load(subjects), seed, Optional.empty());
+
+        assertThat(report.failures()).flatMap(CheckReport::broken).map(Rule::id).containsOnly("P4");
+        assertThat(report.passed()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {200, 500})
+    @Tag("exhaustive")
+    void aFixedProbeTimeoutBreaksOnlyP4(int millis) throws Ungradable {
+        Slip slip = new Slip(
+                "has a fixed timeout",
+                "FailureDetector",
+                "config.probeTimeout()",
+                "java.time.Duration.ofMillis(" + millis + ")");
+
+        assertThat(run(slip, id -> id.endsWith(".any-history")))
+                .flatMap(CheckReport::broken)
+                .map(Rule::id)
+                .containsOnly("P4");
     }
 
     @Test

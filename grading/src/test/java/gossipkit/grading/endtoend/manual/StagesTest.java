@@ -15,16 +15,22 @@ import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.endtoend.subjects.EditedReference;
+import gossipkit.grading.report.text.Result;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -35,6 +41,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class StagesTest {
 
     private static final Pattern THROWN_TODO = Pattern.compile("UnsupportedOperationException\\(\"TODO (\\d+)[^\"]*\"");
+
+    private static final Pattern STUB_WITH_RESULT = Pattern.compile(
+            "(public [A-Z][^{;]*\\{\\s*(?://.*\\s*)*)throw new UnsupportedOperationException\\(\"TODO.*");
 
     private final Subjects subjects = new Subjects();
 
@@ -55,6 +64,41 @@ class StagesTest {
 
         assertThat(todos(EditedReference.afterTask(lab, tasksDone)).map(MatchResult::group))
                 .containsAll(open);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"versions, 2", "versions, 4", "seal, 3", "quorum, 4"})
+    void theNextTaskIsNoClassicMistakeWhileItHasItsTodo(String name, int tasksDone) throws IOException, Ungradable {
+        Lab lab = Labs.of(name);
+        String todos = lab.exercise().items().stream()
+                .skip(tasksDone)
+                .map(task -> "// TODO " + task.task() + "\n")
+                .collect(Collectors.joining());
+
+        GradeReport report = gradeEdited(lab, tasksDone, source -> source + todos);
+
+        assertThat(Result.of(report)).startsWith("not passed").endsWith("task " + (tasksDone + 1) + " is next");
+    }
+
+    @ParameterizedTest
+    @MethodSource("stages")
+    @Tag("exhaustive")
+    @Tag("weekly")
+    void nullFromALaterTaskCostsTheEarlierOnesNothing(Lab lab, int tasksDone) throws IOException, Ungradable {
+        GradeReport report = gradeEdited(
+                lab, tasksDone, source -> STUB_WITH_RESULT.matcher(source).replaceAll("$1return null;"));
+
+        assertThat(ItemReport.failures(report.items().subList(0, tasksDone)))
+                .map(StagesTest::told)
+                .isEmpty();
+    }
+
+    private GradeReport gradeEdited(Lab lab, int tasksDone, UnaryOperator<String> edit) throws IOException, Ungradable {
+        SortedMap<String, String> files =
+                new TreeMap<>(EditedReference.afterTask(lab, tasksDone).files());
+        files.replaceAll((file, source) -> edit.apply(source));
+        return new Grader(CheckCatalogue.of(lab), SuiteSettings.outcomesOnly())
+                .grade(subjects.load(new SubjectSources("mine", lab, files)), 1, Optional.empty());
     }
 
     @ParameterizedTest

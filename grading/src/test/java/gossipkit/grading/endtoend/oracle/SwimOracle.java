@@ -63,7 +63,8 @@ final class SwimOracle implements OutcomeOracle {
 
     private void start(long seed) {
         random = new Random(new SplittableRandom(seed).nextLong());
-        size = random.nextInt(3, 11);
+        // With an even seed, the members and their news exceed the fanout, the relays and the size of a message.
+        size = seed % 2 == 0 ? random.nextInt(12, 25) : random.nextInt(3, 11);
         settlingPeriods = 2 * size + 10;
         int period = List.of(200, 1000, 3000).get(random.nextInt(3));
         int timeout = period * random.nextInt(2, 8) / 10;
@@ -83,7 +84,7 @@ final class SwimOracle implements OutcomeOracle {
                 .withLatency(Duration.ofMillis(random.nextInt(latencyMax)), Duration.ofMillis(latencyMax))
                 .withDuplication(random.nextInt(3) / 10.0)
                 .withShuffledTies(true)
-                .withEventBudget(300_000);
+                .withEventBudget(1_000_000);
         applications = new SwimApplications();
         cluster = new Simulation(
                 (id, address, own, dice, clock) -> Subject.make(

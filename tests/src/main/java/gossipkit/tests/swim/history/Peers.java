@@ -121,6 +121,7 @@ final class Peers {
     }
 
     void acknowledge(int back, int via, Flaw flaw) {
+        watched.avoidProbeTimeout();
         lastPing(back).ifPresent(ping -> {
             Peer target = targetOf(ping);
             Peer impostor = setup.peer(target.id().equals(setup.peer(2).id()) ? 3 : 2);
@@ -132,6 +133,7 @@ final class Peers {
     }
 
     void acknowledgeAll() {
+        watched.avoidProbeTimeout();
         for (Send ping : List.copyOf(watched.pings())) {
             if (answered.add(seqOf(ping))) {
                 send(ping.to(), targetOf(ping).ack(seqOf(ping), takeClaims()));

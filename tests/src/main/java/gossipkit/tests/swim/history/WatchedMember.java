@@ -130,6 +130,15 @@ final class WatchedMember {
         passUntil(Collections.max(List.of(end, member.now())));
     }
 
+    /** An Ack at exactly probeTimeout may count or not, so it would show nothing. This lets that instant pass. */
+    void avoidProbeTimeout() {
+        if (untilNextTick()
+                .plus(member.config().probeTimeout())
+                .equals(member.config().probeInterval())) {
+            await(Duration.ofMillis(1));
+        }
+    }
+
     Duration untilNextTick() {
         return nextTick.minus(member.now());
     }

@@ -4,6 +4,7 @@ import static gossipkit.tests.swim.harness.Actions.isWholeView;
 
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.MemberId;
+import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Referee;
 import gossipkit.tests.swim.Active;
@@ -106,7 +107,7 @@ final class NewsQueue {
         Entry entry = entries.get(claim.id());
         boolean held = view.claim(claim.id()).equals(Optional.of(claim));
         if (held && entry == null) {
-            Reason reason = whyNotQueued(claim);
+            Reason reason = whyNotQueued(send, claim);
             reason.clause()
                     .note(
                             referee,
@@ -135,11 +136,14 @@ final class NewsQueue {
         }
     }
 
-    private Reason whyNotQueued(MemberUpdate claim) {
+    private Reason whyNotQueued(Send send, MemberUpdate claim) {
         if (view.isDeadStranger(claim.id())) {
             return Clause.M4_DEAD_STRANGER_IS_NOT_PASSED_ON.since("the first claim about it was " + claim.state());
         } else if (view.isSelf(claim.id()) && claim.incarnation() == 0) {
             return Clause.V2_NOTHING_QUEUED.since("the first own claim is never queued");
+        } else if (claim.state() == MemberState.SUSPECT && send.to().equals(claim.address())) {
+            return Clause.G2_RETIRED_STAYS_RETIRED.since(
+                    "it was sent often enough, and T6 and T7 ask for no copy in this kind of message");
         }
         return heardInVain.contains(claim.id())
                 ? Clause.M3_LOSER_IS_NOT_PASSED_ON.since("it was sent often enough, and no claim has won since then")

@@ -20,7 +20,10 @@ final class Probe {
     boolean tickAfterPeriod;
     boolean answered;
     boolean answeredAfterTimeout;
-    boolean answeredLate;
+
+    /** Whether an Ack has come that may count or not: at exactly probeTimeout, or after the period. */
+    boolean mayBeAnswered;
+
     boolean owedSeveralRequests;
     boolean sawRequest;
 

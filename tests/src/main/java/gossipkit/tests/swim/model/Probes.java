@@ -62,8 +62,9 @@ final class Probes {
             boolean fromTarget = probe.target.id().equals(ack.from());
             if (seq != ack.seq() || !fromTarget) {
                 probe.invalidAck = seq == ack.seq() || fromTarget ? Optional.of(ack) : probe.invalidAck;
-            } else if (call.isAtLeast(config.probeInterval(), probe.start)) {
-                probe.answeredLate = true;
+            } else if (call.isAtLeast(config.probeInterval(), probe.start)
+                    || call.now().equals(timeoutOf(probe))) {
+                probe.mayBeAnswered = true;
             } else if (!probe.answered) {
                 probe.answered = true;
                 probe.answeredAfterTimeout = probe.timeoutHandled;
@@ -215,7 +216,7 @@ final class Probes {
     /** P4 and P5: all timers that are due have run. */
     void judgeOverdue(Call call) {
         for (Probe probe : probes.values()) {
-            boolean open = !probe.answered && !probe.answeredLate && probe.isUnchangedIn(view);
+            boolean open = !probe.answered && !probe.mayBeAnswered && probe.isUnchangedIn(view);
             Optional<Member> alive =
                     view.get(probe.target.id()).filter(held -> open && held.state() == MemberState.ALIVE);
             if (isTimedOut(probe, call)) {

@@ -13,8 +13,8 @@ final class Omissions {
     private Omissions() {}
 
     /**
-     * The next task is the first without points, if it and all later ones still have a TODO and fail. One TODO alone may
-     * be a comment that was left in written code.
+     * The next task is the first without points, if it and all later ones still have a TODO. TODOs may be
+     * left in written code, so there must be several such tasks, and most of them must fail.
      */
     static GradeReport markedIn(GradeReport report, LoadedSubject subject) {
         List<ItemReport> rest = report.items().stream()
@@ -22,7 +22,8 @@ final class Omissions {
                 .toList();
         Predicate<ItemReport> hasTodo = task ->
                 subject.origin().stream().anyMatch(origin -> origin.sources().hasTodo(task.item()));
-        if (rest.size() < 2 || !rest.stream().allMatch(hasTodo) || rest.stream().anyMatch(ItemReport::isFull)) {
+        long full = rest.stream().filter(ItemReport::isFull).count();
+        if (rest.size() < 2 || !rest.stream().allMatch(hasTodo) || 2 * full >= rest.size()) {
             return report;
         }
         List<CheckReport> ofNext = rest.get(0).checks();

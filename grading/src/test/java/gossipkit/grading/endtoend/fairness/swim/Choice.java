@@ -31,7 +31,7 @@ public enum Choice {
     OVERDUE_ENDED_BY("own-timer", "any-timer"),
     /** "You can use the clock to decide", and no time or setting has a fraction of a millisecond. */
     TIME_ARITHMETIC("duration-between", "instant-plus", "long-millis"),
-    /** P5: a timer or a tick ends a period, "at that moment or later; a check looks when both have run". */
+    /** P5: a timer or a tick ends a period; "a check looks when both have run". */
     PERIOD_END("tick", "timer", "timer-after-timeout", "first-of-both", "last-of-both"),
     /** Unspecified: whether an Ack at exactly {@code probeTimeout} counts. */
     ACK_AT_TIMEOUT("counts", "ignored-before-timer", "ignored"),
@@ -86,8 +86,7 @@ public enum Choice {
     LAST_TASK("10", "9", "8", "7", "6", "5", "4", "3", "2", "1"),
     /** No task up to {@link #LAST_TASK} says what a method of a later task does. */
     UNWRITTEN("throws", "returns-null", "returns-empty"),
-    /** R1 first appears in task 3. Before it, a null seed may leave the SyncRequests made so far to the next call. */
-    NULL_SEED_BEFORE_TASK_3("changes-nothing", "leaves-actions"),
+
     /** Task 2: its example sets a timer that "is for task 5". This matters only if {@link #LAST_TASK} is 2, 3 or 4. */
     TIMEOUT_TIMER_BEFORE_TASK_5("no", "yes"),
     /** Task 4: "You can get this task's points without the queue". This matters only if {@link #LAST_TASK} is 4. */

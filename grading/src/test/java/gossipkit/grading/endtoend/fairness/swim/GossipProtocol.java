@@ -60,9 +60,7 @@ public final class GossipProtocol implements MembershipProtocol {
 
     @Override
     public List<GossipAction> bootstrap(List<Address> seeds) {
-        if (Task.PING_ACK.isWritten() || Choice.NULL_SEED_BEFORE_TASK_3.is("changes-nothing")) {
-            seeds.forEach(Objects::requireNonNull);
-        }
+        seeds.forEach(Objects::requireNonNull);
         if (!view.hasLeft()) {
             seeds.forEach(messenger::requestSync);
         }

@@ -1,0 +1,183 @@
+package gossipkit.grading.endtoend.fairness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.ItemReport;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.endtoend.fairness.swim.Choice;
+import gossipkit.grading.report.text.Paint;
+import gossipkit.grading.report.text.Result;
+import gossipkit.grading.report.text.TextReport;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Each correct design of {@code swim} gets the points of its tasks, and no accusation. {@code -Ddesigns=REGEX} chooses
+ * the designs whose options contain a match, and {@code -DfirstSeed=N} other seeds.
+ */
+@Tag("slow")
+class FairnessTest {
+
+    private static final int TASKS_OF_A_PASS = 7;
+    private static final int FIRST_SEED = Integer.getInteger("firstSeed", 1);
+    private static final Predicate<String> CHOSEN =
+            Pattern.compile(System.getProperty("designs", "")).asPredicate();
+
+    static Stream<Arguments> eachOption() {
+        return withSeeds(Designs.withEachOption(Designs.ALL_TASKS).stream());
+    }
+
+    static Stream<Arguments> eachPair() {
+        return withSeeds(Stream.concat(
+                Designs.withEachPair().stream(),
+                IntStream.range(1, Designs.ALL_TASKS)
+                        .mapToObj(Designs::withEachOption)
+                        .flatMap(List::stream)));
+    }
+
+    private static Stream<Arguments> withSeeds(Stream<Map<Choice, String>> designs) {
+        List<Map<Choice, String>> all = designs.toList();
+        return IntStream.range(0, all.size())
+                .filter(index -> CHOSEN.test(text(all.get(index))))
+                .mapToObj(index -> Arguments.of(all.get(index), FIRST_SEED + index));
+    }
+
+    @Test
+    void oneAlarmAndUnwrittenLaterTasksCostNothing() throws Ungradable {
+        GradeReport report = gradeFairly(
+                Map.of(Choice.LAST_TASK, "6", Choice.TIMERS, "one-alarm", Choice.UNWRITTEN, "returns-null"), 1);
+
+        assertThat(Result.of(report)).isEqualTo("not passed: 65.0 of 100, and task 7 is next");
+        assertThat(report.failures())
+                .map(check -> check.message().orElseThrow().found())
+                .contains("leave() of node1 returned null")
+                .noneMatch(found -> found.contains("threw"));
+    }
+
+    @Test
+    void aPlainQueuePassesAndIsToldItsLimit() throws Ungradable {
+        GradeReport report = gradeFairly(
+                Map.of(
+                        Choice.LAST_TASK,
+                        "7",
+                        Choice.NEWS_ORDER,
+                        "oldest",
+                        Choice.NEWS_IN_ACKS,
+                        "no",
+                        Choice.TIME_ARITHMETIC,
+                        "instant-plus"),
+                1);
+
+        assertThat(TextReport.of(report, Paint.PLAIN, "mine", 1).replaceAll("\\s+", " "))
+                .contains("in part all members learn of a member that joins", "have 7 members", "least-sent");
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void missingRelaysAreNoMistakeBeforeTheirTaskButPreventAPass() throws Ungradable {
+        GradeReport report = gradeFairly(Map.of(Choice.LAST_TASK, "4"), 1);
+
+        assertThat(Result.of(report)).isEqualTo("not passed: 40.0 of 100, and task 5 is next");
+        assertThat(report.withGuarantees(List.of()).works()).isFalse();
+    }
+
+    @ParameterizedTest
+    @MethodSource("eachOption")
+    @Tag("exhaustive")
+    void eachOptionGetsFullPoints(Map<Choice, String> design, int seed) throws Ungradable {
+        assertThat(gradeFairly(design, seed).score()).isEqualTo(Points.of(100));
+    }
+
+    @ParameterizedTest
+    @MethodSource("eachPair")
+    @Tag("exhaustive")
+    @Tag("weekly")
+    void eachPairOfOptionsGetsThePointsOfItsTasks(Map<Choice, String> design, int seed) throws Ungradable {
+        assertThat(gradeFairly(design, seed).passed()).isEqualTo(lastTask(design) >= TASKS_OF_A_PASS);
+    }
+
+    private static GradeReport gradeFairly(Map<Choice, String> design, int seed) throws Ungradable {
+        try (LoadedSubject subject = new Subjects().load(sources(design))) {
+            GradeReport report = new Grader(CheckCatalogue.of(Swim.LAB), SuiteSettings.outcomesOnly())
+                    .grade(subject, seed, Optional.empty());
+            assertThat(report.verdict()).as("%s", report.reason()).isEqualTo(Verdict.GRADED);
+            assertThat(accusations(report, lastTask(design)))
+                    .map(check ->
+                            check.id() + ": " + check.message().orElseThrow().text())
+                    .as("%s, seed %d", text(design), seed)
+                    .isEmpty();
+            return report;
+        }
+    }
+
+    private static List<CheckReport> accusations(GradeReport report, int lastTask) {
+        List<CheckReport> all =
+                new ArrayList<>(ItemReport.failures(report.items().subList(0, lastTask)));
+        report.failures().stream().filter(CheckReport::showsClassicMistake).forEach(all::add);
+        report.guarantees().stream()
+                .filter(check -> !check.passed() && tasksNeededBy(check) <= lastTask)
+                .forEach(all::add);
+        return all;
+    }
+
+    /** The runs at scale need a queue that retires its updates, which the task after a pass brings. */
+    private static int tasksNeededBy(CheckReport guarantee) {
+        return Swim.LAB.decidesPass(guarantee.id())
+                ? TASKS_OF_A_PASS
+                : Swim.LAB.laterTask(guarantee.id()).map(Item::number).orElse(TASKS_OF_A_PASS + 1);
+    }
+
+    private static int lastTask(Map<Choice, String> design) {
+        return Integer.parseInt(design.get(Choice.LAST_TASK));
+    }
+
+    private static SubjectSources sources(Map<Choice, String> design) {
+        String home = Choice.class.getPackageName();
+        SortedMap<String, String> files = new TreeMap<>();
+        for (Path file : CourseFolder.entries(Path.of("src/test/java", home.split("\\.")))) {
+            files.put(file.getFileName().toString(), TextFile.read(file).replace(home, "gossipkit.exercise.swim"));
+        }
+        String empty = "CHOSEN = \"\"";
+        assertThat(files.get("Design.java")).containsOnlyOnce(empty);
+        files.compute("Design.java", (name, source) -> source.replace(empty, "CHOSEN = \"" + text(design) + "\""));
+        return new SubjectSources("design", Swim.LAB, files);
+    }
+
+    /** The options that are not the usual ones. */
+    private static String text(Map<Choice, String> design) {
+        return new TreeMap<>(design)
+                .entrySet().stream()
+                        .filter(option -> option.getKey().options().indexOf(option.getValue()) != 0)
+                        .map(Object::toString)
+                        .collect(Collectors.joining(" "));
+    }
+}
