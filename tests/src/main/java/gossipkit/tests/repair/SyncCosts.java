@@ -45,7 +45,8 @@ public final class SyncCosts {
     }
 
     private static String row(int depth) {
-        Replicas replicas = Replicas.begin(new RepairConfig(depth, Integer.MAX_VALUE));
+        int buckets = 1 << 4 * depth;
+        Replicas replicas = Replicas.begin(new RepairConfig(depth, buckets));
         replicas.putAll("a", entries(KEYS, 0));
         replicas.putAll("b", entries(KEYS, 0));
         return DIFFERENCES.stream()

@@ -553,8 +553,8 @@ exercise:
       points: 10
       essential: the-same-seed-gives-the-same-run
       hints:
-        nothing-is-too-large-or-too-strange: In this check all settings are Integer.MAX_VALUE, rumours end at
-          Instant.MAX and Instant.MIN, and messages are empty or name unknown ids.
+        nothing-is-too-large-or-too-strange: In this check all settings are Integer.MAX_VALUE, rumours end in
+          the years 1900 and 9999, and messages are empty or name unknown ids.
 
     spread:
       category: Safety

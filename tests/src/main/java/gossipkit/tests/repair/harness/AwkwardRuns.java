@@ -54,7 +54,7 @@ final class AwkwardRuns {
         List<String> favourites = draw.mix(keys);
         List<Content> contents = draw.mix(List.of(Content.values()).subList(0, Content.HUGE.ordinal()));
         boolean deep = draw.number() % DEEP_EVERY == DEEP_EVERY - 1;
-        List<Step> steps = settings(deep ? 2 : 1, draw.of(1, 2, 3, 16, Integer.MAX_VALUE));
+        List<Step> steps = settings(deep ? 2 : 1, draw.of(1, 2, 3, 16, Awkward.MANY));
         steps.addAll(draw.steps(deep ? draw.between(15, 25) : draw.between(25, 40), () -> {
             int replica = draw.below(replicas.size());
             return new Step(
@@ -122,7 +122,7 @@ final class AwkwardRuns {
     private static List<Step> fullBucket() {
         List<Step> steps = settings(1, 1);
         Step sync = new Step(Action.WHOLE_SYNC, "a", "b", "", 0, Content.ONE);
-        steps.addAll(List.of(new Step(Action.PUT, "b", "b", "k".repeat(Awkward.HUGE), 1, Content.HUGE), sync));
+        steps.addAll(List.of(new Step(Action.PUT, "b", "b", "k".repeat(Step.LENGTH_MAX), 1, Content.HUGE), sync));
         steps.addAll(List.of(new Step(Action.PUT_MANY, "a", "a", "", 300, Content.ONE), sync));
         steps.addAll(List.of(new Step(Action.PUT_MANY, "b", "b", "", 270, Content.DELETED), sync));
         return steps;

@@ -2,7 +2,6 @@ package gossipkit.tests.repair.harness;
 
 import gossipkit.net.Bytes;
 import gossipkit.repair.Entry;
-import gossipkit.tests.Awkward;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +87,7 @@ public final class Pairs {
             pairs.add(new Pair(Map.of("zoe", Entry.deleted(1)), entry("zoe", 1, Bytes.utf8(value))));
         }
         // Long ones that differ only at the end, or only in the middle.
-        String half = "a".repeat(Awkward.HUGE / 2);
+        String half = "a".repeat(Step.LENGTH_MAX / 2);
         pairs.add(values(Bytes.utf8(half + half + "a"), Bytes.utf8(half + half + "b")));
         pairs.add(values(Bytes.utf8(half + "a" + half), Bytes.utf8(half + "b" + half)));
         // The same hashCode, as a text of digits and as an array.

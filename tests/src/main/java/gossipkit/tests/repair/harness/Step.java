@@ -36,6 +36,10 @@ public record Step(Action action, String replica, String peer, String key, int n
     static final List<String> KEYS = List.of("ann", "ida", "bob", "eve", "leo");
 
     static final int NUMBER_MAX = 3;
+
+    /** Of a key or a value. The instructions name no length, so both together fit into writeUTF, also in hexadecimal. */
+    static final int LENGTH_MAX = 16_000;
+
     static final List<Long> VERSIONS = Stream.concat(
                     Awkward.NUMBERS.stream(), Stream.of(Long.MAX_VALUE - 1, Long.MAX_VALUE))
             .toList();
@@ -93,7 +97,7 @@ public record Step(Action action, String replica, String peer, String key, int n
         LONG,
         /** The same but for the last byte. */
         LONG_TOO,
-        /** More bytes than a short can count. */
+        /** The longest value. */
         HUGE
     }
 
@@ -114,7 +118,7 @@ public record Step(Action action, String replica, String peer, String key, int n
             case HIGHER -> Entry.of(version, Bytes.parse("ff00"));
             case LONG -> Entry.of(version, Bytes.parse("00".repeat(Awkward.MANY) + "01"));
             case LONG_TOO -> Entry.of(version, Bytes.parse("00".repeat(Awkward.MANY) + "02"));
-            case HUGE -> Entry.of(version, Bytes.of(new byte[Awkward.HUGE]));
+            case HUGE -> Entry.of(version, Bytes.of(new byte[LENGTH_MAX]));
         };
     }
 

@@ -26,19 +26,19 @@ final class Samples {
     /** So many more rumours, and so many more peers, follow the awkward ones. */
     static final int MANY = Collections.max(Awkward.SIZES);
 
-    /** Equal ends, ends a nanosecond from a tick, and ends that overflow an int or a long in some unit. */
+    /** Equal ends, ends a millisecond from a tick, and ends that overflow an int or a long in some unit. */
     private static final List<Instant> ENDS = List.of(
-            Instant.MAX,
+            Values.FAR_FUTURE,
             Instant.ofEpochMilli(3_500),
             Instant.ofEpochMilli(3_500),
             Instant.ofEpochMilli((1L << 32) + 1_500),
-            Instant.ofEpochSecond(2, 900_000_001),
+            Instant.ofEpochMilli(2_901),
             Instant.ofEpochSecond(1L << 31),
-            Instant.ofEpochSecond(1, 999_999_999),
+            Instant.ofEpochMilli(1_999),
             Instant.ofEpochSecond(10_000_000_000L),
-            Instant.ofEpochSecond(5, 1),
+            Instant.ofEpochMilli(5_001),
             Instant.ofEpochMilli(1L << 31),
-            Instant.MIN);
+            Values.LONG_AGO);
 
     static final List<Rumour> RUMOURS = rumours();
 

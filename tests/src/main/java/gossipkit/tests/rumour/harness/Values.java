@@ -37,6 +37,12 @@ public final class Values {
     /** The same, and one Push in a tick is easy to follow. */
     public static final RumourSettings ONE_PUSH = PUSH_ONLY.withFanout(1);
 
+    /** The end of a rumour that lasts. The instructions name no time whose milliseconds overflow a long. */
+    public static final Instant FAR_FUTURE = Instant.parse("9999-12-31T00:00:00Z");
+
+    /** The end of a rumour that was over before any run. */
+    public static final Instant LONG_AGO = Instant.parse("1900-01-01T00:00:00Z");
+
     private static final int PORT = 7946;
     private static final int DAYS_TOLD_MAX = 1_000;
 
@@ -78,7 +84,7 @@ public final class Values {
                 .toList();
     }
 
-    /** With a fraction if there is one: some rumours end a nanosecond from a tick. */
+    /** With a fraction if there is one: a rumour may end between two milliseconds. */
     private static String millis(Duration time) {
         return BigDecimal.valueOf(time.toNanos(), 6).stripTrailingZeros().toPlainString() + " ms";
     }

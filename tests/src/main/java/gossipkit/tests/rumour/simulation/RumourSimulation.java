@@ -8,6 +8,7 @@ import gossipkit.sim.ProtocolAdapter;
 import gossipkit.tests.TracedRun;
 import gossipkit.tests.rumour.harness.RumourAdapter;
 import gossipkit.tests.rumour.harness.RumourWords;
+import gossipkit.tests.rumour.harness.Values;
 import gossipkit.tests.simulation.Board;
 import gossipkit.tests.simulation.Maker;
 import gossipkit.tests.simulation.Members;
@@ -24,7 +25,6 @@ import gossipkit.tests.simulation.Script;
 import gossipkit.tests.simulation.SimulatedLab;
 import gossipkit.tests.simulation.Watcher;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +32,7 @@ import java.util.Optional;
 /** One member has news, and tells it after a second. */
 public final class RumourSimulation implements SimulatedLab<Rumours> {
 
-    private static final Rumour NEWS = new Rumour("news", Instant.MAX, "there is cake");
+    private static final Rumour NEWS = new Rumour("news", Values.FAR_FUTURE, "there is cake");
 
     private static final String ABOUT = "node1 has news after one second. A full circle knows it: green ones still tell"
             + " it, blue ones tell it only to those who ask. A line leads from each member to the one that it heard the"
