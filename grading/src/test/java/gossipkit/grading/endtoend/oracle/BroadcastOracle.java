@@ -25,7 +25,8 @@ import java.util.function.Function;
 
 /**
  * Bursts in a growing random graph, with crashes and restarts in the middle of them. A connected core never crashes. It
- * must deliver each message once, and in the end a broadcast must be fast and cheap.
+ * must deliver each message once, and in the end a broadcast must be fast and cheap. With later tasks, a large run
+ * fills each memory several times. A single burst always fits, since a message that is forgotten on its way is new again.
  */
 final class BroadcastOracle implements OutcomeOracle {
 
@@ -53,6 +54,7 @@ final class BroadcastOracle implements OutcomeOracle {
         private static final int FAST_MILLIS = 5;
         private static final int SETTLE_MILLIS = 30_000;
 
+        private final boolean large;
         private final BroadcastSettings settings;
         private final Map<Address, Member> members = new LinkedHashMap<>();
         private final List<Member> core = new ArrayList<>();
@@ -64,6 +66,7 @@ final class BroadcastOracle implements OutcomeOracle {
 
         Run(long seed, boolean laterTasks) {
             super(seed, laterTasks);
+            large = LargeRuns.include(seed);
             int graftMillis = anyOf(List.of(200, 500, 1500));
             settings = new BroadcastSettings(
                     Duration.ofMillis(anyOf(List.of(10, 50, 300))),
@@ -74,7 +77,7 @@ final class BroadcastOracle implements OutcomeOracle {
 
         @Override
         void play() {
-            int size = random.nextInt(4, 13);
+            int size = large ? 24 : random.nextInt(4, 13);
             for (int i = 0; i < size; i++) {
                 join(i < 2 || oneIn(2) ? core : fragile);
             }
@@ -136,7 +139,7 @@ final class BroadcastOracle implements OutcomeOracle {
             Map<Bytes, Member> speakers = new LinkedHashMap<>();
             List<Member> all = List.copyOf(members.values());
             Member loudest = anyOf(all);
-            for (int i = random.nextInt(BURST_MAX); i >= 0; i--) {
+            for (int i = large ? BURST_MAX - 1 : random.nextInt(BURST_MAX); i >= 0; i--) {
                 Member speaker = oneIn(3) ? anyOf(all) : loudest;
                 after(random.nextInt(length), () -> speakers.put(speak(speaker), speaker));
             }

@@ -9,6 +9,7 @@ import gossipkit.quorum.Kind;
 import gossipkit.quorum.Quorum;
 import gossipkit.quorum.QuorumAction;
 import gossipkit.quorum.QuorumAction.Deliver;
+import gossipkit.quorum.QuorumAction.Refuse;
 import gossipkit.quorum.QuorumAction.Send;
 import gossipkit.quorum.QuorumMessage;
 import gossipkit.quorum.Slot;
@@ -27,7 +28,8 @@ import java.util.stream.IntStream;
 
 /**
  * Overlapping broadcasts in a group of random size, with long delays, clock differences and f random liars. All honest
- * members must deliver the same, and in an honest member's name exactly what it has broadcast.
+ * members must deliver the same, and in an honest member's name exactly what it has broadcast. With later tasks, a
+ * large run exceeds maxBroadcasts and maxPayload. Only what exceeds them may be refused.
  */
 final class QuorumOracle implements OutcomeOracle {
 
@@ -43,6 +45,7 @@ final class QuorumOracle implements OutcomeOracle {
         private static final List<Bytes> PAYLOADS =
                 List.of(Bytes.of(), Bytes.utf8("x"), Bytes.utf8("y"), Bytes.utf8("pay 1000"), Bytes.utf8("pay 1001"));
 
+        private final boolean large;
         private final Group group;
         private final List<Address> honest;
         private final List<Address> liars = new ArrayList<>();
@@ -56,11 +59,13 @@ final class QuorumOracle implements OutcomeOracle {
 
         Run(long seed, boolean laterTasks) {
             super(seed, laterTasks);
-            int size = anyOf(List.of(2, 3, 4, 4, 5, 5, 6, 7, 8, 10));
+            large = LargeRuns.include(seed);
+            int size = large ? 13 : anyOf(List.of(2, 3, 4, 4, 5, 5, 6, 7, 8, 10));
             int faults = Math.max(0, (size - 1) / 3 - (oneIn(5) ? 1 : 0));
             honest = new ArrayList<>(
                     IntStream.range(0, size).mapToObj(Run::address).toList());
-            group = new Group("banks", honest, faults, laterTasks ? SLOTS : 1000, laterTasks ? 8 : 100);
+            Group limited = new Group("banks", honest, faults, large ? SLOTS / 4 : SLOTS, 8);
+            group = laterTasks ? limited : new Group("banks", honest, faults, 1000, 100);
             while (liars.size() < faults) {
                 liars.add(honest.remove(random.nextInt(honest.size())));
             }
@@ -118,13 +123,22 @@ final class QuorumOracle implements OutcomeOracle {
         }
 
         private void broadcast(Address origin) {
-            Bytes payload = anyOf(PAYLOADS);
-            broadcasts.get(origin).add(payload);
-            carryOut(origin, members.get(origin).broadcast(payload));
+            Bytes payload = payload();
+            List<Bytes> earlier = broadcasts.get(origin);
+            boolean fits = payload.size() <= group.maxPayload() && earlier.size() < group.maxBroadcasts();
+            List<QuorumAction> actions = members.get(origin).broadcast(payload);
+            if (fits || actions.stream().noneMatch(Refuse.class::isInstance)) {
+                earlier.add(payload);
+            }
+            carryOut(origin, actions);
+        }
+
+        private Bytes payload() {
+            return large && oneIn(5) ? Bytes.utf8("pay 10000") : anyOf(PAYLOADS);
         }
 
         private void lieIn(Slot slot) {
-            List<Bytes> stories = List.of(anyOf(PAYLOADS), anyOf(PAYLOADS));
+            List<Bytes> stories = List.of(payload(), payload());
             if (liars.contains(slot.origin()) && oneIn(5)) {
                 unauthorised.add(slot);
             }

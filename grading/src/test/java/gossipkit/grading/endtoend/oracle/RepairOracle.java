@@ -18,7 +18,8 @@ import java.util.Optional;
 
 /**
  * Bursts of writes and deletions during syncs that lose messages, while replicas join. After each burst, all replicas
- * must come to hold the newest entries. In the end, one difference must be cheap to repair.
+ * must come to hold the newest entries. In the end, one difference must be cheap to repair. A large run has more keys
+ * than buckets. With later tasks, it also has more replicas and more differing buckets than maxBranches.
  */
 final class RepairOracle implements OutcomeOracle {
 
@@ -39,6 +40,7 @@ final class RepairOracle implements OutcomeOracle {
                 Bytes.utf8("long ".repeat(20) + "a"),
                 Bytes.utf8("long ".repeat(20) + "b"));
 
+        private final boolean large;
         private final RepairConfig config;
         private final List<Address> addresses = new ArrayList<>();
         private final Map<Address, Replica> replicas = new HashMap<>();
@@ -49,8 +51,11 @@ final class RepairOracle implements OutcomeOracle {
 
         Run(long seed, boolean laterTasks) {
             super(seed, laterTasks);
-            config = new RepairConfig(
-                    anyOf(List.of(1, 1, 1, 1, 2, 2, 2, 3)), laterTasks ? anyOf(List.of(1, 3, 16)) : 4096);
+            large = LargeRuns.include(seed);
+            config = large
+                    ? new RepairConfig(1, laterTasks ? 3 : 4096)
+                    : new RepairConfig(
+                            anyOf(List.of(1, 1, 1, 1, 2, 2, 2, 3)), laterTasks ? anyOf(List.of(1, 3, 16)) : 4096);
         }
 
         @Override
@@ -58,7 +63,7 @@ final class RepairOracle implements OutcomeOracle {
             join();
             // A correct replica may compute its whole tree in each call, so deep trees get shorter runs.
             for (int phase = 0; phase < 24 >> 2 * (config.depth() - 1); phase++) {
-                if (phase % 8 == 0) {
+                if (phase % (large ? 4 : 8) == 0) {
                     join();
                 }
                 burst(phase);
@@ -79,7 +84,8 @@ final class RepairOracle implements OutcomeOracle {
 
         private void burst(int phase) {
             disturbed = true;
-            for (int i = oneIn(6) && config.depth() < 3 ? 60 : 2; i > 0; i--) {
+            boolean many = large && phase == 0 || oneIn(6) && config.depth() < 3;
+            for (int i = many ? 60 : 2; i > 0; i--) {
                 String key = i > 2 ? "user" + random.nextInt(config.depth() == 1 ? 40 : 10) : anyOf(KEYS);
                 for (int writers = random.nextInt(1, 4); writers > 0; writers--) {
                     long version = firstVersion + phase / 2 + random.nextInt(2);

@@ -21,7 +21,8 @@ import java.util.Set;
 
 /**
  * Bursts of rumours on a bad network, with partitions, restarts and newcomers. After each burst, all must have heard each
- * rumour once, and must fall silent.
+ * rumour once, and must fall silent. A large run has more members than fanout times coolAfter, and bursts that fill
+ * several Pushes.
  */
 final class RumourOracle implements OutcomeOracle {
 
@@ -33,6 +34,7 @@ final class RumourOracle implements OutcomeOracle {
     private static final class Run extends TimedRun {
         private static final int SECOND = 1000;
 
+        private final boolean large;
         private final RumourSettings settings;
         private final InstantSource clock = () -> Instant.ofEpochMilli(now());
         private final List<Address> addresses = new ArrayList<>();
@@ -48,13 +50,16 @@ final class RumourOracle implements OutcomeOracle {
 
         Run(long seed, boolean laterTasks) {
             super(seed, laterTasks);
-            settings = new RumourSettings(
-                    random.nextInt(1, 5), random.nextInt(1, 6), random.nextInt(1, 6), anyOf(List.of(1, 3, 10)));
+            large = LargeRuns.include(seed);
+            settings = large
+                    ? RumourSettings.defaults()
+                    : new RumourSettings(
+                            random.nextInt(1, 5), random.nextInt(1, 6), random.nextInt(1, 6), anyOf(List.of(1, 3, 10)));
         }
 
         @Override
         void play() {
-            for (int i = anyOf(List.of(1, 2, 5, 15)); i > 0; i--) {
+            for (int i = large ? 24 : anyOf(List.of(1, 2, 5, 15)); i > 0; i--) {
                 join();
             }
             for (int phase = 0; phase < 3; phase++) {
@@ -87,7 +92,7 @@ final class RumourOracle implements OutcomeOracle {
                 }
             }
             Address loudest = anyOf(addresses);
-            for (int i = anyOf(List.of(1, 4, 14)); i > 0; i--) {
+            for (int i = large ? 3 * settings.maxRumours() : anyOf(List.of(1, 4, 14)); i > 0; i--) {
                 after(random.nextInt(5 * SECOND), () -> publish(oneIn(3) ? anyOf(addresses) : loudest));
             }
             runFor(random.nextInt(10, 80) * SECOND);

@@ -23,7 +23,8 @@ import java.util.TreeSet;
 
 /**
  * Members with different clocks send bursts over a network that delays, repeats and loses messages, while mallory
- * forges and replays them. Each true message that comes in time must get in once, and nothing else may.
+ * forges and replays them. Each true message that comes in time must get in once, and nothing else may. A large run
+ * has more members and messages than the window and the rate of a neighbour.
  */
 final class SealOracle implements OutcomeOracle {
 
@@ -33,7 +34,7 @@ final class SealOracle implements OutcomeOracle {
 
     @Override
     public Optional<String> findHarm(long seed, boolean laterTasks) {
-        return new Run(new Random(seed), laterTasks).play();
+        return new Run(new Random(seed), LargeRuns.include(seed), laterTasks).play();
     }
 
     /** @param index counts the messages of the origin, and jumps by more than a window at each restart */
@@ -53,6 +54,7 @@ final class SealOracle implements OutcomeOracle {
 
     private static final class Run {
         private final Random random;
+        private final boolean large;
         private final boolean laterTasks;
         private final SealConfig config;
         private final long maxAge;
@@ -63,15 +65,19 @@ final class SealOracle implements OutcomeOracle {
         private final List<String> harms = new ArrayList<>();
         private long now;
 
-        Run(Random random, boolean laterTasks) {
+        Run(Random random, boolean large, boolean laterTasks) {
             this.random = random;
+            this.large = large;
             this.laterTasks = laterTasks;
             now = oneOf(List.of(10_000_000L, 1_790_000_000_000L));
             maxAge = oneOf(List.of(400, 2_500, 30_000, 300_000, 3_600_000));
-            int window = oneOf(List.of(1, 8, 33, 64, 100, 1_024));
-            int rate = oneOf(List.of(10, 100, 1_500, 20_000));
+            int window = large ? 8 : oneOf(List.of(1, 8, 33, 64, 100, 1_024));
+            int rate = large ? 10 : oneOf(List.of(10, 100, 1_500, 20_000));
             config = new SealConfig(oneOf(NAMES), window, Duration.ofMillis(maxAge), rate, 5 * rate);
             NAMES.subList(0, random.nextInt(2, 6)).forEach(name -> keys.put(name, Bytes.utf8("key of " + name)));
+            while (large && keys.size() < 12) {
+                keys.put("member" + keys.size(), Bytes.utf8("key " + keys.size()));
+            }
             for (String name : keys.keySet()) {
                 Member member = new Member();
                 member.name = name;
@@ -94,6 +100,9 @@ final class SealOracle implements OutcomeOracle {
                 pass(random.nextInt(50));
             }
             pass(maxAge);
+            if (large && laterTasks) {
+                rush(members.get(0), members.get(1));
+            }
             return harms.stream().findFirst().map(harm -> harm + ", with " + config);
         }
 
@@ -229,6 +238,19 @@ final class SealOracle implements OutcomeOracle {
                 expect(to.gate.admit(MALLORY, junk) != Verdict.ACCEPTED, "a forgery got in during a flood");
             }
             burst(oneOf(members));
+        }
+
+        /** Together, the neighbours bring twice the total rate. What the gate refuses must get in when it comes again. */
+        private void rush(Member sender, Member to) {
+            pass(SECOND);
+            for (int i = 0; i < 2 * config.totalRate(); i++) {
+                Address from = new Address(members.get(i % members.size()).name, 7946);
+                Sealed sealed = sender.gate.seal(Bytes.of());
+                if (to.gate.admit(from, sealed) != Verdict.ACCEPTED) {
+                    pass(SECOND / 10);
+                    expect(to.gate.admit(from, sealed) == Verdict.ACCEPTED, "a true message stays out after a rush");
+                }
+            }
         }
 
         private void expect(boolean holds, String harm) {

@@ -19,7 +19,8 @@ import java.util.stream.IntStream;
 
 /**
  * Members add items in bursts, restart, and get old and new sketches, some with other settings. Each must find its
- * items, count them roughly, and seldom claim others. The limits are wide enough that chance does not break them.
+ * items, count them roughly, and seldom claim others. The limits are wide enough that chance does not break them. A
+ * large run has many more items than registers, and than its filter is sized for.
  */
 final class SketchOracle implements OutcomeOracle {
 
@@ -27,7 +28,7 @@ final class SketchOracle implements OutcomeOracle {
 
     @Override
     public Optional<String> findHarm(long seed, boolean laterTasks) {
-        return new Run(new Random(seed)).play(laterTasks);
+        return new Run(new Random(seed), LargeRuns.include(seed)).play(laterTasks);
     }
 
     private record Message(Filter filter, Registers registers, BitSet items) {}
@@ -66,14 +67,15 @@ final class SketchOracle implements OutcomeOracle {
         private final List<Message> sent = new ArrayList<>();
         private final List<String> harms = new ArrayList<>();
 
-        Run(Random random) {
+        Run(Random random, boolean large) {
             this.random = random;
-            items = oneOf(List.of(100, 1_000, 6_000));
+            items = large ? 6_000 : oneOf(List.of(100, 1_000, 6_000));
             rate = oneOf(List.of(0.2, 0.01, 0.001, 1e-6));
-            overfull = random.nextInt(5) == 0;
+            overfull = large || random.nextInt(5) == 0;
             Shape shape = new Member(SketchSettings.defaults()).sketch().shapeFor(overfull ? items / 20 : items, rate);
-            settings = new SketchSettings(shape, oneOf(List.of(0L, 7L, random.nextLong())), random.nextInt(4, 17));
-            for (int i = random.nextInt(2, 5); i > 0; i--) {
+            settings = new SketchSettings(
+                    shape, oneOf(List.of(0L, 7L, random.nextLong())), random.nextInt(4, large ? 9 : 17));
+            for (int i = large ? 8 : random.nextInt(2, 5); i > 0; i--) {
                 members.add(new Member(settings));
             }
         }
