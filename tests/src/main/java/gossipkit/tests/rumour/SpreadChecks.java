@@ -35,8 +35,8 @@ public class SpreadChecks {
     private static final int SOME = 8;
     private static final double LOSS = 0.1;
 
-    /** Not at a moment at which anybody is called. */
-    private static final Rumour BUS = rumour("bus", Duration.ofNanos(6_500_500_000L));
+    /** At an odd millisecond, which no member's clock shows. */
+    private static final Rumour BUS = rumour("bus", Duration.ofMillis(6_501));
 
     /**
      * Three members hear all in the first push tick, and tell a shorter story if they do not. Of many, whoever was

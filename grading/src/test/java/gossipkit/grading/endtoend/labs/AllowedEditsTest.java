@@ -6,6 +6,7 @@ import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.CheckReport;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Model-written edits of a reference that its instructions allow. Each uses a freedom, or fails only on values that the
@@ -57,6 +59,26 @@ class AllowedEditsTest {
                 assertThat(report.passed())
                         .as("seed %d: %s", seed, report.reason())
                         .isTrue();
+            }
+        }
+    }
+
+    /** About one seed in fifty calls a member in the millisecond in which a rumour ends. */
+    @ParameterizedTest
+    @ValueSource(strings = {"expiry-in-milliseconds.diff", "over-only-after-its-end.diff"})
+    void noGroupDependsOnTheLastMillisecondOfARumour(String edit) throws IOException, Ungradable {
+        Lab lab = Labs.of("rumour");
+        CheckCatalogue checks = CheckCatalogue.of(lab);
+        List<CheckInfo> anyGroup = List.of(checks.check("spread.any-group").orElseThrow());
+        Grader grader = new Grader(checks, SuiteSettings.outcomesOnly());
+        Path diff = EDITS.resolve(lab.id()).resolve(edit);
+
+        try (LoadedSubject subject = new Subjects().load(EditedReference.with(edit, lab, List.of(diff)))) {
+            for (long seed = 1; seed <= 200; seed++) {
+                subject.budget().renew();
+                assertThat(grader.firstKiller(subject, seed, anyGroup))
+                        .as("seed %d", seed)
+                        .isEmpty();
             }
         }
     }

@@ -15,6 +15,7 @@ import gossipkit.tests.Referee;
 import gossipkit.tests.Subject;
 import gossipkit.tests.protocol.Guard;
 import gossipkit.tests.protocol.Protocol;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -31,6 +32,9 @@ import java.util.random.RandomGenerator;
  * tell of it, {@link #judge} compares the two.
  */
 final class WatchedMember implements Rumours {
+
+    /** A call at the very end of a rumour has two correct answers. With this step, none meets an odd millisecond. */
+    private static final Duration CLOCK_STEP = Duration.ofMillis(2);
 
     private final Rumours member;
     private final ExpectedMember expected;
@@ -49,7 +53,11 @@ final class WatchedMember implements Rumours {
     static Protocol<Rumours> protocol(RumourSettings settings, int members, String... rules) {
         Referee referee = Referee.ofRules(rules);
         return RumourAdapter.of(
-                (self, random, clock) -> new WatchedMember(settings, random, clock, referee), settings, members, false);
+                (self, random, clock) ->
+                        new WatchedMember(settings, random, InstantSource.tick(clock, CLOCK_STEP), referee),
+                settings,
+                members,
+                false);
     }
 
     /** The ids that a view of that member returns, in order. */
