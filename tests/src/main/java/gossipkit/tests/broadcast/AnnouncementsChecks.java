@@ -16,6 +16,7 @@ import gossipkit.tests.broadcast.harness.Input.Kind;
 import gossipkit.tests.broadcast.harness.Member;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -77,7 +78,12 @@ public class AnnouncementsChecks {
         Member member = member();
         member.hear(2, gossip(1));
         member.hear(3, gossip(2));
-        member.demandActions("A2", Actions.NONE.send(iHave(gossip(1)), 3), member.pass(DELAY));
+        Actions expected = Actions.NONE.send(iHave(gossip(1)), 3);
+        Actions found = member.pass(DELAY);
+        if (!expected.isSameAs(found)) {
+            member.demandPeers("B2.sender-becomes-eager", Set.of(2, 3, 4), Set.of());
+        }
+        member.demandActions("A2", expected, found);
     }
 
     @Example

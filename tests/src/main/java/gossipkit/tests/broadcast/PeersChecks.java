@@ -81,12 +81,19 @@ public class PeersChecks {
     @Example
     @Check(rules = "P3")
     void theDeadAreNotAsked() {
+        Duration longEnough = SETTINGS.graftTimeout().plus(SETTINGS.retryTimeout());
+        // What fails without any peerDown says nothing about P3.
+        Member control = new Member(2, 3);
+        control.hear(2, iHave(gossip(1)));
+        control.hear(3, iHave(gossip(1)));
+        Actions asked = control.pass(longEnough);
+        control.demand("G2.a-holder-is-asked", !asked.all().isEmpty(), "a Graft to node2 or node3", asked);
+
         Member member = new Member(2, 3);
         member.hear(3, iHave(gossip(1)));
         member.hear(3, iHave(gossip(1)));
         member.hear(2, iHave(gossip(1)));
         member.down(3);
-        Duration longEnough = SETTINGS.graftTimeout().plus(SETTINGS.retryTimeout());
         Actions found = member.pass(longEnough);
         member.demandActions(
                 isSentTo(3, found) ? "P3.not-asked" : "P3.others-stay", Actions.NONE.send(graft(gossip(1)), 2), found);
@@ -95,6 +102,15 @@ public class PeersChecks {
     @Example
     @Check(rules = "P3")
     void theDeadAreToldNothing() {
+        // What fails without any peerDown says nothing about P3.
+        Member control = new Member(2, 4);
+        control.makeLazy(4);
+        boolean early = isSentTo(4, control.hear(2, gossip(1)));
+        control.demandActions(
+                early ? "A1.on-time" : "B3.announced-to-lazy-peers",
+                Actions.NONE.send(iHave(gossip(1)), 4),
+                control.pass(SETTINGS.announceDelay()));
+
         Member member = new Member(2, 3, 4);
         member.makeLazy(3);
         member.makeLazy(4);

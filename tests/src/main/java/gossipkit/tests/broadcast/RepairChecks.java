@@ -102,8 +102,8 @@ public class RepairChecks {
         member.makeLazy(2);
         member.hear(2, iHave(gossip(1)));
         member.demandPeers("G1.links-stay", Set.of(3), Set.of(2));
-        member.pass(FIRST_WAIT);
-        member.demandPeers("G2.holder-becomes-eager", Set.of(2, 3), Set.of());
+        boolean wasAsked = !asked(member.pass(FIRST_WAIT)).isEmpty();
+        member.demandPeers(wasAsked ? "G2.holder-becomes-eager" : "G2.a-holder-is-asked", Set.of(2, 3), Set.of());
     }
 
     @Example

@@ -169,10 +169,14 @@ public class FaultsChecks {
         List<RepairAction> first = a.sync(b);
         List<RepairAction> copy = List.copyOf(first);
         a.put("ann", Entry.deleted(1));
-        a.sync(b);
+        boolean syncsAgain = a.sync(b).size() == 1;
         demandEqual("R2", "what sync returned, after another sync", copy, first);
         tryToEmpty(a.sync(b));
-        demandEqual("R2", "messages of the next sync", 1, a.sync(b).size());
+        demandEqual(
+                syncsAgain ? "R2" : "S1",
+                "messages of the next sync",
+                1,
+                a.sync(b).size());
     }
 
     @Example

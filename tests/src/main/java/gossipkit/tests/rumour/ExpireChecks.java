@@ -83,12 +83,12 @@ public class ExpireChecks {
         for (int tick = 1; tick <= 4; tick++) {
             ann.tick(List.of());
         }
-        demandOnlySoup("held()", ann.held());
-        demandOnlySoup("hot()", ann.hot());
+        demandOnlySoup("held()", ann.held(), "E2.kept-until-over");
+        demandOnlySoup("hot()", ann.hot(), "C1.only-a-known-cools");
     }
 
-    private static void demandOnlySoup(String view, Set<String> ids) {
-        String clause = ids.contains("soup") ? "E2.forgotten-when-over" : "E2.kept-until-over";
+    private static void demandOnlySoup(String view, Set<String> ids, String ifMissing) {
+        String clause = ids.contains("soup") ? "E2.forgotten-when-over" : ifMissing;
         demandEqual(clause, view + " after bus expired at 3500 ms", Set.of("soup"), ids);
     }
 

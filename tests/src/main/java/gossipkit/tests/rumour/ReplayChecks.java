@@ -54,11 +54,22 @@ public class ReplayChecks {
             String what = "in tick " + (tick + 1) + " the same as in a first run with this seed";
             demandEqual("D1.same-seed-same-actions", what, run.get(tick), again.get(tick));
         }
+        boolean sends = run.stream().anyMatch(tick -> !tick.sends().isEmpty());
+        demand("P1.hot-rumours-are-pushed", sends, "a Push in one of 20 ticks", "no message");
         demand(
                 "D1.the-seed-matters",
                 !run.equals(run(2)),
                 "other peers in 20 ticks with another seed",
                 "the same peers in each tick");
+    }
+
+    /** A view that is wrong from the start says nothing about R2. */
+    private static Member withCake() {
+        Member ann = Member.start();
+        ann.isGiven(CAKE);
+        demandEqual("V1.held-names-all", "held()", Set.of("cake"), ann.held());
+        demandEqual("V1.hot-names-the-hot", "hot()", Set.of("cake"), ann.hot());
+        return ann;
     }
 
     private static List<Actions> run(long seed) {
@@ -74,8 +85,7 @@ public class ReplayChecks {
     @Example
     @Check(rules = "R2")
     void whatIsReturnedDoesNotChangeLater() {
-        Member ann = Member.start();
-        ann.isGiven(CAKE);
+        Member ann = withCake();
         Set<String> held = ann.ask("held()", Rumours::held);
         Set<String> hot = ann.ask("hot()", Rumours::hot);
         List<RumourAction> actions = ann.ask("publish(soup)", member -> member.publish(SOUP));
@@ -90,8 +100,7 @@ public class ReplayChecks {
     @Example
     @Check(rules = "R2")
     void whoeverChangesWhatIsReturnedDoesNotChangeTheMember() {
-        Member ann = Member.start();
-        ann.isGiven(CAKE);
+        Member ann = withCake();
         tryToEmpty(ann.ask("held()", Rumours::held));
         tryToEmpty(ann.ask("hot()", Rumours::hot));
         demandEqual("R2", "held() after a caller has emptied what it got", Set.of("cake"), ann.held());

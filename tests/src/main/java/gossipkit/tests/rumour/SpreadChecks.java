@@ -75,8 +75,9 @@ public class SpreadChecks {
     private static void demandOneDelivery(Group group, int member, Rumour rumour) {
         long times = group.deliveries(member, rumour);
         if (times != 1) {
+            String ifNever = group.holds(member, rumour) ? "H1.news-is-delivered" : "Q1.everybody-hears";
             throw new RuleBroken(
-                    times == 0 ? "Q1.everybody-hears" : "H2.once-in-a-group",
+                    times == 0 ? ifNever : "H2.once-in-a-group",
                     "node" + member + " to deliver " + rumour + " once",
                     times + " times",
                     rumour.id());
@@ -95,7 +96,10 @@ public class SpreadChecks {
         Group group = new Group(Group.calm(SOME, 1).withLoss(LOSS), RumourSettings.defaults());
         group.publish(1, CAKE).runFor(125);
         for (int member = 1; member <= SOME; member++) {
-            demandHolds("Q1.everybody-hears", group, member);
+            demandHolds(
+                    group.deliveries(member, CAKE) == 0 ? "Q1.everybody-hears" : "C2.cold-is-still-held",
+                    group,
+                    member);
         }
     }
 

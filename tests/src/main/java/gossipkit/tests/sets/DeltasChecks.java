@@ -16,6 +16,7 @@ import gossipkit.tests.sets.harness.Meaning;
 import gossipkit.tests.sets.harness.Step;
 import gossipkit.tests.sets.harness.Step.Action;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import net.jqwik.api.Arbitrary;
@@ -40,12 +41,17 @@ public class DeltasChecks {
 
     /** If the deltas say the right thing, wrong elements are a mistake of the merge, which is another task. */
     private static Meaning follow(SetReplica follower, Meaning before, SetState delta, String... elements) {
-        follower.merge(delta);
-        Meaning told = before.and(Meaning.of(Objects.requireNonNullElse(delta, SetState.empty())));
+        Meaning told = before.and(pass(delta, follower));
         if (!told.elements().equals(Set.of(elements))) {
             demandElements("D1", follower, elements);
         }
         return told;
+    }
+
+    /** Merges a delta, and returns what it says. */
+    private static Meaning pass(SetState delta, SetReplica receiver) {
+        receiver.merge(delta);
+        return Meaning.of(Objects.requireNonNullElse(delta, SetState.empty()));
     }
 
     @Example
@@ -53,12 +59,10 @@ public class DeltasChecks {
     void countsTravelToo() {
         SetReplica a = Subject.make(SetReplica.class, "a");
         SetReplica b = Subject.make(SetReplica.class, "b");
-        b.merge(a.increment());
-        b.merge(a.increment());
-        demandEqual("D1", "counter of b", 2L, b.counter());
-        b.merge(a.decrement());
-        b.merge(a.decrement());
-        demandEqual("D1", "counter of b", 0L, b.counter());
+        Meaning told = pass(a.increment(), b).and(pass(a.increment(), b));
+        demandEqual(told.increments().equals(Map.of("a", 2L)) ? "C3" : "D1", "counter of b", 2L, b.counter());
+        told = told.and(pass(a.decrement(), b)).and(pass(a.decrement(), b));
+        demandEqual(told.decrements().equals(Map.of("a", 2L)) ? "C3" : "D1", "counter of b", 0L, b.counter());
     }
 
     @Example
@@ -97,11 +101,11 @@ public class DeltasChecks {
     void anAddTellsWhichDotsItReplaced() {
         SetReplica a = Subject.make(SetReplica.class, "a");
         SetReplica b = Subject.make(SetReplica.class, "b");
-        b.merge(a.add("milk"));
-        a.merge(b.add("milk"));
-        a.merge(b.remove("milk"));
-        a.merge(b.add("bread"));
-        demandElements("D1", a, "bread");
+        Meaning told = pass(a.add("milk"), b)
+                .and(pass(b.add("milk"), a))
+                .and(pass(b.remove("milk"), a))
+                .and(pass(b.add("bread"), a));
+        demandElements(told.elements().equals(Set.of("bread")) ? "M1" : "D1", a, "bread");
     }
 
     @Property(tries = Scripts.TRIES)

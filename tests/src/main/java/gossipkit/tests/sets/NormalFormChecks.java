@@ -59,9 +59,8 @@ public class NormalFormChecks {
 
     /** Whoever says the right thing in another form breaks no rule but that of the form. */
     private static void demandDelta(String call, SetState expected, SetState found) {
-        boolean saysTheSame = Meaning.of(expected).equals(Meaning.of(found));
         demandEqual(
-                saysTheSame ? "N1" : Clauses.ofDelta(Meaning.of(expected), Meaning.of(found)),
+                saysTheSame(expected, found) ? "N1" : Clauses.ofDelta(Meaning.of(expected), Meaning.of(found)),
                 "result of " + call,
                 expected,
                 found);
@@ -74,11 +73,22 @@ public class NormalFormChecks {
         SetReplica b = Subject.make(SetReplica.class, "b");
         SetState first = a.add("milk");
         Dot gapBefore = new Dot("a", 2);
-        b.merge(a.add("bread"));
+        SetState second = a.add("bread");
+        b.merge(second);
         SetState withGap = state(Map.of(gapBefore, "bread"), Map.of(), Set.of(gapBefore));
-        demandEqual("N1", "state of b, which was told of a:2 only", withGap, b.state());
+        String ifNotTheForm = saysTheSame(withGap, second) ? "M2" : "D1";
+        SetState found = b.state();
+        demandEqual(
+                saysTheSame(withGap, found) ? "N1" : ifNotTheForm,
+                "state of b, which was told of a:2 only",
+                withGap,
+                found);
         b.merge(first);
         demandEqual("N1", "state of b, which was told the same as a", a.state(), b.state());
+    }
+
+    private static boolean saysTheSame(SetState expected, SetState found) {
+        return found != null && Meaning.of(expected).equals(Meaning.of(found));
     }
 
     private static SetState state(Map<Dot, String> alive, Map<String, Long> clock, Set<Dot> cloud) {

@@ -104,8 +104,15 @@ public class DigestChecks {
         Sketch b = run.sketch("b");
         Set<Bytes> held = Item.setOf(Item.numbered("item", 100));
         Set<Bytes> others = Item.setOf(Item.numbered("other", 100));
-        Set<Bytes> shown = answer(b, a.digest(held, 0.1), others);
-        demand("D3.a-clear-position-means-lacking", !shown.isEmpty(), "most of 100 other items to be lacking", "none");
+        Filter first = a.digest(held, 0.1);
+        Set<Bytes> shown = answer(b, first, others);
+        // A digest of another shape may be full, and then hides items with every salt.
+        boolean fits = first != null && first.shape().equals(new Shape(480, 3));
+        demand(
+                fits ? "D3.a-clear-position-means-lacking" : "D1.shape",
+                !shown.isEmpty(),
+                "most of 100 other items to be lacking",
+                "none");
         Optional<Bytes> hidden =
                 others.stream().filter(item -> !shown.contains(item)).findFirst();
         for (int round = 0;
@@ -113,7 +120,7 @@ public class DigestChecks {
                         && answer(b, a.digest(held, 0.1), Set.of(hidden.get())).isEmpty(); ) {
             String expected = Texts.item(hidden.get()) + " to be lacking in one of the next " + ROUNDS + " digests";
             demand(
-                    "D2.the-salt-moves-the-bits",
+                    fits ? "D2.the-salt-moves-the-bits" : "D1.shape",
                     ++round < ROUNDS,
                     expected,
                     "it is a false positive in all of them: a never gets it");

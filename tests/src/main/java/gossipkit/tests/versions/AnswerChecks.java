@@ -14,6 +14,7 @@ import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
+import gossipkit.tests.versions.harness.Clauses.After;
 import gossipkit.tests.versions.harness.History;
 import gossipkit.tests.versions.harness.Step;
 import gossipkit.tests.versions.harness.Step.Action;
@@ -50,10 +51,11 @@ public class AnswerChecks {
         Register b = Subject.make(Register.class, "b");
         a.write(NOTHING, ONE);
         b.merge(a.state());
+        boolean merged = b.read().values().contains(ONE);
         Context ann = b.write(NOTHING, TWO);
         demandNoEventOf("a", ann);
         b.write(ann, THREE);
-        demandValue("A1", b, ONE);
+        demandValue(merged ? "V1.write-keeps" : "V1.merge-keeps", b, ONE);
         // This write leaves a gap, for which a class may have other code.
         demandNoEventOf("a", b.write(NOTHING, TWO));
         Conflict.atOneReplica(Conflict::demandAnswerOfWrite);
@@ -86,9 +88,12 @@ public class AnswerChecks {
         Context ann = a.write(NOTHING, ONE);
         b.merge(a.state());
         b.write(ann, TWO);
-        demandValues("A1", b, TWO);
+        if (!upTo("a", 1).equals(ann)) {
+            demandValues("A1", b, TWO);
+        }
+        demandValues(After.WRITE, b, TWO);
         a.merge(b.state());
-        demandValues("A1", a, TWO);
+        demandValues(After.MERGE, a, TWO);
     }
 
     @Property(tries = Scripts.TRIES)

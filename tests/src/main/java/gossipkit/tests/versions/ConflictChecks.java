@@ -129,6 +129,7 @@ public class ConflictChecks {
         demandEqual("V2.read", "read() of a new register", new Read(List.of(), NOTHING), register.read());
         register.write(NOTHING, TWO);
         register.write(NOTHING, ONE);
+        demandValues(After.WRITE, register, ONE, TWO);
         Read expected = new Read(List.of(ONE, TWO), upTo("a", 2));
         demandEqual("V2.read", "read()", expected, register.read());
         demandEqual("V2.read", "read() once more", expected, register.read());

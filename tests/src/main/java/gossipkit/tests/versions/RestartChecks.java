@@ -13,10 +13,12 @@ import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.Subject;
+import gossipkit.tests.versions.harness.Clauses.After;
 import gossipkit.tests.versions.harness.History;
 import gossipkit.tests.versions.harness.Step;
 import gossipkit.tests.versions.harness.Step.Action;
 import gossipkit.versions.Context;
+import gossipkit.versions.Dot;
 import gossipkit.versions.Register;
 import java.util.List;
 import net.jqwik.api.Arbitrary;
@@ -37,7 +39,16 @@ public class RestartChecks {
         Register after = Subject.make(Register.class, "a");
         after.merge(before.state());
         after.write(NOTHING, TWO);
-        demandValues("E1.name-is-new", after, ONE, TWO);
+        if (!holdsWrite(after, 2)) {
+            demandValues("E1.name-is-new", after, ONE, TWO);
+        } else {
+            demandValues(After.WRITE, after, ONE, TWO);
+        }
+    }
+
+    /** If the write has its correct name, wrong values break another rule than E1. */
+    private static boolean holdsWrite(Register a, long number) {
+        return a.state().values().containsKey(new Dot("a", number));
     }
 
     @Example
@@ -54,7 +65,11 @@ public class RestartChecks {
         a.write(NOTHING, THREE);
         demandContext("E1", "events that a knows after a write", upTo("a", 3), a);
         b.merge(a.state());
-        demandValues("E1.name-is-new", b, TWO, THREE);
+        if (!holdsWrite(a, 3)) {
+            demandValues("E1.name-is-new", b, TWO, THREE);
+        } else {
+            demandValues(After.MERGE, b, TWO, THREE);
+        }
     }
 
     @Example

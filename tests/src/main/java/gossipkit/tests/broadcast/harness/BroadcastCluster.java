@@ -26,6 +26,9 @@ public final class BroadcastCluster {
     /** Longer than any chain of members that wait for each other, each behind several dead ones. */
     private static final Duration REST = Duration.ofSeconds(20);
 
+    /** Longer than the default waits together, which a class may use in place of its settings. */
+    private static final Duration LONG_SILENCE = Duration.ofSeconds(1);
+
     private static final String AT_REST = "a cluster that comes to rest";
     private static final long MESSAGES_MAX = 20_000;
 
@@ -175,6 +178,16 @@ public final class BroadcastCluster {
      * @param rule the rule that demands it
      */
     public void demandHeard(String rule) {
+        try {
+            demandHeardByNow(rule);
+        } catch (RuleBroken perhapsLate) {
+            // The rule sets no deadline, and a wait that is too long looks like rest.
+            group.runUntilQuiet(LONG_SILENCE, REST);
+            demandHeardByNow(rule);
+        }
+    }
+
+    private void demandHeardByNow(String rule) {
         for (Said message : said) {
             List<Link> known = links.living(message.atMillis());
             for (int node : Nodes.running(cluster)) {

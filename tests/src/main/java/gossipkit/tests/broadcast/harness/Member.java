@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -44,6 +45,9 @@ public final class Member {
     private final Cluster<BroadcastProtocol> cluster;
     private final BroadcastWords words;
     private final List<List<?>> returned = new ArrayList<>();
+
+    /** Reported in place of a later failure, which it may have caused. On its own, it fails no check. */
+    private Optional<RuleBroken> failedSetUp = Optional.empty();
 
     /** With the default settings, and those peers. */
     public Member(int... peers) {
@@ -106,6 +110,12 @@ public final class Member {
             up(peer);
             hear(peer, Messages.gossip(0));
             hear(peer, Messages.gossip(0));
+            if (!protocol().lazyPeers().contains(address(peer))) {
+                failedSetUp = Optional.of(new RuleBroken(
+                        "B5.sender-becomes-lazy",
+                        cluster.name(peer) + " to be lazy after its Prune",
+                        "lazy peers: " + words.of(lazy)));
+            }
         }
     }
 
@@ -179,7 +189,7 @@ public final class Member {
      */
     public void demandActions(String rule, Actions expected, Actions found) {
         if (!expected.isSameAs(found)) {
-            throw new RuleBroken(rule, words.of(expected), words.of(found));
+            throw failedSetUp.orElse(new RuleBroken(rule, words.of(expected), words.of(found)));
         }
     }
 
@@ -230,7 +240,8 @@ public final class Member {
     private void demandPeers(String rule, String what, Set<Integer> expected, Set<Address> found) {
         Set<Address> addresses = addresses(expected);
         if (!addresses.equals(found)) {
-            throw new RuleBroken(rule, what + words.of(addresses), found == null ? "null" : words.of(found));
+            throw failedSetUp.orElse(
+                    new RuleBroken(rule, what + words.of(addresses), found == null ? "null" : words.of(found)));
         }
     }
 

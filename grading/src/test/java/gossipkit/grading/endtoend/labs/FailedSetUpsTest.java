@@ -1,0 +1,97 @@
+package gossipkit.grading.endtoend.labs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.engine.Suite;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.endtoend.subjects.EditedReference;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A bug may keep a check from reaching its situation. The check must not name the rule of that situation then. */
+@Tag("exhaustive")
+class FailedSetUpsTest {
+
+    private static final Path EDITS = Path.of("src/test/resources/failed-set-ups");
+
+    private final Subjects subjects = new Subjects();
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            own-news-is-no-news, spread.everybody-hears-once-and-then-it-is-quiet, H1
+            forgets-what-has-cooled, spread.nobody-is-missed-if-messages-are-lost, C2
+            pushes-once-and-stops, expire.a-tick-forgets-even-if-nobody-is-there, C1
+            whoever-brings-news-stays-lazy, announcements.a-peer-that-has-become-eager-is-told-of-what-waits, B2
+            only-the-speaker-announces, peers.the-dead-are-told-nothing, B3
+            merge-keeps-everything, answer.a-client-goes-on-at-another-replica, V1
+            blind-write-overwrites, answer.an-answer-claims-nothing-that-was-not-shown, V1
+            blind-write-overwrites, conflict.reading-changes-nothing, V1
+            blind-write-overwrites, restart.a-write-after-a-restart-replaces-nothing, V1
+            merge-drops-what-both-hold, restart.another-replica-replaces-a-lost-disk, V1
+            merge-adds-the-counts, deltas.counts-travel-too, C3
+            merge-is-a-union, deltas.an-add-tells-which-dots-it-replaced, M1
+            a-gap-is-closed, normal_form.a-closed-gap-leaves-the-cloud, M2
+            a-delta-is-the-whole-state, normal_form.a-closed-gap-leaves-the-cloud, D1
+            digest-has-the-own-shape, digest.a-hidden-item-shows-in-a-later-digest, D1
+            one-sync-at-a-time, faults.an-answer-leads-a-life-of-its-own, S1
+            """)
+    void aCheckNamesTheRuleThatAMutantBreaks(String mutant, String check, String rule) throws Ungradable {
+        CheckResult result = run(subjects.load("mutant:" + mutant), check, 1);
+
+        assertThat(result.failure().flatMap(Failure::rule)).contains(rule);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            broadcast, nobody-becomes-lazy, announcements.ids-travel-together-and-once, B5.sender-becomes-lazy
+            broadcast, nobody-becomes-lazy, peers.what-was-returned-stays-as-it-was, B5.sender-becomes-lazy
+            broadcast, never-asks, repair.who-is-asked-becomes-eager, G2.a-holder-is-asked
+            broadcast, never-asks, peers.the-dead-are-not-asked, G2.a-holder-is-asked
+            rumour, nothing-is-shown-as-hot, replay.what-is-returned-does-not-change-later, V1.hot-names-the-hot
+            rumour, silent-ticks, replay.the-same-seed-gives-the-same-run, P1.hot-rumours-are-pushed
+            """)
+    void aCheckNamesTheClauseThatAnEditBreaks(String lab, String edit, String check, String clause)
+            throws IOException, Ungradable {
+        CheckResult result = run(edited(Labs.of(lab), edit), check, 1);
+
+        assertThat(result.failure().flatMap(Failure::clause)).contains(clause);
+    }
+
+    @Test
+    void aSlowRepairIsNotTakenForALostMessage() throws IOException, Ungradable {
+        LoadedSubject slow = edited(Labs.of("broadcast"), "fixed-graft-timeout");
+
+        for (long seed = 1; seed <= 5; seed++) {
+            CheckResult result = run(slow, "deaths.whatever-happens-the-living-hear-and-a-tree-is-left", seed);
+
+            assertThat(result.failure()).as("seed %d", seed).isEmpty();
+        }
+    }
+
+    private LoadedSubject edited(Lab lab, String edit) throws IOException, Ungradable {
+        return subjects.load(EditedReference.with(edit, lab, List.of(EDITS.resolve(edit + ".diff"))));
+    }
+
+    private static CheckResult run(LoadedSubject subject, String check, long seed) {
+        CheckCatalogue checks = CheckCatalogue.of(subject.lab());
+        subject.budget().renew();
+        return new Suite(checks, SuiteSettings.outcomesOnly())
+                .run(subject, seed, List.of(checks.check(check).orElseThrow()), Progress.NONE)
+                .checks()
+                .get(0);
+    }
+}
