@@ -92,6 +92,7 @@ public class Guarantees {
         demandNo(harm, "faulty spread", Spread::faulty);
         demandNo(harm, "spread with a restart", Spread::restart);
         demandNo(harm, "burst", Spread::burst);
+        demandNo(harm, "spread with a late Known", Spread::lateKnown);
     }
 
     private static void demandNo(Harm harm, String name, Supplier<Spread> run) {

@@ -30,6 +30,7 @@ class ProtocolVerdictTest {
     @ParameterizedTest
     @CsvSource({
         "rumour, one-peer-counts-once, the-group-falls-quiet the-group-falls-quiet-with-expire",
+        "rumour, a-known-heats-what-is-cold, the-group-falls-quiet",
         "rumour, a-late-copy-is-news, nobody-hears-twice-with-expire",
         "broadcast, a-prune-removes-the-peer, a-crash-loses-no-message the-tree-is-mended",
         "broadcast, gives-up-for-good, a-crash-loses-no-message a-crash-loses-no-message-with-peers",

@@ -5,6 +5,7 @@ import static gossipkit.tests.rumour.harness.Values.RAIN;
 import static gossipkit.tests.rumour.harness.Values.SOUP;
 
 import gossipkit.rumour.Rumour;
+import gossipkit.rumour.RumourMessage.Known;
 import gossipkit.rumour.RumourMessage.Push;
 import gossipkit.rumour.RumourSettings;
 import gossipkit.rumour.Rumours;
@@ -79,6 +80,17 @@ public final class Spread {
         Spread spread = new Spread(
                 "3 members and 1 rumour", 3, RumourSettings.defaults().withCoolAfter(2), 0);
         return spread.play(() -> spread.publish(1, CAKE));
+    }
+
+    /** Each push tick brings exactly coolAfter Knowns. So a count that one more Known starts again never ends. */
+    public static Spread lateKnown() {
+        RumourSettings settings = RumourSettings.defaults().withCoolAfter(2);
+        Spread spread = new Spread("3 members, 1 rumour and a late copy of a Known", 3, settings, 0);
+        return spread.play(() -> {
+            spread.publish(1, CAKE);
+            spread.runFor(SILENCE_SECONDS);
+            spread.cluster.deliver(2, 1, new Known(Set.of(CAKE.id())));
+        });
     }
 
     /** All Knowns come from the same peer. The first Push that reaches node2 has old news between two new rumours. */
