@@ -151,6 +151,19 @@ class SwimClausesTest {
     }
 
     @Test
+    void aSuspicionInEachGossipToTheSuspectIsNoMistakeOfTheMerge() throws Ungradable {
+        Slip slip = new Slip(
+                "takes T6 for a rule of Gossip",
+                "Dissemination",
+                "new Gossip(piggyback(List.of()))",
+                "new Gossip(piggyback(compulsory(receiver.id(), out)))");
+
+        assertThat(run(slip, "refutation.any-history").passed()).isTrue();
+        assertThat(failureOf(run(slip, "metadata_propagation.any-history")).rule())
+                .contains("G2");
+    }
+
+    @Test
     void theOrderOfTheViewIsNoMistakeOfASync() throws Ungradable {
         Slip unsorted = new Slip(
                 "sorts backwards",

@@ -63,8 +63,8 @@ final class SwimOracle implements OutcomeOracle {
 
     private void start(long seed) {
         random = new Random(new SplittableRandom(seed).nextLong());
-        // With an even seed, the members and their news exceed the fanout, the relays and the size of a message.
-        size = seed % 2 == 0 ? random.nextInt(12, 25) : random.nextInt(3, 11);
+        // In a large run, the members and their news exceed the fanout, the relays and the size of a message.
+        size = LargeRuns.include(seed) ? random.nextInt(12, 25) : random.nextInt(3, 11);
         settlingPeriods = 2 * size + 10;
         int period = List.of(200, 1000, 3000).get(random.nextInt(3));
         int timeout = period * random.nextInt(2, 8) / 10;

@@ -209,7 +209,10 @@ public final class History {
 
     private void comparePeers(String what, Set<Address> demanded, Set<Address> found) {
         if (!demanded.equals(found)) {
-            broken(expected.peersClause(found), what + words.of(demanded), found == null ? "null" : words.of(found));
+            String clause = expected.peersClause(found);
+            // The first task may leave these queries unwritten.
+            int task = found == null ? Math.max(2, taskOf(clause)) : taskOf(clause);
+            broken(task, clause, what + words.of(demanded), found == null ? "null" : words.of(found));
         }
     }
 

@@ -49,7 +49,9 @@ final class OddAddresses implements BroadcastProtocol {
     }
 
     private Set<Address> tame(Set<Address> peers) {
-        return peers.stream().map(peer -> translate(peer, odd, TAME)).collect(Collectors.toSet());
+        return peers == null
+                ? null
+                : peers.stream().map(peer -> translate(peer, odd, TAME)).collect(Collectors.toSet());
     }
 
     @Override

@@ -8,6 +8,7 @@ import gossipkit.repair.RepairAction.Send;
 import gossipkit.repair.RepairConfig;
 import gossipkit.repair.RepairMessage;
 import gossipkit.repair.Replica;
+import gossipkit.sim.ProtocolCrash;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.Referee;
 import gossipkit.tests.RuleBroken;
@@ -93,7 +94,7 @@ public final class Replicas implements Run {
 
     /** What a replica holds now. */
     public Map<String, Entry> entries(String name) {
-        return new TreeMap<>(returned("entries()", replica(name).entries()));
+        return new TreeMap<>(returned(name, "entries()", replica(name).entries()));
     }
 
     /** If the check fails now, it shows what that replica holds beside those entries. */
@@ -109,7 +110,7 @@ public final class Replicas implements Run {
 
     /** The hash of a replica's tree. */
     public Bytes root(String name) {
-        Bytes root = returned("root()", replica(name).root());
+        Bytes root = returned(name, "root()", replica(name).root());
         log.called(name, "root() -> " + root);
         return root;
     }
@@ -118,14 +119,16 @@ public final class Replicas implements Run {
     public List<Letter> sync(String from, String to) {
         Holdings.offer(() -> Holdings.of(from, texts(entries(from))));
         log.called(from, "sync(" + to + ")");
-        List<RepairAction> actions = returned("sync(...)", replica(from).sync(address(to)));
+        List<RepairAction> actions = returned(from, "sync(...)", replica(from).sync(address(to)));
         return sent(from, actions, entries(from));
     }
 
     private List<Letter> sent(String from, List<RepairAction> actions, Map<String, Entry> held) {
         List<Letter> letters = new ArrayList<>();
         for (RepairAction action : actions) {
-            Send send = (Send) returned("an element of a list", action);
+            if (!(action instanceof Send send)) {
+                throw ProtocolCrash.returned(from, "a call", "a list that holds null");
+            }
             letters.add(letter(from, nameOf(send.to()), send.message(), held));
         }
         return letters;
@@ -160,8 +163,8 @@ public final class Replicas implements Run {
         String name = letter.to();
         log.arrives(letter.number(), letter.at());
         Map<String, Entry> before = entries(name);
-        List<RepairAction> actions =
-                returned("handleMessage(...)", replica(name).handleMessage(address(letter.from()), letter.message()));
+        List<RepairAction> actions = returned(
+                name, "handleMessage(...)", replica(name).handleMessage(address(letter.from()), letter.message()));
         Map<String, Entry> after = entries(name);
         Words.changes(log.now(), name, before, after).forEach(log::add);
         return new Arrival(letter, before, after, sent(name, actions, after));
@@ -251,9 +254,9 @@ public final class Replicas implements Run {
         return address.port() == PORT ? address.host() : address.toString();
     }
 
-    private static <T> T returned(String call, T result) {
+    private static <T> T returned(String replica, String call, T result) {
         if (result == null) {
-            throw new AssertionError(call + " is null");
+            throw ProtocolCrash.returned(replica, call, "null");
         }
         return result;
     }

@@ -8,6 +8,7 @@ import gossipkit.net.Bytes;
 import gossipkit.tests.Contrast;
 import gossipkit.tests.Holdings;
 import gossipkit.tests.Referee;
+import gossipkit.tests.RuleBroken;
 import gossipkit.tests.versions.harness.Clauses.After;
 import gossipkit.versions.Context;
 import gossipkit.versions.Read;
@@ -66,6 +67,9 @@ record Inspection(Referee referee, String replica, Register register, RegisterSt
     /** What it tells other replicas. */
     RegisterState state() {
         RegisterState state = register.state();
+        if (state == null) {
+            referee.stop(MERGE, new RuleBroken("V2.state", "the state of " + replica, "state() returned null"));
+        }
         String of = " in the state of " + replica;
         referee.stopUnlessEqual(
                 MERGE,
