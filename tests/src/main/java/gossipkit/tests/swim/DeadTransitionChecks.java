@@ -214,7 +214,8 @@ public class DeadTransitionChecks {
         SimulationSettings settings = Cluster.talkative(3, 0).withConfig(config);
         new ScheduleSearch(Cluster.SHORT_SEARCH_EVENTS, 0).explore(schedule -> {
             Cluster cluster = new Cluster(schedule, settings, Invariants.timelyDeaths(config));
-            cluster.introduceAll().act(running -> {
+            cluster.introduceAll().demandAllAlive("M1.new-member-is-stored");
+            cluster.act(running -> {
                 running.crash(3);
                 running.deliver(2, 1, Peer.gossip(Peer.number(3).suspect(0)));
             });

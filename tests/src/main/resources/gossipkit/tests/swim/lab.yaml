@@ -730,8 +730,8 @@ exercise:
       hints:
         - Which timer is to fire when this suspicion ends, and under which condition does your code set it? A timer that
           polls is late, and so is a tick.
-        - Check a failed probe, a claim about an unknown or DEAD member, and SUSPECT at a higher incarnation. If you keep
-          one alarm, check the deadline that you store, and that you set the alarm again (T2).
+        - Check a failed probe, a claim about an unknown or DEAD member, and SUSPECT at a higher incarnation. With one
+          alarm, check its deadline, and that you set it again (T2).
         - Schedule a timer in the one place that stores a SUSPECT entry, whatever the entry before it was.
     T2.delay:
       says: a suspicion lasts probeTimeout x suspicionMultiplier x L(n)

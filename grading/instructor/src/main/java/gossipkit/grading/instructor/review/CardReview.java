@@ -140,7 +140,9 @@ final class CardReview {
             }
         }
         for (String id : lab.hints().keySet()) {
-            if (checks.check(id).isEmpty()) {
+            boolean optional =
+                    lab.guarantees().stream().map(Guarantee::checkAtScale).anyMatch(id::equals);
+            if (checks.check(id).isEmpty() && !optional) {
                 String item = id.substring(0, id.indexOf('.'));
                 flaws.add(card.flaw("there is no check " + id, " " + item + ":\n", " " + name(id) + ":"));
             }
