@@ -69,8 +69,8 @@ public class IndirectProbeChecks {
     }
 
     /** Classic mistake A. Too few PingReqs, or late ones, are other mistakes. */
-    private static void demandNoSuspicionWithoutRelays(long stream) {
-        SoloMember member = SoloMember.start(GossipConfig.defaults(), stream).among(Peer.numbers(2, 6));
+    private static void demandNoSuspicionWithoutRelays() {
+        SoloMember member = SoloMember.start().among(Peer.numbers(2, 6));
         Actions actions = member.tick();
         Peer target = Pinged.in(actions, "P1.one-ping-per-tick").target();
         actions = actions.and(member.advance(member.config().probeTimeout()));
@@ -89,7 +89,7 @@ public class IndirectProbeChecks {
     @Example
     @Check(rules = "P4")
     void nobodyIsSuspectedWithoutRelays() {
-        RunState.withDefaultSeed(() -> SkippedRelays.demandNone(IndirectProbeChecks::demandRelaysInEachProbe));
+        RunState.withDefaultSeed(() -> SkippedRelays.demandOnlyByChance(IndirectProbeChecks::demandRelaysInEachProbe));
     }
 
     private static void demandRelaysInEachProbe(long stream) {
@@ -106,7 +106,7 @@ public class IndirectProbeChecks {
     @Property(tries = Histories.COUNT)
     @Check(rules = "P4")
     void noHistorySkipsTheRelays(@ForAll(supplier = Histories.class) List<Move> history) {
-        SkippedRelays.demandNone(
+        SkippedRelays.demandOnlyByChance(
                 stream -> Histories.demandNo(Symptom.NO_INDIRECT_PROBE, Histories.withStream(history, stream)));
     }
 

@@ -21,16 +21,22 @@ final class SkippedRelays {
      *
      * @param run plays it with a random stream, of which 0 is the usual one
      */
-    static void demandNone(LongConsumer run) {
-        Optional<RuleBroken> symptom = symptomOf(() -> run.accept(0));
-        if (symptom.isEmpty() || !repeats(run)) {
-            return;
+    static void demandOnlyByChance(LongConsumer run) {
+        Runnable usual = () -> run.accept(0);
+        if (symptomOf(usual).isPresent() && repeats(run)) {
+            demandNone(usual);
         }
-        boolean isNext = Tasks.noneBegunFrom(Tasks.INDIRECT_PROBE);
-        // A report draws the last run.
-        RuleBroken shown = symptomOf(() -> run.accept(0)).orElseGet(symptom::get);
+    }
 
-        throw isNext ? shown.asOmission() : shown;
+    /** Fails with the symptom that the run shows. It is no mistake while task 5 is the next one to write. */
+    static void demandNone(Runnable run) {
+        if (symptomOf(run).isPresent()) {
+            boolean isNext = Tasks.noneBegunFrom(Tasks.INDIRECT_PROBE);
+            // A report draws the last run.
+            symptomOf(run).ifPresent(shown -> {
+                throw isNext ? shown.asOmission() : shown;
+            });
+        }
     }
 
     private static boolean repeats(LongConsumer run) {

@@ -20,6 +20,9 @@ final class Designs {
 
     private record Option(Choice choice, String name) {}
 
+    /** A grade with this timer takes minutes, so it has one test of its own. */
+    private static final Option TOO_SLOW = new Option(Choice.IDLE_TIMERS, "every-2ms");
+
     private final Random random = new Random(1);
     private final int lastTask;
 
@@ -50,7 +53,8 @@ final class Designs {
     private static Stream<Option> options() {
         return Stream.of(Choice.values())
                 .filter(choice -> choice != Choice.LAST_TASK)
-                .flatMap(choice -> choice.options().stream().map(name -> new Option(choice, name)));
+                .flatMap(choice -> choice.options().stream().map(name -> new Option(choice, name)))
+                .filter(option -> !option.equals(TOO_SLOW));
     }
 
     /** Each design takes as many of the uncovered options as fit together, and any options for the other choices. */

@@ -110,6 +110,16 @@ class FairnessTest {
         assertThat(report.withGuarantees(List.of()).works()).isFalse();
     }
 
+    /** In the sandbox, its millions of calls use up the CPU time, as the instructions warn. */
+    @Test
+    @Tag("exhaustive")
+    @Tag("weekly")
+    void theFastestIdleTimerBreaksNoRule() throws Ungradable {
+        assertThat(gradeFairly(Map.of(Choice.LAST_TASK, "10", Choice.IDLE_TIMERS, "every-2ms"), 1)
+                        .passed())
+                .isTrue();
+    }
+
     @ParameterizedTest
     @MethodSource("eachOption")
     @Tag("exhaustive")

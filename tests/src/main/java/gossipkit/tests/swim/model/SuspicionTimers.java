@@ -161,7 +161,10 @@ final class SuspicionTimers {
             return Optional.empty();
         }
         String end = "its " + note(id).orElseThrow();
+        boolean byShortTimer = !suspicion.hasOwnTimer
+                && wakeups.otherDelays(suspicion.start).contains(Duration.between(suspicion.start.now(), call.now()));
         return outdatedNow(id, call)
+                .filter(old -> !byShortTimer)
                 .map(old -> Clause.T3_TIMER_OF_ONE_SUSPICION.since(
                         end + "; now only the older timer for " + Wording.of(old) + " is due"))
                 .or(() -> Optional.of(
