@@ -30,6 +30,11 @@ public final class ProtocolCrash extends RuntimeException {
         return new ProtocolCrash(member, call, "returned " + what);
     }
 
+    /** Whether the call has returned something that is not allowed, such as null, and has not thrown. */
+    public boolean hasReturned() {
+        return getCause() == null;
+    }
+
     /** The name of the member whose protocol failed. */
     public String member() {
         return member;

@@ -16,7 +16,7 @@
 @if(failed.contains(guarantee.check()))
 @template.report.guaranteeFailure(page = page, check = guarantee.check())
 @endif
-@for(var run : guarantee.brokenLater())
+@for(var run : guarantee.brokenFurtherRuns())
 <p>It is ${GuaranteesText.brokenWith(page.report().lab(), run)}.</p>
 @template.report.guaranteeFailure(page = page, check = run)
 @endfor

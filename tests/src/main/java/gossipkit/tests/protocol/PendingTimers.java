@@ -64,6 +64,11 @@ public final class PendingTimers {
         return pending.stream().anyMatch(timer -> timer.name().equals(name));
     }
 
+    /** When the first one is due. */
+    public Optional<Duration> nextDue() {
+        return Optional.ofNullable(pending.peek()).map(Timer::due);
+    }
+
     /** The name of the one that is due first. */
     public Optional<String> nextName() {
         return Optional.ofNullable(pending.peek()).map(Timer::name);

@@ -89,7 +89,8 @@ public class IndirectProbeChecks {
     @Example
     @Check(rules = "P4")
     void nobodyIsSuspectedWithoutRelays() {
-        RunState.withDefaultSeed(() -> SkippedRelays.demandOnlyByChance(IndirectProbeChecks::demandRelaysInEachProbe));
+        RunState.withDefaultSeed(
+                () -> SkippedRelays.demandNoneExceptByChance(IndirectProbeChecks::demandRelaysInEachProbe));
     }
 
     private static void demandRelaysInEachProbe(long stream) {
@@ -106,7 +107,7 @@ public class IndirectProbeChecks {
     @Property(tries = Histories.COUNT)
     @Check(rules = "P4")
     void noHistorySkipsTheRelays(@ForAll(supplier = Histories.class) List<Move> history) {
-        SkippedRelays.demandOnlyByChance(
+        SkippedRelays.demandNoneExceptByChance(
                 stream -> Histories.demandNo(Symptom.NO_INDIRECT_PROBE, Histories.withStream(history, stream)));
     }
 

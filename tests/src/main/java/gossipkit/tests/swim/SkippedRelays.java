@@ -21,7 +21,7 @@ final class SkippedRelays {
      *
      * @param run plays it with a random stream, of which 0 is the usual one
      */
-    static void demandOnlyByChance(LongConsumer run) {
+    static void demandNoneExceptByChance(LongConsumer run) {
         Runnable usual = () -> run.accept(0);
         if (symptomOf(usual).isPresent() && repeats(run)) {
             demandNone(usual);

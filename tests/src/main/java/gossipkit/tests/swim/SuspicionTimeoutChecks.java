@@ -78,7 +78,7 @@ public class SuspicionTimeoutChecks {
         } else {
             scene.ticks(2);
         }
-        scene.pass(Active.suspicionTime(config, others));
+        scene.awaitSuspicions();
     }
 
     @Property(tries = 8)
@@ -89,10 +89,15 @@ public class SuspicionTimeoutChecks {
         MemberUpdate suspicion = Peer.number(5).suspect(0);
         Duration time = Active.suspicionTime(scene.config(), 4);
         scene.hears(suspicion);
+        boolean setsTimer = false;
         for (int repeat = 0; repeat < repeats; repeat++) {
-            scene.ticks(silentToo ? 1 : 0).pass(time.dividedBy(repeats + 1L)).hears(suspicion);
+            scene.ticks(silentToo ? 1 : 0).pass(time.dividedBy(repeats + 1L));
+            setsTimer |= !scene.receive(Peer.number(3), Peer.gossip(suspicion))
+                    .timers()
+                    .isEmpty();
         }
-        scene.pass(time);
+        // The end of a suspicion runs the code of a later task, so time passes only if something is in doubt.
+        scene.pass(setsTimer ? time : Duration.ZERO).awaitSuspicions();
     }
 
     @Property(tries = 4)

@@ -140,8 +140,8 @@ public record LastGrades(Path file) {
 
     private static Grade gradeOf(Subject subject, GradeReport report) {
         Stream<CheckReport> ofBonus = report.bonusItems().stream().flatMap(item -> item.writtenFailures().stream());
-        Stream<CheckReport> withLaterTasks =
-                GuaranteeReport.of(report).stream().flatMap(guarantee -> guarantee.brokenLater().stream());
+        Stream<CheckReport> ofFurtherRuns =
+                GuaranteeReport.of(report).stream().flatMap(guarantee -> guarantee.brokenFurtherRuns().stream());
         Stream<Item> ofGuarantees =
                 Stream.of(Item.GUARANTEES).filter(any -> !report.guarantees().isEmpty());
         return new Grade(
@@ -155,7 +155,7 @@ public record LastGrades(Path file) {
                                         .diagnosis()
                                         .withUnmetGuarantees(report.diagnosis().mistakes())
                                         .stream(),
-                                withLaterTasks,
+                                ofFurtherRuns,
                                 ofBonus)
                         .flatMap(checks -> checks)),
                 tokensOf(report.allFailures().stream().filter(CheckReport::isUnwritten)));

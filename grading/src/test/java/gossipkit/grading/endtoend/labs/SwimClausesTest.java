@@ -40,6 +40,14 @@ class SwimClausesTest {
         return Stream.of(
                 arguments(
                         new Slip(
+                                "caps a suspicion at a day",
+                                "Timers",
+                                "out.schedule(name, delay);",
+                                "out.schedule(name, delay.toDays() > 0 ? Duration.ofDays(1) : delay);"),
+                        "suspicion_timeout.any-history",
+                        "T2.delay"),
+                arguments(
+                        new Slip(
                                 "ignores a claim at the highest incarnation",
                                 "Membership",
                                 "> INCARNATION_MAX",

@@ -304,6 +304,19 @@ class SwimVerdictTest {
     }
 
     @Test
+    void aStubAtTheEndOfASuspicionCostsTheEarlierTasksNothing() throws Ungradable {
+        Slip slip = new Slip(
+                "has not written the death",
+                "Membership",
+                "later -> declareDead(suspicion, later)",
+                "later -> { throw new UnsupportedOperationException(); }");
+
+        assertThat(run(slip, id -> id.matches("(ping_ack|suspicion_timeout).*")))
+                .isNotEmpty()
+                .allMatch(CheckReport::passed);
+    }
+
+    @Test
     void aRefutationThatMissesTheAccuserBreaksOnlyS2() throws Ungradable {
         Slip slip = new Slip("does not answer the accuser", "Dissemination", "tellOwnClaim(rumourCameFrom, out);", "");
 

@@ -15,7 +15,6 @@ import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.endtoend.subjects.EditedReference;
-import gossipkit.grading.report.text.Result;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -24,13 +23,11 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -64,20 +61,6 @@ class StagesTest {
 
         assertThat(todos(EditedReference.afterTask(lab, tasksDone)).map(MatchResult::group))
                 .containsAll(open);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"versions, 2", "versions, 4", "seal, 3", "quorum, 4"})
-    void theNextTaskIsNoClassicMistakeWhileItHasItsTodo(String name, int tasksDone) throws IOException, Ungradable {
-        Lab lab = Labs.of(name);
-        String todos = lab.exercise().items().stream()
-                .skip(tasksDone)
-                .map(task -> "// TODO " + task.task() + "\n")
-                .collect(Collectors.joining());
-
-        GradeReport report = gradeEdited(lab, tasksDone, source -> source + todos);
-
-        assertThat(Result.of(report)).startsWith("not passed").endsWith("task " + (tasksDone + 1) + " is next");
     }
 
     @ParameterizedTest

@@ -21,6 +21,8 @@ import java.util.stream.IntStream;
 /** A cluster with random settings lives through faults in random order, and must know its members after each. */
 final class SwimOracle implements OutcomeOracle {
 
+    private static final int SMALL_MAX = 10;
+
     private Random random;
     private int size;
     private GossipConfig config;
@@ -64,7 +66,7 @@ final class SwimOracle implements OutcomeOracle {
     private void start(long seed) {
         random = new Random(new SplittableRandom(seed).nextLong());
         // In a large run, the members and their news exceed the fanout, the relays and the size of a message.
-        size = LargeRuns.include(seed) ? random.nextInt(12, 25) : random.nextInt(3, 11);
+        size = LargeRuns.include(seed) ? random.nextInt(12, 25) : random.nextInt(3, SMALL_MAX + 1);
         settlingPeriods = 2 * size + 10;
         int period = List.of(200, 1000, 3000).get(random.nextInt(3));
         int timeout = period * random.nextInt(2, 8) / 10;
@@ -103,7 +105,8 @@ final class SwimOracle implements OutcomeOracle {
             cluster.join(node, random.nextInt(1, node));
             run(random.nextInt(1, 3));
         }
-        run(settlingPeriods);
+        // With one update in each message, the news of a large cluster takes much longer.
+        run(size > SMALL_MAX ? 4 * settlingPeriods : settlingPeriods);
         int missing = running().stream()
                 .mapToInt(node -> size - cluster.node(node).allMembers().size())
                 .sum();

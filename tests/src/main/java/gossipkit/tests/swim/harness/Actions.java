@@ -37,7 +37,7 @@ public record Actions(List<GossipAction> all) {
         try {
             return call.get();
         } catch (ProtocolCrash crash) {
-            if (crash.getCause() == null || crash.getCause() instanceof UnsupportedOperationException) {
+            if (Tasks.looksUnwritten(crash)) {
                 return NONE;
             }
             throw crash;

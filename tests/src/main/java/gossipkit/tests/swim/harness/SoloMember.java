@@ -151,6 +151,11 @@ public final class SoloMember {
         return this;
     }
 
+    /** Whether the check needs the code of that task. */
+    public boolean needsTask(int other) {
+        return other <= task;
+    }
+
     /** Whether a timer has stopped at such a TODO. */
     public boolean hasSkippedTimer() {
         return skippedTimer;

@@ -62,6 +62,11 @@ public final class Tasks {
                 || member.state(dead).isEmpty();
     }
 
+    /** Whether the call has done what stubs do. */
+    public static boolean looksUnwritten(ProtocolCrash crash) {
+        return crash.hasReturned() || crash.getCause() instanceof UnsupportedOperationException;
+    }
+
     /** Whether handleTimer has thrown this only because a task after the checked one is not written. */
     static boolean isLaterTimer(Throwable thrown, int checked) {
         return Referee.todoOf(thrown).orElse(checked) > checked;

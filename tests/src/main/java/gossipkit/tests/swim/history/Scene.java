@@ -129,6 +129,12 @@ public final class Scene {
         return this;
     }
 
+    /** Time passes until each suspicion without a timer of its own has shown whether it ends on time (T2). */
+    public Scene awaitSuspicions() {
+        watched.awaitSuspicions();
+        return this;
+    }
+
     /** The host calls handleTimer with a name that the member does not wait for. */
     public Scene fireStale(String name) {
         watched.fireStale(name);

@@ -10,7 +10,6 @@ import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.harness.Tasks;
 import gossipkit.tests.swim.model.Call;
-import gossipkit.tests.swim.model.Clause;
 import gossipkit.tests.swim.model.Clause.Reason;
 import gossipkit.tests.swim.model.Model;
 import java.time.Duration;
@@ -27,7 +26,9 @@ final class WatchedMember {
     private static final int TIMERS_PER_INPUT = 10;
 
     /** A member with a timer that sets itself again gets many calls in a long wait. */
-    private static final Duration LAST_WAIT_MAX = Duration.ofSeconds(60);
+    private static final int LAST_TIMERS_MAX = 1_000;
+
+    private static final Duration LAST_WAIT_MAX = Duration.ofDays(365);
 
     private final SoloMember member;
     private final Model model;
@@ -90,12 +91,15 @@ final class WatchedMember {
         return result;
     }
 
-    /** Null from handleTimer is blamed on that task: the earlier ones may leave the method unwritten. */
+    /** A stub in handleTimer is blamed on the task that writes that branch, and does nothing in scenes of earlier ones. */
     private Actions fire(String name, int task) {
         try {
             return member.fire(name);
         } catch (ProtocolCrash crash) {
-            if (crash.getCause() == null) {
+            if (task == Tasks.DEATH ? Tasks.looksUnwritten(crash) : crash.hasReturned()) {
+                if (!member.needsTask(task)) {
+                    return Actions.NONE;
+                }
                 referee.begins(task);
             }
             throw crash;
@@ -105,7 +109,7 @@ final class WatchedMember {
     /** Fires a timer that the member does not wait for, unless it has just asked for one of that name. */
     void fireStale(String name) {
         if (!member.timers().has(name)) {
-            after(fire(name, Clause.T5.task()), call -> model.timer(name, call, true));
+            after(fire(name, Tasks.DEATH), call -> model.timer(name, call, true));
         }
     }
 
@@ -150,8 +154,13 @@ final class WatchedMember {
 
     /** Time passes until each suspicion without a timer of its own has shown whether it ends on time. */
     void awaitSuspicions() {
-        model.undecidedUntil(member.clock(), member.clock().plus(LAST_WAIT_MAX))
-                .ifPresent(end -> stall(Duration.between(member.clock(), end)));
+        model.undecidedUntil(member.clock()).ifPresent(instant -> {
+            Duration end = member.now()
+                    .plus(Collections.min(List.of(Duration.between(member.clock(), instant), LAST_WAIT_MAX)));
+            for (int timer = 0; timer < LAST_TIMERS_MAX && member.now().compareTo(end) < 0; timer++) {
+                passUntil(Collections.min(List.of(member.timers().nextDue().orElse(end), end)));
+            }
+        });
     }
 
     private void passUntil(Duration end) {
@@ -164,7 +173,8 @@ final class WatchedMember {
                 referee.endIfBlamed();
             }
             firedTimers.add(timer.name());
-            judge(fire(timer.name(), Tasks.SUSPICION), call -> model.timer(timer.name(), call, false));
+            int task = model.mayEndSuspicion(member.clock()) ? Tasks.DEATH : Tasks.SUSPICION;
+            judge(fire(timer.name(), task), call -> model.timer(timer.name(), call, false));
         });
         settle();
     }

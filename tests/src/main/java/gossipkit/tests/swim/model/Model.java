@@ -164,13 +164,16 @@ public final class Model {
         }
     }
 
-    /** Until when time must pass to show whether each suspicion ends on time; no later than {@code limit}. */
+    /** Whether a timer of this instant may belong to a suspicion, also to one that was refuted. */
     @API(status = API.Status.INTERNAL)
-    public Optional<Instant> undecidedUntil(Instant now, Instant limit) {
-        return suspicions
-                .undecidedUntil(now)
-                .filter(end -> !view.hasLeft() && !end.isAfter(limit))
-                .max(Comparator.naturalOrder());
+    public boolean mayEndSuspicion(Instant now) {
+        return suspicions.anyIsDue(Call.nothing(now));
+    }
+
+    /** Until when time must pass to show whether each suspicion ends on time. */
+    @API(status = API.Status.INTERNAL)
+    public Optional<Instant> undecidedUntil(Instant now) {
+        return suspicions.undecidedUntil(now).filter(end -> !view.hasLeft()).max(Comparator.naturalOrder());
     }
 
     /** The host has called {@code handleMessage}. */

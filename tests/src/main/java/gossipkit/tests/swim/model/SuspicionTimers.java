@@ -12,7 +12,6 @@ import gossipkit.tests.swim.model.Clause.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +49,10 @@ final class SuspicionTimers {
             restartedEnd = end;
             List<Duration> delays = start.actions().timers();
             hasOwnTimer = delays.contains(delay(size)) || delays.contains(delay(sizeMax));
+        }
+
+        Instant judgedAt() {
+            return restartedEnd.isAfter(end) ? restartedEnd : end;
         }
 
         boolean mayEnd(Call call) {
@@ -104,7 +107,7 @@ final class SuspicionTimers {
     void heardInVain(MemberUpdate claim, Instant now) {
         Suspicion suspicion = running.get(claim.id());
         if (suspicion != null && suspicion.claim.equals(claim)) {
-            suspicion.restartedEnd = Collections.max(List.of(suspicion.end, now.plus(delay(view.clusterSize()))));
+            suspicion.restartedEnd = now.plus(delay(view.clusterSize()));
         }
     }
 
@@ -143,6 +146,10 @@ final class SuspicionTimers {
         return Active.suspicionTime(config, size - 1);
     }
 
+    boolean anyIsDue(Call call) {
+        return Stream.concat(running.values().stream(), outdated.stream()).anyMatch(one -> one.mayEnd(call));
+    }
+
     boolean hasRunOut(MemberId id, Call call) {
         return running.containsKey(id) && running.get(id).mayEnd(call);
     }
@@ -160,17 +167,23 @@ final class SuspicionTimers {
                 || outdated.stream().anyMatch(old -> old.mayEnd(call) && old.claim.equals(suspicion.claim))) {
             return Optional.empty();
         }
-        String end = "its " + note(id).orElseThrow();
-        boolean byShortTimer = !suspicion.hasOwnTimer
-                && wakeups.otherDelays(suspicion.start).contains(Duration.between(suspicion.start.now(), call.now()));
-        return outdatedNow(id, call)
-                .filter(old -> !byShortTimer)
-                .map(old -> Clause.T3_TIMER_OF_ONE_SUSPICION.since(
-                        end + "; now only the older timer for " + Wording.of(old) + " is due"))
-                .or(() -> Optional.of(
-                        suspicion.hasOwnTimer
-                                ? Clause.T3_NOT_TOO_EARLY.since(end)
-                                : Clause.T2_DELAY.since(end + ", after " + suspicion.formula())));
+        return Optional.of(whyTooEarly(suspicion, call));
+    }
+
+    private Reason whyTooEarly(Suspicion suspicion, Call call) {
+        String end = "its " + note(suspicion.claim.id()).orElseThrow();
+        Optional<MemberUpdate> older = outdatedNow(suspicion.claim.id(), call);
+        Duration lasted = Duration.between(suspicion.start.now(), call.now());
+        if (!suspicion.hasOwnTimer
+                && (older.isEmpty() || wakeups.otherDelays(suspicion.start).contains(lasted))) {
+            return Clause.T2_DELAY.since(end + ", after " + suspicion.formula());
+        } else if (older.isPresent()) {
+            return Clause.T3_TIMER_OF_ONE_SUSPICION.since(
+                    end + "; now only the older timer for " + Wording.of(older.get()) + " is due");
+        }
+        return call.now().equals(suspicion.restartedEnd)
+                ? Clause.T4.since(end + ", although it was heard again")
+                : Clause.T3_NOT_TOO_EARLY.since(end);
     }
 
     private void reportLateDeath(Suspicion suspicion, Instant now) {
@@ -202,18 +215,18 @@ final class SuspicionTimers {
     Stream<Instant> undecidedUntil(Instant now) {
         return running.values().stream()
                 .filter(one -> !one.hasOwnTimer || !now.isBefore(one.end))
-                .map(one -> one.restartedEnd);
+                .map(Suspicion::judgedAt);
     }
 
     /** All timers that are due have run. A suspicion that may have been restarted gets the time to show that. */
     void judgeOverdue(Instant now) {
         for (Suspicion suspicion : running.values()) {
-            if (!now.isBefore(suspicion.restartedEnd)) {
+            if (!now.isBefore(suspicion.judgedAt())) {
                 view.isOverdue(suspicion.claim.id(), MemberState.DEAD);
                 reportOverdue(suspicion, Wording.of(suspicion.claim));
             }
         }
-        running.values().removeIf(one -> !now.isBefore(one.restartedEnd));
+        running.values().removeIf(one -> !now.isBefore(one.judgedAt()));
         outdated.removeIf(old -> !now.isBefore(old.end));
         if (running.isEmpty()) {
             wakeups.forgetBefore(now);

@@ -142,7 +142,7 @@ public final class Grader {
                     bonus.problem(),
                     all.printed(),
                     Optional.empty());
-            GradeReport shown = states.addTo(Omissions.markedIn(report, subject), subject, both(checks, ofBonus));
+            GradeReport shown = states.addTo(report, subject, both(checks, ofBonus));
             return suspects.addTo(shown, subject, both(checks, ofBonus), all.passed());
         } catch (GraderFault fault) {
             String reason = told(fault);

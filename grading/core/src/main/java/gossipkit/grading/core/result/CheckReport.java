@@ -160,16 +160,6 @@ public record CheckReport(
         return message.filter(told -> told.failure().omission()).isPresent();
     }
 
-    /** This check without the accusation of a classic mistake, since its task is not begun. */
-    public CheckReport asOmission(Lab lab) {
-        return explainedBy(
-                message.map(told -> Message.of(lab, id, told.failure().asOmission())),
-                hints,
-                replay,
-                diagram,
-                suspects);
-    }
-
     /** The same in the words of that lab's card, which may have changed since the check ran. */
     public CheckReport toldBy(Lab lab) {
         Optional<Message> anew = message.map(told -> Message.of(lab, id, told.failure()));

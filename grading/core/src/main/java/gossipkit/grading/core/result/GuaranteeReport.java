@@ -76,14 +76,14 @@ public record GuaranteeReport(
         if (!check.passed()) {
             return check.breaksGuarantee() ? State.BROKEN : State.NOT_SHOWN;
         }
-        if (!brokenLater().isEmpty()) {
+        if (!brokenFurtherRuns().isEmpty()) {
             return State.IN_PART;
         }
         return brokenRule.isPresent() ? State.AT_RISK : State.HOLDS;
     }
 
     /** The further runs that break it, each finding once; none if it does not even hold in the runs that decide. */
-    public List<CheckReport> brokenLater() {
+    public List<CheckReport> brokenFurtherRuns() {
         Set<Optional<String>> findings = new HashSet<>();
         return Stream.concat(atScale.stream(), laterRuns.stream().map(LaterRun::check))
                 .filter(run -> check.passed()

@@ -135,7 +135,7 @@ public final class GuaranteesText {
                 lines.addAll(found(check));
                 lines.addAll(allHints || showsHints(report, check) ? failures.advice(check) : failures.replay(check));
             }
-            for (CheckReport run : guarantee.brokenLater()) {
+            for (CheckReport run : guarantee.brokenFurtherRuns()) {
                 lines.addAll(Labelled.lines("note", brokenWith(report.lab(), run)));
                 lines.addAll(found(run));
                 lines.addAll(failures.replay(run));

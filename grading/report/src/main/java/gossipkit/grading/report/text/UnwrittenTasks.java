@@ -41,7 +41,7 @@ record UnwrittenTasks(List<ItemReport> tasks) {
                 && report.diagnosis().leadingGuarantee().isEmpty()
                 && report.diagnosis().guaranteeFailures().stream().allMatch(CheckReport::breaksGuarantee)
                 && GuaranteeReport.of(report).stream()
-                        .flatMap(guarantee -> guarantee.brokenLater().stream())
+                        .flatMap(guarantee -> guarantee.brokenFurtherRuns().stream())
                         .allMatch(run -> report.lab().laterTask(run.id()).isEmpty())
                 && tasks.stream().anyMatch(task -> task.item().number() <= GuaranteesText.lastTaskNeeded(report.lab()));
     }
