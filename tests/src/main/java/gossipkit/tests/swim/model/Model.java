@@ -164,10 +164,10 @@ public final class Model {
         }
     }
 
-    /** Whether a timer of this instant may belong to a suspicion, also to one that was refuted. */
+    /** Whether a timer of this instant may belong to a suspicion, also to a refuted one, or to one after leave. */
     @API(status = API.Status.INTERNAL)
     public boolean mayEndSuspicion(Instant now) {
-        return suspicions.anyIsDue(Call.nothing(now));
+        return view.hasLeft() || suspicions.anyIsDue(Call.nothing(now));
     }
 
     /** Until when time must pass to show whether each suspicion ends on time. */
