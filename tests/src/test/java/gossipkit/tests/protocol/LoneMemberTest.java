@@ -90,7 +90,7 @@ class LoneMemberTest {
         assertThatThrownBy(() -> member.run("ring(null)", chat -> chat.ring(null)))
                 .isInstanceOf(ProtocolCrash.class)
                 .hasMessage("ring(null) of node1 threw java.lang.NullPointerException");
-        assertThatThrownBy(() -> member.call("say()", chat -> null)).hasRootCauseMessage("it returned null");
+        assertThatThrownBy(() -> member.call("say()", chat -> null)).hasMessage("say() of node1 returned null");
         assertThatThrownBy(() -> member.call("say()", chat -> Collections.singletonList(null)))
                 .isInstanceOf(ProtocolCrash.class);
     }

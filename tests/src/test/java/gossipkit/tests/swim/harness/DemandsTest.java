@@ -52,8 +52,7 @@ class DemandsTest {
 
         assertThatThrownBy(() -> cluster.stats(2))
                 .isInstanceOf(ProtocolCrash.class)
-                .hasMessageStartingWith("convergenceStats() of node2")
-                .hasRootCauseMessage("it returned null");
+                .hasMessage("convergenceStats() of node2 returned null");
     }
 
     private static final class WithoutStats extends Idle implements AdvancedMembershipProtocol {

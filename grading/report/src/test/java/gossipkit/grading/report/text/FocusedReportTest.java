@@ -35,7 +35,7 @@ class FocusedReportTest {
         assertThat(withTodos(report(DONE, NEXT, LATER)))
                 .contains(
                         "probe_cycle.a  FAILED  essential",
-                        "still have a TODO, and fail on rule S1\n",
+                        "look unwritten, and fail on rule S1\n",
                         "--all-failures")
                 .doesNotContain("refutation.a");
     }
