@@ -33,10 +33,7 @@ class FocusedReportTest {
     @Test
     void theNextTaskIsShownInFullAndALaterOneByItsRules() {
         assertThat(withTodos(report(DONE, NEXT, LATER)))
-                .contains(
-                        "probe_cycle.a  FAILED  essential",
-                        "look unwritten, and fail on rule S1\n",
-                        "--all-failures")
+                .contains("probe_cycle.a  FAILED  essential", "look unwritten, and fail on rule S1\n", "--all-failures")
                 .doesNotContain("refutation.a");
     }
 
