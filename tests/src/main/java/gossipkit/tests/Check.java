@@ -14,7 +14,13 @@ import java.lang.annotation.Target;
 @Target(ElementType.METHOD)
 public @interface Check {
 
-    /** The ids of the rules that it checks, as in the lab's card. */
+    /** The id of the task that it counts for, if that is not the one in {@link Checks}. */
+    String task() default "";
+
+    /**
+     * The ids of the rules that it checks, as in the lab's card. If there is only one, a failed assertion blames it. That
+     * one may be a clause, such as {@code G3.at-most-fanout}, so that the report has the hints of the clause.
+     */
     String[] rules();
 
     /**

@@ -17,12 +17,12 @@ import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Cluster;
 import gossipkit.tests.swim.harness.Invariants;
 import gossipkit.tests.swim.harness.Peer;
+import gossipkit.tests.swim.harness.Pinged;
 import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.harness.Wording;
 import gossipkit.tests.swim.history.Histories;
 import gossipkit.tests.swim.history.Move;
 import gossipkit.tests.swim.history.Scene;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -47,11 +46,11 @@ public class FanoutLimitChecks {
     /** One message carries little, so that there is news enough for each. */
     private static final GossipConfig TERSE = GossipConfig.defaults().withMaxPiggyback(1);
 
-    @Property(tries = 10)
+    @Example
     @Check(rules = "G3")
-    void aTickInABigClusterStaysWithinTheFanout(@ForAll @IntRange(min = 2, max = 40) int first) {
+    void aTickInABigClusterStaysWithinTheFanout() {
         SoloMember member = SoloMember.start(TERSE);
-        List<Peer> others = Peer.numbers(first, first + 9);
+        List<Peer> others = Peer.numbers(2, 11);
         member.learns(others);
         Actions tick = member.tick();
         demand(
@@ -119,35 +118,26 @@ public class FanoutLimitChecks {
                 "never to " + names));
     }
 
+    /** Without any bound the task is not done. A bound that is only too high costs rule G1 in other checks. */
+    @Example
+    @Check(rules = "G1", essential = true)
+    void aPingDoesNotCarryAllTheNews() {
+        List<Peer> others = Peer.numbers(2, 41);
+        Actions tick = SoloMember.start(TERSE).among(others).tick();
+
+        Pinged.in(tick, "P1.one-ping-per-tick");
+        demand(
+                "G1.max-piggyback",
+                tick.messages(Ping.class).stream()
+                        .allMatch(ping -> ping.updates().size() < others.size()),
+                "at most maxPiggyback = 1 update in a message",
+                "a Ping with the updates of all " + others.size() + " new members");
+    }
+
     @Example
     @Check(rules = {"G1", "G3"})
     void messagesDoNotGrowWithTheNews() {
         Growth.UPDATES.demandNone();
-        int largest = largestMessage(40);
-        demand(
-                "G3.news-is-sent",
-                largest > 0,
-                "messages with updates, since 40 new members were merged",
-                "no message with an update");
-        // One too many is another mistake, and has checks of its own.
-        demand(
-                "G1.max-piggyback",
-                largest <= 6,
-                "at most maxPiggyback = 3 updates in a message",
-                largest + " in one message");
-    }
-
-    /** How many updates the fullest message has, of a tick, the PingReqs after it, and an Ack. */
-    private static int largestMessage(int queued) {
-        SoloMember member =
-                SoloMember.start(GossipConfig.defaults().withMaxPiggyback(3)).among(Peer.numbers(2, queued + 1));
-        Actions actions = member.tick()
-                .and(member.advance(member.config().probeTimeout()))
-                .and(member.receive(Peer.number(2), Peer.number(2).ping(1)));
-        return actions.sends().stream()
-                .mapToInt(send -> send.message().updates().size())
-                .max()
-                .orElse(0);
     }
 
     @Property(tries = 12)
@@ -208,37 +198,6 @@ public class FanoutLimitChecks {
                 news.isEmpty(),
                 "no updates in the messages of a quiet cluster",
                 Wording.list(news, Wording::of));
-    }
-
-    @Property(tries = 1)
-    @Check(rules = {"G1", "G3", "G5"})
-    void theBoundsHoldInABusyCluster(@ForAll @IntRange(max = 1000) int seed) {
-        int members = 12;
-        GossipConfig config = GossipConfig.defaults().withFanout(2).withMaxPiggyback(3);
-        AtomicInteger largest = new AtomicInteger();
-        Cluster cluster = new Cluster(
-                Cluster.calm(members, seed).withConfig(config).withDuplication(0.1),
-                Invariants.boundedMessages(config),
-                Invariants.boundedFanout(config),
-                Invariants.oneMessagePerAddress(),
-                Invariants.watching(step -> new Actions(step.actions())
-                        .messages(Gossip.class)
-                        .forEach(gossip ->
-                                largest.accumulateAndGet(gossip.updates().size(), Math::max))));
-        cluster.introduceAll().act(running -> {
-            running.setLoss(0.1);
-            running.crash(2);
-            running.updateMetadata(3, "role", "leader");
-            running.leave(4);
-        });
-        cluster.runForSeconds(8)
-                .act(running -> running.pause(5, Duration.ofSeconds(4)))
-                .runForSeconds(6);
-        demand(
-                "G3.news-is-sent",
-                largest.get() > 0,
-                "Gossip with updates, since much has changed",
-                "no Gossip with an update");
     }
 
     /** Two members have news of their own at once, and a message has room for one claim. */

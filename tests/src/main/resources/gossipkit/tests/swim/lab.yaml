@@ -1598,33 +1598,34 @@ guarantees:
 needs:
   F: [bootstrap, probe_cycle, ping_ack, suspicion_timeout]
 
-# A class makes a mistake if one of these checks sees its symptom.
+# A class makes a mistake if one of these checks sees its symptom. For A to E, the first check is the short property
+# that reports name. It marks no symptom itself, because smaller bugs fail it too.
 classicMistakes:
   A:
     name: no indirect probe
     rule: P4
-    symptomIn: [indirect_probe.silence-asks-the-relays, indirect_probe.nobody-is-suspected-without-relays,
-      indirect_probe.no-history-skips-the-relays]
+    symptomIn: [indirect_probe.a-silent-member-is-probed-through-others, indirect_probe.silence-asks-the-relays,
+      indirect_probe.nobody-is-suspected-without-relays, indirect_probe.no-history-skips-the-relays]
   B:
     name: a refutation without a higher incarnation
     rule: S1
-    symptomIn: [refutation.suspicion-of-oneself-is-refuted, refutation.every-refutation-has-a-higher-incarnation,
-      refutation.no-history-has-a-losing-refutation]
+    symptomIn: [refutation.a-refutation-outbids-the-suspicion, refutation.suspicion-of-oneself-is-refuted,
+      refutation.every-refutation-has-a-higher-incarnation, refutation.no-history-has-a-losing-refutation]
   C:
     name: no SUSPECT state
     rule: T1
-    symptomIn: [suspicion_timeout.everybody-suspects-a-crashed-member,
-      suspicion_timeout.no-failed-probe-skips-the-suspicion]
+    symptomIn: [suspicion_timeout.nobody-goes-from-alive-straight-to-dead,
+      suspicion_timeout.everybody-suspects-a-crashed-member, suspicion_timeout.no-failed-probe-skips-the-suspicion]
   D:
     name: a fanout that grows with the cluster
     rule: G3
-    # The second check marked the symptom up to release 1.3.0, whose cached grades keep their verdict.
-    symptomIn: [fanout_limit.the-fanout-does-not-grow-with-the-cluster,
+    # The last check marked the symptom up to release 1.3.0, whose cached grades keep their verdict.
+    symptomIn: [fanout_limit.a-tick-stays-within-the-fanout, fanout_limit.the-fanout-does-not-grow-with-the-cluster,
       fanout_limit.a-tick-in-a-big-cluster-stays-within-the-fanout]
   E:
     name: messages without a bound
     rule: G1
-    symptomIn: [fanout_limit.messages-do-not-grow-with-the-news]
+    symptomIn: [fanout_limit.a-message-stays-within-max-piggyback, fanout_limit.messages-do-not-grow-with-the-news]
   F:
     name: a crash goes unnoticed, or a running member is declared dead
     rule: T3

@@ -40,7 +40,7 @@ final class CheckRun {
         }
         lastSample = sample;
         long callsBefore = GuardedObject.calls();
-        DiagnosedTry tried = stopwatch.timed(() -> DiagnosedTry.of(executor, sample));
+        DiagnosedTry tried = stopwatch.timed(() -> DiagnosedTry.of(check, executor, sample));
         if (tried.diagnosis().isPresent()) {
             return acceptFailure(tried.diagnosis().get(), sample) ? tried.result() : TryExecutionResult.satisfied();
         }

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.engine;
 
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.tests.RunState;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import net.jqwik.api.lifecycle.TryExecutor;
 record DiagnosedTry(TryExecutionResult result, Optional<Diagnosis> diagnosis) {
 
     /** Runs the try: for the worker thread. */
-    static DiagnosedTry of(TryExecutor executor, List<Object> sample) {
+    static DiagnosedTry of(CheckInfo check, TryExecutor executor, List<Object> sample) {
         long before = GuardedObject.calls();
         RunState.current().takeNull();
         try {
@@ -21,14 +22,15 @@ record DiagnosedTry(TryExecutionResult result, Optional<Diagnosis> diagnosis) {
             if (!result.isFalsified()) {
                 return new DiagnosedTry(result, Optional.empty());
             }
-            return failed(result.throwable().orElseGet(() -> new AssertionError("the property is false")), before);
+            return failed(
+                    check, result.throwable().orElseGet(() -> new AssertionError("the property is false")), before);
         } catch (Throwable thrown) {
-            return failed(thrown, before);
+            return failed(check, thrown, before);
         }
     }
 
-    private static DiagnosedTry failed(Throwable thrown, long callsBefore) {
-        Diagnosis diagnosis = Diagnosis.of(thrown).after((int) (GuardedObject.calls() - callsBefore));
+    private static DiagnosedTry failed(CheckInfo check, Throwable thrown, long callsBefore) {
+        Diagnosis diagnosis = Diagnosis.of(thrown, check).after((int) (GuardedObject.calls() - callsBefore));
         return new DiagnosedTry(falsified(diagnosis), Optional.of(diagnosis));
     }
 

@@ -3,6 +3,7 @@ package gossipkit.grading.core.engine;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Legible;
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.Mismatch;
 import gossipkit.grading.core.result.Outcome;
@@ -14,7 +15,10 @@ import gossipkit.sim.ProtocolCrash;
 import gossipkit.tests.GuaranteeBroken;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.RunState;
+import java.util.Objects;
 import java.util.Optional;
+import org.opentest4j.AssertionFailedError;
+import org.opentest4j.MultipleFailuresError;
 import org.opentest4j.TestAbortedException;
 
 /**
@@ -74,6 +78,21 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
             return of(Outcome.FAILED, Failure.of(safe(broken.getMessage())), broken.invariant());
         }
         return thrown instanceof TestAbortedException ? aborted(thrown) : byOrigin(thrown);
+    }
+
+    /** As {@link #of(Throwable)}, but a failed assertion of a check with one rule blames that rule. */
+    static Diagnosis of(Throwable thrown, CheckInfo check) {
+        Diagnosis found = of(thrown);
+        boolean isAssertion = thrown.getClass() == AssertionError.class
+                || thrown instanceof AssertionFailedError
+                || thrown instanceof MultipleFailuresError;
+        if (!isAssertion || found.outcome() != Outcome.FAILED) {
+            return found;
+        }
+        String message = Objects.requireNonNullElse(thrown.getMessage(), "an assertion failed");
+        return check.assertedClause()
+                .map(clause -> ofRule(FailedAssertion.of(clause, check.method().getName(), message)))
+                .orElse(found);
     }
 
     /** A symptom is a kind of its own, so that shrinking neither loses nor finds a classic mistake. */

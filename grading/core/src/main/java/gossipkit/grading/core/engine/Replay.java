@@ -165,10 +165,10 @@ public final class Replay {
             method.setAccessible(true);
             Object verdict = method.invoke(constructor.newInstance(), arguments.toArray());
             return Boolean.FALSE.equals(verdict)
-                    ? Optional.of(Diagnosis.of(new AssertionError("the property is false")))
+                    ? Optional.of(Diagnosis.of(new AssertionError("the property is false"), check))
                     : Optional.empty();
         } catch (InvocationTargetException e) {
-            return Optional.of(Diagnosis.of(e.getCause()));
+            return Optional.of(Diagnosis.of(e.getCause(), check));
         } catch (ReflectiveOperationException e) {
             throw new GraderFault("the check " + check.id() + " cannot be called: " + e.getMessage(), e);
         }

@@ -146,18 +146,41 @@ public final class CheckCatalogue {
     }
 
     private Stream<CheckInfo> checksIn(Class<?> type, boolean hidden) {
-        Checks checks = type.getAnnotation(Checks.class);
-        if (checks == null) {
+        if (!type.isAnnotationPresent(Checks.class)) {
             throw new GraderFault(type.getName() + " is not marked @Checks");
         }
-        if (lab.terms().drops(checks.value())) {
-            return Stream.empty();
+        return checksIn(hidden, type, List.of());
+    }
+
+    /** The ids of the tasks that the checks of a marked class count for. An empty id stands for a check without a task. */
+    public static List<String> tasksOf(Class<?> type) {
+        Stream<String> ofChecks =
+                ReflectionSupport.findMethods(type, CheckCatalogue::isCheck, HierarchyTraversalMode.TOP_DOWN).stream()
+                        .map(check -> taskOf(type, check));
+        return Stream.concat(
+                        Stream.of(type.getAnnotation(Checks.class).value()).filter(task -> !task.isEmpty()), ofChecks)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private static String taskOf(Class<?> type, Method check) {
+        return Optional.ofNullable(check.getAnnotation(Check.class))
+                .map(Check::task)
+                .filter(task -> !task.isEmpty())
+                .orElse(type.getAnnotation(Checks.class).value());
+    }
+
+    private Item itemOf(Class<?> type, Method check) {
+        String task = taskOf(type, check);
+        if (task.isEmpty()) {
+            throw new GraderFault("the check " + check.getName() + " of " + type.getName()
+                    + " names no task: write @Checks(\"TASK\") or @Check(task = \"TASK\", ...)");
         }
-        Item item = lab.item(checks.value())
-                .or(() -> Optional.of(Item.GUARANTEES).filter(none -> none.id().equals(checks.value())))
-                .orElseThrow(() -> new GraderFault(type.getName() + " is about the task " + checks.value()
+        return lab.item(task)
+                .or(() -> Optional.of(Item.GUARANTEES).filter(none -> none.id().equals(task)))
+                .orElseThrow(() -> new GraderFault(type.getName() + " is about the task " + task
                         + ", which the lab.yaml of " + lab + " does not have"));
-        return checksIn(item, hidden, type, List.of());
     }
 
     private Stream<CheckInfo> counted(Stream<CheckInfo> found) {
@@ -182,16 +205,22 @@ public final class CheckCatalogue {
                 });
     }
 
-    private Stream<CheckInfo> checksIn(Item item, boolean hidden, Class<?> type, List<Class<?>> nested) {
+    private Stream<CheckInfo> checksIn(boolean hidden, Class<?> type, List<Class<?>> nested) {
         Class<?> inner = nested.isEmpty() ? type : nested.get(nested.size() - 1);
         Stream<CheckInfo> own =
                 ReflectionSupport.findMethods(inner, CheckCatalogue::isCheck, HierarchyTraversalMode.TOP_DOWN).stream()
+                        .filter(method -> !lab.terms().drops(taskOf(type, method)))
                         .map(method -> CheckInfo.of(
-                                lab, item, hidden || isCutFromHandout(inner, method), type, nested, method, ""));
+                                lab,
+                                itemOf(type, method),
+                                hidden || isCutFromHandout(inner, method),
+                                type,
+                                nested,
+                                method,
+                                ""));
         Stream<CheckInfo> deeper = ReflectionSupport.findNestedClasses(inner, CheckCatalogue::mayHoldChecks).stream()
                 .filter(one -> one != type && !nested.contains(one))
                 .flatMap(one -> checksIn(
-                        item,
                         hidden,
                         type,
                         Stream.concat(nested.stream(), Stream.of(one)).toList()));

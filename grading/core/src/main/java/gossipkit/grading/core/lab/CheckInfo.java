@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.remote.testrunner.Junit4Tests;
 import gossipkit.grading.remote.testrunner.TestName;
 import gossipkit.tests.Check;
+import gossipkit.tests.RuleBroken;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.text.Normalizer;
@@ -57,6 +58,8 @@ public record CheckInfo(
         Optional<Check> check = Optional.ofNullable(method.getAnnotation(Check.class));
         List<Rule> rules = check.stream()
                 .flatMap(one -> Stream.of(one.rules()))
+                .map(RuleBroken::ruleOf)
+                .distinct()
                 .map(rule -> lab.rule(rule)
                         .orElseThrow(() -> new GraderFault("the check " + id + " names the rule " + rule
                                 + ", which the lab.yaml of " + lab + " does not have")))
@@ -73,6 +76,14 @@ public record CheckInfo(
                 type,
                 method,
                 nested);
+    }
+
+    /** The rule or clause that a failed assertion blames; empty unless the check names exactly one. */
+    public Optional<String> assertedClause() {
+        return Optional.ofNullable(method.getAnnotation(Check.class))
+                .map(Check::rules)
+                .filter(named -> named.length == 1)
+                .map(named -> named[0]);
     }
 
     /** How an engine finds it. */

@@ -34,6 +34,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.jar.Attributes;
 import java.util.jar.Manifest;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
@@ -100,6 +101,10 @@ final class BuiltGrader {
         libraries = CodeSources.contents(kit.learnersLibraries(), path -> path.endsWith(".jar"));
         if (runsOwnTests || labs.stream().anyMatch(lab -> needsTestLibraries(lab, withHiddenChecks))) {
             testLibraries.putAll(CodeSources.contents(kit.learnersTestLibraries(), path -> path.endsWith(".jar")));
+        } else if (labs.stream().anyMatch(lab -> checksName(lab, "org/assertj/"))) {
+            // Plain assertions work without Byte Buddy, which is too large for some platforms.
+            testLibraries.putAll(
+                    CodeSources.contents(kit.learnersTestLibraries(), path -> path.matches("org/assertj/.*\\.jar")));
         }
         for (Lab lab : labs) {
             if (lab.isImported()) {
@@ -153,15 +158,19 @@ final class BuiltGrader {
         }
     }
 
-    /** Whether a check of the lab names a class of JUnit Jupiter or AssertJ, or may do so in code that it calls. */
+    /** Whether a check of the lab needs JUnit Jupiter or the proxies of AssertJ, or may do so in code that it calls. */
     private static boolean needsTestLibraries(Lab lab, boolean withHiddenChecks) {
         return lab.isImported()
                 || ActiveCourse.owns(lab.id())
                 || withHiddenChecks && !CheckCatalogue.hiddenClasses(lab).isEmpty()
-                || CheckCatalogue.shownClasses(lab).stream()
-                        .map(type -> new String(
-                                ClassFiles.read(type.getClassLoader(), type.getName()), StandardCharsets.ISO_8859_1))
-                        .anyMatch(bytes -> bytes.contains("org/junit/jupiter/") || bytes.contains("org/assertj/"));
+                || checksName(lab, "org/junit/jupiter/|org/assertj/core/api/[\\w/]*(Soft|Assum)");
+    }
+
+    private static boolean checksName(Lab lab, String classes) {
+        return CheckCatalogue.shownClasses(lab).stream()
+                .map(type ->
+                        new String(ClassFiles.read(type.getClassLoader(), type.getName()), StandardCharsets.ISO_8859_1))
+                .anyMatch(Pattern.compile(classes).asPredicate());
     }
 
     /** The version that the build asks for. */

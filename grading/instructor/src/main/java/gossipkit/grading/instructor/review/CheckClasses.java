@@ -77,7 +77,7 @@ final class CheckClasses {
     private void reviewClass(Class<?> type) {
         String item = type.getAnnotation(Checks.class).value();
         boolean ofGuarantees = lab.item(item).isEmpty() && item.equals(Checks.GUARANTEES);
-        if (lab.item(item).isEmpty() && !ofGuarantees) {
+        if (!item.isEmpty() && lab.item(item).isEmpty() && !ofGuarantees) {
             flaws.add(source(kit, type).flaw("lab.yaml has no task " + item, "@Checks("));
         }
         List<Method> methods =
@@ -110,7 +110,7 @@ final class CheckClasses {
             return Optional.of("a check needs @Example, @Property, @Test or @ParameterizedTest");
         }
         return Stream.of(check.rules())
-                .filter(rule -> lab.rule(rule).isEmpty())
+                .filter(rule -> lab.rule(rule).isEmpty() && !lab.clauses().containsKey(rule))
                 .findFirst()
                 .map(rule -> "lab.yaml has no rule " + rule);
     }

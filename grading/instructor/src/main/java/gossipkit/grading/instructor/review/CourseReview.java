@@ -70,11 +70,15 @@ public final class CourseReview {
         LabFile source = LabFile.read(kit.sourceOf(type));
         String declaration = "class " + type.getSimpleName();
         if (marked.contains(type)) {
-            String item = type.getAnnotation(Checks.class).value();
-            if (item.equals(Checks.GUARANTEES)) {
-                throw refusal(source.flaw("a guarantee cannot be hidden: name a task", "@Checks("));
+            for (String item : CheckCatalogue.tasksOf(type)) {
+                if (item.equals(Checks.GUARANTEES)) {
+                    throw refusal(source.flaw("a guarantee cannot be hidden: name a task", "@Checks"));
+                }
+                if (item.isEmpty()) {
+                    throw refusal(source.flaw("name the task of these checks: @Checks(\"TASK\")", "@Checks"));
+                }
+                requireAmong(items, "task", item, source, "@Checks");
             }
-            requireAmong(items, "task", item, source, "@Checks(");
             if (Modifier.isAbstract(type.getModifiers())) {
                 throw refusal(source.flaw("the checks of an abstract class cannot run", declaration));
             }

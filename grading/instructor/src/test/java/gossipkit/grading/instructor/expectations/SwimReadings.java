@@ -39,6 +39,14 @@ final class SwimReadings {
             of(
                     "no (?:claim about )?(node\\d+)(, which| in the Sync)",
                     (said, twin) -> told(twin).noneMatch(claim -> claim.startsWith(said.group(1) + " "))),
+            of("the number of PingReqs for \\S+ to be greater than 0", (said, twin) -> count(twin, "PingReq") > 0),
+            of(
+                    "the number of messages in a tick to be less than or equal to (\\d+)",
+                    (said, twin) -> sent(twin).count() <= Long.parseLong(said.group(1))),
+            of(
+                    "(?:the number of updates in a message to be less than or equal to|at most maxPiggyback =) (\\d+)",
+                    (said, twin) ->
+                            sent(twin).allMatch(message -> message.updates().size() <= Long.parseLong(said.group(1)))),
             of("no message,", (said, twin) -> sent(twin).findAny().isEmpty()),
             of("no (?:forwarded )?" + KIND + "(,| from)", (said, twin) -> count(twin, said.group(1)) == 0),
             of("one " + KIND + " ", (said, twin) -> count(twin, said.group(1)) == 1),

@@ -1,0 +1,64 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.tests.RuleBroken;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the message of a failed assertion as what a rule expects and what the check found. */
+final class FailedAssertion {
+
+    /** AssertJ puts the text of {@code as(...)} first, in brackets. */
+    private static final Pattern LABEL = Pattern.compile("\\[([^\\n]*)] (?=\\n|[Ee]xpect)(.*)", Pattern.DOTALL);
+
+    /** The usual forms of AssertJ's and JUnit's messages, most specific first. */
+    private static final List<Form> FORMS = List.of(
+            new Form(
+                    "Expecting size of:\\n.*\\n(?<claim>to be [^\\n]*) but was:? (?<found>\\d+)",
+                    "the number of %s %s"),
+            new Form("Expected size: (?<claim>\\d+) but was: (?<found>\\d+) in:.*", "the number of %s to be %s"),
+            new Form("expected: <(?<claim>.*)> but was: <(?<found>.*)>", "%s to be %s"),
+            new Form("expected:\\s(?<claim>.*)\\n but was:\\s(?<found>.*)", "%s to be %s"),
+            new Form("Expecting value (?<claim>to be \\w+) but was (?<found>\\w+)", "%s %s"),
+            new Form("Expecting (?<claim>empty) but was: (?<found>.*)", "%s to be %s"),
+            new Form("Expecting actual (?<claim>not to be (?<found>empty|null))", "%s %s"),
+            new Form("Expecting( \\w+)?:?\\n(?<found>(  [^\\n]*\\n)++)(?<claim>(not )?to .*?)(\\n ?but .*)?", "%s %s"));
+
+    /** AssertJ writes a long as Java does. Reports and diagrams have no such suffix. */
+    private static final Pattern LONG = Pattern.compile("(?<=^| )(-?\\d+)L$");
+
+    private FailedAssertion() {}
+
+    /** A message in any other form stays whole, and the name of the check says what was expected. */
+    static RuleBroken of(String clause, String method, String message) {
+        String text = message.replace("\r\n", "\n");
+        Matcher labelled = LABEL.matcher(text);
+        Optional<String> label = labelled.matches() ? Optional.of(labelled.group(1)) : Optional.empty();
+        String rest = (label.isPresent() ? labelled.group(2) : text).strip();
+        for (Form form : FORMS) {
+            Matcher parts = form.pattern().matcher(rest);
+            if (parts.matches()) {
+                String claim = line(parts.group("claim").replace(":\n", "\n"));
+                return new RuleBroken(clause, form.expected(label, claim), line(parts.group("found")));
+            }
+        }
+        return new RuleBroken(clause, "that " + CheckInfo.kebab(method).replace('-', ' '), line(text));
+    }
+
+    private static String line(String text) {
+        return LONG.matcher(TestFailure.text(text, "")).replaceFirst("$1");
+    }
+
+    private record Form(Pattern pattern, String wording) {
+
+        Form(String pattern, String wording) {
+            this(Pattern.compile(pattern, Pattern.DOTALL), wording);
+        }
+
+        String expected(Optional<String> label, String claim) {
+            return wording.formatted(label.orElse(wording.startsWith("%s") ? "the value" : "elements"), claim);
+        }
+    }
+}

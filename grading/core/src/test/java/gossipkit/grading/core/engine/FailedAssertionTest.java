@@ -1,0 +1,63 @@
+package gossipkit.grading.core.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import gossipkit.tests.RuleBroken;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class FailedAssertionTest {
+
+    static Stream<Arguments> assertions() {
+        return Stream.of(
+                reads(
+                        () -> assertThat(List.of(1, 2, 3)).as("messages").hasSizeLessThanOrEqualTo(1),
+                        "the number of messages to be less than or equal to 1",
+                        "3"),
+                reads(
+                        () -> assertThat(List.of(1, 2, 3)).hasSizeGreaterThan(4),
+                        "the number of elements to be greater than 4",
+                        "3"),
+                reads(() -> assertThat(List.of(1)).as("Acks").hasSize(2), "the number of Acks to be 2", "1"),
+                reads(
+                        () -> assertThat(4L).as("the incarnation").isGreaterThan(4),
+                        "the incarnation to be greater than 4",
+                        "4"),
+                reads(() -> assertThat("[a] b").as("view[0]").isEqualTo("c"), "view[0] to be \"c\"", "\"[a] b\""),
+                reads(() -> assertThat(1).isNotEqualTo(1), "the value not to be equal to 1", "1"),
+                reads(() -> assertThat(false).as("isAlive").isTrue(), "isAlive to be true", "false"),
+                reads(() -> assertThat(List.of(1)).isEmpty(), "the value to be empty", "[1]"),
+                reads(() -> assertThat(List.of()).as("100%").isNotEmpty(), "100% not to be empty", "empty"),
+                reads(() -> assertThat(List.of(1)).contains(2), "the value to contain [2]", "[1]"),
+                reads(() -> assertThat(Optional.of(1)).contains(2), "the value to contain 2", "Optional[1]"),
+                reads(() -> assertEquals(1, 2), "the value to be 1", "2"),
+                reads(
+                        () -> assertThat(1).withFailMessage("two\nPings").isZero(),
+                        "that a tick pings once",
+                        "two Pings"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("assertions")
+    void aMessageSaysWhatWasExpectedAndFound(ThrowingCallable assertion, String expected, String found) {
+        String message = catchThrowable(assertion).getMessage();
+
+        for (String lineEnd : List.of("\n", "\r\n")) {
+            RuleBroken broken = FailedAssertion.of("P1.one", "aTickPingsOnce", message.replaceAll("\\R", lineEnd));
+
+            assertThat(List.of(broken.rule(), broken.expected(), broken.found()))
+                    .containsExactly("P1", expected, found);
+        }
+    }
+
+    private static Arguments reads(ThrowingCallable assertion, String expected, String found) {
+        return Arguments.of(assertion, expected, found);
+    }
+}
