@@ -27,9 +27,7 @@ class ManualLengthTest {
 
     @Test
     void theGlossaryHasAtMost15Terms() {
-        String glossary = TextFile.read(Checkout.path("README.md"))
-                .split("## Glossary")[1]
-                .split("## ")[0];
+        String glossary = TextFile.read(Checkout.path("grading/docs/GLOSSARY.md"));
 
         assertThat(Markdown.of(glossary).all(ListItem.class)).hasSizeBetween(1, 15);
     }

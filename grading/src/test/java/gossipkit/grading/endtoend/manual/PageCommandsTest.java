@@ -1,5 +1,9 @@
 package gossipkit.grading.endtoend.manual;
 
+import gossipkit.grading.core.base.TextFile;
+import org.commonmark.node.FencedCodeBlock;
+import gossipkit.grading.core.fixtures.Programs;
+import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.Equipment;
@@ -31,19 +35,29 @@ class PageCommandsTest {
         }
     }
 
-    static List<List<String>> readmeCommands() {
-        return Pages.commands(README);
-    }
+    @Test void thePropertyInTheReadmeIsOneOfTheChecks() {
+String checks = TextFile.read(KIT.resolve("tests/src/main/java/gossipkit/tests/swim/ClassicMistakeChecks.java"));
 
-    @ParameterizedTest
-    @MethodSource("readmeCommands")
-    @Tag("exhaustive")
-    void everyCommandOfTheReadmeWorks(List<String> words) {
-        KitRun run = KitRun.of(words.toArray());
+assertThat(Markdown.read(README).all(FencedCodeBlock.class)).filteredOn(block -> block.getInfo().equals("java")).singleElement()
+.satisfies(block -> assertThat(checks).containsIgnoringWhitespaces(block.getLiteral()));
+}
 
-        boolean gradesAMistake = words.stream().anyMatch(word -> word.startsWith("mutant:"));
-        assertThat(run.ending(gradesAMistake ? 1 : 0)).isNotBlank();
-    }
+@Test @Tag("exhaustive")
+void theCommandsOfTheReadmeWorkInTheirOrder(@TempDir Path output) {
+Programs.requireSandbox();
+for (List<String> words : Pages.commands(README)) {
+KitRun run = KitRun.of(words.stream().map(word -> resolved(word, output)).toArray());
+
+boolean gradesAMistake = words.stream().anyMatch(word -> word.startsWith("mutant:"));
+assertThat(run.ending(gradesAMistake ? 1 : 0)).isNotBlank();
+}
+assertThat(List.of("handout/.github/workflows/grade.yml", "grades/class.html", "report/index.html")).allSatisfy(file -> assertThat(output.resolve("target").resolve(file)).isNotEmptyFile());
+}
+
+/** The README's paths start at the checkout, into which a test must not write. */
+private static String resolved(String word, Path output) {
+return word.contains("/") ? (word.startsWith("target/") ? output : KIT).resolve(word).toString() : word;
+}
 
     private void assertExists(List<String> words) {
         if (!words.get(0).startsWith("-")) {

@@ -28,6 +28,12 @@ class TutorialIT {
 
     private static final Path ZIP = Checkout.path(Machine.ZIP);
 
+/** The README shows these for a checkout. */
+private static final String OTHER_USES = """
+            kit package github --out handout
+            kit report --lab versions --out report
+            """;
+
     @TempDir
     private Path folder;
 
@@ -49,7 +55,7 @@ class TutorialIT {
         List<FencedCodeBlock> blocks =
                 Markdown.read(Checkout.path("grading/docs/TUTORIAL.md")).all(FencedCodeBlock.class);
 
-        run(blocks.stream().map(TutorialIT::script).collect(Collectors.joining()) + otherUsesInTheReadme());
+        run(blocks.stream().map(TutorialIT::script).collect(Collectors.joining()) + OTHER_USES);
 
         Path results = folder.resolve("submissions-grades");
         assertThat(results.resolve("gradebook.csv")).hasSameTextualContentAs(folder.resolve("shown.csv"));
@@ -73,12 +79,7 @@ class TutorialIT {
         };
     }
 
-    private static String otherUsesInTheReadme() {
-        return Pages.zipCommands(Checkout.path("README.md")).stream()
-                .filter(words -> !List.of("handout", "batch").contains(words.get(0)))
-                .map(words -> "kit " + String.join(" ", words) + "\n")
-                .collect(Collectors.joining());
-    }
+    
 
     private void run(String script) throws Exception {
         ProcessBuilder bash = new ProcessBuilder("bash", "-exc", script).directory(folder.toFile());
