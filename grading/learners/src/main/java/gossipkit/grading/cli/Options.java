@@ -65,7 +65,8 @@ public final class Options {
         @Option(
                 names = "--show-hidden",
                 description =
-                        "For instructors: show hidden checks in full. Without it, reports show only their results.")
+                        "For instructors: show hidden checks in full. Without it, reports show only their results."
+                                + " A batch remembers it for its results folder, until you give --forget show-hidden.")
         private boolean shown;
 
         public boolean shown() {

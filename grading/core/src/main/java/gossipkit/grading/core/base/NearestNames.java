@@ -1,5 +1,6 @@
 package gossipkit.grading.core.base;
 
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -41,6 +42,25 @@ public final class NearestNames {
         return known.stream()
                 .min(Comparator.comparingInt(distance))
                 .filter(nearest -> distance.applyAsInt(nearest) <= Math.max(2, nearest.length() / 3));
+    }
+
+    /**
+     * As {@link #typoOf}, but stricter, since the names of different people are often alike. It allows one slip, and two
+     * in a long name. Two swapped letters are one slip.
+     */
+    public static Optional<String> misspelt(String name, Collection<String> known) {
+        ToIntFunction<String> slips = one -> isSwapped(name, one) ? 1 : distance(name, one);
+        return known.stream()
+                .min(Comparator.comparingInt(slips))
+                .filter(nearest -> slips.applyAsInt(nearest) <= Math.min(2, (nearest.length() + 1) / 4));
+    }
+
+    private static boolean isSwapped(String one, String other) {
+        int first = Arrays.mismatch(one.toCharArray(), other.toCharArray());
+        return first >= 0
+                && first + 1 < one.length()
+                && other.equals(
+                        one.substring(0, first) + one.charAt(first + 1) + one.charAt(first) + one.substring(first + 2));
     }
 
     /** How many letters to insert, delete or replace to turn one name into the other. */

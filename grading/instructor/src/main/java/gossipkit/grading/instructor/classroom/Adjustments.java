@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -144,12 +143,12 @@ public final class Adjustments {
      *
      * @throws UsageError if a row is wrong
      */
-    public void addLateDays(Table table, Consumer<String> warnings) {
+    public void addLateDays(Table table, UnknownNames unknown) {
         NamedRows named = names.apply(table);
         int column = table.indexOf(DAYS);
         Set<Learner> seen = new HashSet<>();
         for (Row row : rows(table, named, List.of(column))) {
-            for (Learner learner : learnersIn(row, named, List.of(column), warnings)) {
+            for (Learner learner : learnersIn(row, named, List.of(column), unknown)) {
                 if (!seen.add(learner)) {
                     throw named.wrong(row, "has late days in an earlier line too: keep one of them");
                 }
@@ -164,15 +163,15 @@ public final class Adjustments {
      * Adds corrections, marks, late days, extensions and the points of parts. Its late days replace those set before.
      *
      * @param notes the names of columns that do not count
-     * @param warnings is told of columns and lines that mean nothing here
+     * @param unknown is told of columns and lines that mean nothing here
      * @throws UsageError if a row is wrong
      */
-    public void add(Table table, CourseTerms course, List<String> notes, Consumer<String> warnings) {
+    public void add(Table table, CourseTerms course, List<String> notes, UnknownNames unknown) {
         NamedRows named = names.apply(table);
         List<Column> others = layout(course).alternatives();
         table.header().stream()
                 .filter(header -> !header.isEmpty() && !isAmong(header, others))
-                .forEach(header -> warnings.accept(
+                .forEach(header -> unknown.warn(
                         table.source() + ": the column \"" + MarkSheet.printable(header) + "\" is ignored"));
         List<Column> columns = Stream.concat(Stream.of(POINTS), others.stream())
                 .filter(column -> table.indexOf(column) >= 0 && !notes.contains(column.name()))
@@ -180,7 +179,7 @@ public final class Adjustments {
         Set<Map.Entry<Learner, Column>> seen = new HashSet<>();
         List<Integer> values = columns.stream().map(table::indexOf).toList();
         for (Row row : rows(table, named, values)) {
-            List<Learner> learners = learnersIn(row, named, values, warnings);
+            List<Learner> learners = learnersIn(row, named, values, unknown);
             String reason = Harmless.line(row.cell(table.indexOf(REASON)), Harmless.CHARS_MAX);
             List<Column> filled = columns.stream()
                     .filter(column -> !row.cell(table.indexOf(column)).isEmpty())
@@ -201,11 +200,11 @@ public final class Adjustments {
     }
 
     /** A stranger may have left the course. But a row without a value may be a title, or a whole line in one cell. */
-    private static List<Learner> learnersIn(Row row, NamedRows named, List<Integer> values, Consumer<String> warnings) {
+    private static List<Learner> learnersIn(Row row, NamedRows named, List<Integer> values, UnknownNames unknown) {
         boolean hasValue = values.stream().map(row::cell).anyMatch(cell -> cell.matches("-|.*\\d.*"));
         boolean isBlank =
                 row.cells().size() > 1 && values.stream().map(row::cell).allMatch(String::isEmpty);
-        return (hasValue || isBlank) && named.skipsStranger(row, warnings) ? List.of() : named.learnersIn(row);
+        return (hasValue || isBlank) && named.skipsStranger(row, unknown) ? List.of() : named.learnersIn(row);
     }
 
     /** A filled cell, with the reason of its row. */

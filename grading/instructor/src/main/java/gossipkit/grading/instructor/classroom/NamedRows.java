@@ -6,8 +6,8 @@ import gossipkit.grading.instructor.classroom.table.Table;
 import gossipkit.grading.instructor.classroom.table.Words;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Finds whom the rows of an instructor's table are about. All cells of a row that name somebody must agree. */
 final class NamedRows {
@@ -30,16 +30,37 @@ final class NamedRows {
         return !match(row).learners().isEmpty();
     }
 
-    /** Whether the row names somebody who is not in the class, such as a learner who has left. It then warns. */
-    boolean skipsStranger(Row row, Consumer<String> warnings) {
-        boolean hasName = !(columns.name(row) + row.cell(group)).isEmpty()
-                || !filledIds(row).isEmpty();
-        boolean isStranger = hasName && !mentionsSomebody(row);
-        if (isStranger) {
-            String cause = "is nobody in this cohort, so the line is ignored. Unless this learner has left, write ";
-            warnings.accept(wrong(row, cause + validNames()).getMessage());
+    /**
+     * Whether the row names somebody who is not in the class, such as a learner who has left. It then warns.
+     *
+     * @throws UsageError if the name looks like a typo
+     */
+    boolean skipsStranger(Row row, UnknownNames unknown) {
+        Optional<String> name = nameIn(row, columns, group);
+        if (name.isEmpty() || mentionsSomebody(row)) {
+            name.ifPresent(unknown::addFitted);
+            return false;
         }
-        return isStranger;
+        unknown.meantBy(name.get(), roster).ifPresent(meant -> {
+            throw wrong(
+                    row,
+                    "is nobody in this cohort; did you mean " + MarkSheet.printable(meant)
+                            + "? Correct the line, or remove it");
+        });
+        String cause = "is nobody in this cohort, so the line is ignored. Unless this learner has left, write ";
+        unknown.warn(wrong(row, cause + validNames()).getMessage());
+        return true;
+    }
+
+    /** What the row calls its learner or team: the name, or else an id, or else the group. */
+    static Optional<String> nameIn(Row row, PersonColumns columns, int group) {
+        return Stream.of(
+                        Stream.of(columns.name(row)),
+                        columns.idColumns().stream().map(row::cell),
+                        Stream.of(row.cell(group)))
+                .flatMap(Function.identity())
+                .filter(cell -> !cell.isEmpty())
+                .findFirst();
     }
 
     /** @throws UsageError unless the row means exactly one learner */

@@ -13,7 +13,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -107,12 +106,12 @@ public final class Roster {
      *
      * @throws UsageError if a row does not name one learner
      */
-    public void addTeams(Table table, Consumer<String> warnings) {
+    public void addTeams(Table table, UnknownNames unknown) {
         NamedRows names = new NamedRows(this, table, name -> Optional.empty());
         int group = table.indexOf(PersonColumns.GROUP);
         // All rows are looked up first: a name must not be taken for a team that an earlier row has made.
         List<Row> rows = table.rows().stream()
-                .filter(row -> row.cell(group).isEmpty() || !names.skipsStranger(row, warnings))
+                .filter(row -> row.cell(group).isEmpty() || !names.skipsStranger(row, unknown))
                 .toList();
         List<Learner> members = rows.stream().map(names::learnerIn).toList();
         for (int row = 0; row < members.size(); row++) {

@@ -141,7 +141,7 @@ final class GradebookOptions {
         kept.table("groups", groups, Roster.TEAMS)
                 .ifPresent(teams -> learners.orElseThrow(() ->
                                 new UsageError("--groups needs --roster: the marks of a team go to its members there"))
-                        .addTeams(teams, kept::warn));
+                        .addTeams(teams, kept.unknownNames()));
         String kind = work.kindIn(lab);
         String assignment = kept.value("column", column, Function.identity()).orElse(kind);
         ExportRecord exported = ExportRecord.of(kept.out(), assignment, kind, kept::tell);
@@ -190,8 +190,9 @@ final class GradebookOptions {
     private void addAdjustments(Gradebook gradebook, CourseTerms course, KeptTerms kept) {
         Optional<Table> days = kept.table("late", late, Adjustments.LATE);
         Optional<Table> changes = kept.table("adjust", adjust, Adjustments.layout(course));
-        days.ifPresent(rows -> gradebook.adjustments().addLateDays(rows, kept::warn));
-        changes.ifPresent(rows -> gradebook.adjustments().add(rows, course, noteColumns(rows, kept), kept::warn));
+        days.ifPresent(rows -> gradebook.adjustments().addLateDays(rows, kept.unknownNames()));
+        changes.ifPresent(
+                rows -> gradebook.adjustments().add(rows, course, noteColumns(rows, kept), kept.unknownNames()));
     }
 
     private static List<String> noteColumns(Table table, KeptTerms kept) {

@@ -8,6 +8,7 @@ import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.instructor.classroom.UnknownNames;
 import gossipkit.grading.instructor.classroom.table.Layout;
 import gossipkit.grading.instructor.classroom.table.Table;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The options that change marks or what reports reveal, as a results folder keeps them: a file for each. */
 final class KeptTerms {
@@ -51,8 +53,9 @@ final class KeptTerms {
             "seed",
             "show-hidden");
 
-    private static final List<String> REVEALING = List.of("hint", "show-hidden");
     private static final String LAB = "lab.txt";
+    private static final String FITTED = "fitted-names";
+    private static final List<String> NAMING = List.of("adjust", "late", "groups");
     private static final List<String> ADJUSTING = List.of("adjust", "late");
     private static final List<String> TABLE_ENDINGS = List.of(".csv", ".xlsx");
 
@@ -64,6 +67,10 @@ final class KeptTerms {
     private final List<String> warnings = new ArrayList<>();
     private final Map<String, String> inherited = new TreeMap<>();
     private final LastRun lastRun;
+    private final UnknownNames unknownNames = new UnknownNames(this::warn);
+
+    /** A leak cannot be undone, so its warning stands below all others. */
+    private Optional<String> lastWarning = Optional.empty();
 
     /** Downloads of different labs often have the same name, and so the same results folder. Each keeps its own options. */
     KeptTerms(Path out, Lab lab, Consumer<String> notices) {
@@ -79,6 +86,11 @@ final class KeptTerms {
                     + ", and its reports and marks are replaced. Give each lab its own folder with --out");
         }
         this.lastRun = new LastRun(lab, this);
+        text(FITTED).stream().flatMap(String::lines).forEach(unknownNames::addFitted);
+    }
+
+    UnknownNames unknownNames() {
+        return unknownNames;
     }
 
     LastRun lastRun() {
@@ -121,7 +133,8 @@ final class KeptTerms {
 
     /** Repeats what may have changed the marks by accident, since the summary pushes it off the screen. */
     void repeatWarnings() {
-        warnings.forEach(warning -> tell("before you use these marks: " + warning));
+        Stream.concat(warnings.stream(), lastWarning.stream())
+                .forEach(warning -> tell("before you use these marks: " + warning));
     }
 
     /**
@@ -133,6 +146,10 @@ final class KeptTerms {
         List<String> names = TABLE_ENDINGS.stream().map(option::concat).toList();
         Optional<Path> kept =
                 names.stream().flatMap(name -> keptFile(name).stream()).findFirst();
+        if (NAMING.contains(option) && (kept.isPresent() || named.isPresent())) {
+            lastRun.names().forEach(unknownNames::addFitted);
+            kept.filter(any -> text(FITTED).isEmpty()).ifPresent(file -> acceptNamesIn(file, layout));
+        }
         if (named.isEmpty()) {
             kept.ifPresent(file -> tellOfUse(option, file.toString()));
             return kept.map(file -> Table.read(file, layout, notices));
@@ -153,6 +170,15 @@ final class KeptTerms {
         }
         replaced.addAll(names);
         return Optional.of(table);
+    }
+
+    /** Releases up to 1.4.0 kept no fitted names. A table that they accepted must not stop this run. */
+    private void acceptNamesIn(Path kept, Layout layout) {
+        try {
+            unknownNames.addFitted(Table.read(kept, layout, warning -> {}));
+        } catch (UsageError e) {
+            tell("the names in " + kept + " are unknown to this run, because it cannot be read");
+        }
     }
 
     /** An instructor may think that a second table adds to the first. */
@@ -235,7 +261,10 @@ final class KeptTerms {
 
     private void tellOfUse(String option, String value) {
         String notice = "using --" + option + " (" + value + ") of an earlier run. To drop it, add --forget " + option;
-        if (REVEALING.contains(option)) {
+        if (option.equals("show-hidden")) {
+            lastWarning = Optional.of(notice + ". With it, learners' reports show the hidden checks");
+            lastWarning.ifPresent(this::tell);
+        } else if (option.equals("hint")) {
             warn(notice);
         } else {
             tell(notice);
@@ -244,6 +273,9 @@ final class KeptTerms {
 
     /** Saves the options of this run. Call it when all of them are checked. */
     void save() {
+        if (!unknownNames.fitted().isEmpty()) {
+            put(FITTED, String.join("\n", unknownNames.fitted()));
+        }
         inherited.forEach((name, value) -> given.putIfAbsent(name, line(value)));
         given.forEach((name, bytes) -> new OutputFolder(folder).write(name, file -> Files.write(file, bytes)));
         replaced.stream()

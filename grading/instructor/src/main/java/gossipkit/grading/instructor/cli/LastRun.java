@@ -13,6 +13,7 @@ import gossipkit.grading.instructor.compat.EarlierResults;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The last run into a results folder, by any release. */
 final class LastRun {
@@ -59,6 +60,13 @@ final class LastRun {
         if (ActiveCourse.folder().isEmpty() && earlier.suggestCourse()) {
             kept.warn("the last run seems to have had --course, and this one has not: give it again");
         }
+    }
+
+    /** The names and ids of its learners. */
+    Stream<String> names() {
+        return marks.stream()
+                .flatMap(last -> last.marks().stream())
+                .flatMap(mark -> Stream.of(mark.name(), mark.key()));
     }
 
     /** Saves migrated marks before this run replaces the tables that they come from. */

@@ -218,12 +218,13 @@ class RandomClassesTest {
         Table table = table(folder, tables.roster(teams > 1), Roster.LAYOUT);
         Roster roster = Roster.of(table);
         if (teams == 1) {
-            roster.addTeams(table(folder, tables.groups(), Roster.TEAMS), Assertions::fail);
+            roster.addTeams(table(folder, tables.groups(), Roster.TEAMS), new UnknownNames(Assertions::fail));
         }
         List<Submission> all = Submissions.in(handedIn, folder.resolve("out"), Optional.of(roster))
                 .all();
         Gradebook book = gradebook(roster, table, all, folder);
-        book.adjustments().addLateDays(table(folder, tables.late(), Adjustments.LATE), Assertions::fail);
+        book.adjustments()
+                .addLateDays(table(folder, tables.late(), Adjustments.LATE), new UnknownNames(Assertions::fail));
         for (Submission submission : all) {
             Points score = scoreOf(submission);
             book.enter(submission.name(), MarkingScheme.Work.CODE, Score.of(score, "graded"));

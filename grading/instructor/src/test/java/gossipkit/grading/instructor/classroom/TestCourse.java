@@ -86,7 +86,7 @@ final class TestCourse {
     }
 
     TestCourse groups(String text) {
-        roster.addTeams(table(text, Roster.TEAMS), warnings::add);
+        roster.addTeams(table(text, Roster.TEAMS), new UnknownNames(warnings::add));
         return this;
     }
 
@@ -116,13 +116,17 @@ final class TestCourse {
     }
 
     TestCourse late(String text) {
-        book.adjustments().addLateDays(table(text, Adjustments.LATE), warnings::add);
+        book.adjustments().addLateDays(table(text, Adjustments.LATE), new UnknownNames(warnings::add));
         return this;
     }
 
     TestCourse adjust(String text) {
         book.adjustments()
-                .add(table(text, Adjustments.layout(CourseTerms.NONE)), CourseTerms.NONE, List.of(), warnings::add);
+                .add(
+                        table(text, Adjustments.layout(CourseTerms.NONE)),
+                        CourseTerms.NONE,
+                        List.of(),
+                        new UnknownNames(warnings::add));
         return this;
     }
 
