@@ -1,6 +1,5 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.KitCommand;
@@ -38,6 +37,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -143,8 +143,10 @@ final class GradeCommand extends Subcommand {
         Feedback omissions = new Feedback(new MarkCoverage(report.lab().terms(), false, false).omissions());
         ReportFiles.of(report, subject.atHome(), hintSteps, omissions).forEach(folder::write);
         if (subject instanceof Subject.Starter own && equipment.kit().isLearners()) {
-            List<String> sources = CodeSources.filesIn(own.folder()).values().stream()
-                    .map(file -> PathOrder.nameIn(equipment.kit().root(), file))
+            String searched = PathOrder.nameIn(equipment.kit().root(), own.searched());
+            List<String> sources = report.files().stream()
+                    .flatMap(files -> Stream.concat(Stream.of(files.graded()), files.helpers().stream()))
+                    .map(file -> searched.isEmpty() ? file : searched + "/" + file)
                     .toList();
             folder.write("annotations.txt", new Annotations(report, sources).text());
         }

@@ -1,5 +1,6 @@
 package gossipkit.grading.cli;
 
+import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.Sha256;
@@ -8,12 +9,14 @@ import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.MisplacedCode;
 import gossipkit.grading.core.submission.ProjectPlace;
 import gossipkit.grading.remote.host.StarterTodo;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -42,19 +45,22 @@ public record Starters(KitFolder kit) {
     public String checksums(Collection<Lab> labs, Map<Lab, List<String>> projects) throws IOException {
         StringBuilder text = new StringBuilder("# Checksums of the starters. They tell which labs you have begun.\n");
         for (Lab lab : labs) {
-            String code = projects.containsKey(lab) ? code(projects.get(lab)) : code(lab);
-            text.append(lab.id()).append('=').append(checksum(code)).append('\n');
+            List<String> sources = projects.containsKey(lab) ? projects.get(lab) : sources(lab);
+            text.append(lab.id()).append('=').append(checksum(sources)).append('\n');
         }
         return text.toString();
     }
 
     /** Only a handout has checksums. Elsewhere, a lab is begun when no stub of its first task is left. */
     public boolean isBegun(Lab lab) {
+        if (new MisplacedCode(kit, lab).exists()) {
+            return true;
+        }
         try {
-            String code = code(lab);
+            List<String> sources = sources(lab);
             return handedOut(lab)
-                    .map(starter -> !starter.equals(checksum(code)))
-                    .orElseGet(() -> !code.contains(FIRST_STUB));
+                    .map(starter -> !starter.equals(checksum(sources)))
+                    .orElseGet(() -> !code(sources).contains(FIRST_STUB));
         } catch (IOException unreadable) {
             // Grading that lab names the cause.
             return false;
@@ -72,36 +78,36 @@ public record Starters(KitFolder kit) {
                 .orElse("");
     }
 
-    private Optional<String> handedOut(Lab lab) throws IOException {
+    /** The checksum of that lab's starter. One of an earlier release is converted, if the starter is unchanged. */
+    public Optional<String> handedOut(Lab lab) throws IOException {
         Path file = kit.root().resolve(FILE);
         if (!Files.exists(file)) {
             return Optional.empty();
         }
         Properties checksums = Resource.properties(TextFile.contentOf(file));
-        return Optional.ofNullable(checksums.getProperty(lab.id()));
+        List<String> sources = Files.isDirectory(kit.exercise(lab)) ? sources(lab) : List.of();
+        return Optional.ofNullable(checksums.getProperty(lab.id()))
+                .map(kept -> kept.equals(checksumWithComments(lab, sources)) ? checksum(sources) : kept);
     }
 
+    /** Without white space, which git and editors change on their own. */
     private static String code(List<String> sources) {
         return sources.stream().map(text -> text.replaceAll("\\s", "")).sorted().collect(Collectors.joining());
     }
 
-    /** Without white space, which git and editors change on their own. */
-    private String code(Lab lab) throws IOException {
+    private List<String> sources(Lab lab) throws IOException {
         Optional<ProjectPlace> project = kit.project(lab);
-        if (project.isPresent()) {
-            return code(CourseFolder.files(kit.exercise(lab)).stream()
-                    .filter(file ->
-                            isSource(file) && !project.get().given().contains(PathOrder.nameIn(kit.root(), file)))
-                    .map(TextFile::read)
-                    .toList());
+        List<Path> files = project.isEmpty()
+                ? PathOrder.list(kit.exercise(lab), Starters::isSource)
+                : CourseFolder.files(kit.exercise(lab)).stream()
+                        .filter(file ->
+                                isSource(file) && !project.get().given().contains(PathOrder.nameIn(kit.root(), file)))
+                        .toList();
+        List<String> sources = new ArrayList<>();
+        for (Path file : files) {
+            sources.add(TextFile.contentOf(file));
         }
-        StringBuilder code = new StringBuilder();
-        for (Path file : PathOrder.list(kit.exercise(lab), Starters::isSource)) {
-            code.append(TextFile.contentOf(file));
-        }
-        // One character for each byte of UTF-8, as in the checksums of earlier releases.
-        byte[] bytes = code.toString().replaceAll("\\s", "").getBytes(StandardCharsets.UTF_8);
-        return new String(bytes, StandardCharsets.ISO_8859_1);
+        return sources;
     }
 
     private static boolean isSource(Path file) {
@@ -109,7 +115,18 @@ public record Starters(KitFolder kit) {
         return name.endsWith(".java") && !name.startsWith(".") && Files.isRegularFile(file);
     }
 
-    private static String checksum(String code) {
-        return new Sha256().add(code).hex();
+    private static String checksum(List<String> sources) {
+        List<String> withoutComments = sources.stream()
+                .map(text -> String.join("", JavaLexer.tokens(text)))
+                .toList();
+        return new Sha256().add(code(withoutComments)).hex();
+    }
+
+    /** The checksum in handouts up to release 1.4.0. Outside projects, it took each byte of UTF-8 for a character. */
+    private String checksumWithComments(Lab lab, List<String> sources) {
+        byte[] bytes = String.join("", sources).replaceAll("\\s", "").getBytes(StandardCharsets.UTF_8);
+        return new Sha256()
+                .add(kit.project(lab).isPresent() ? code(sources) : new String(bytes, StandardCharsets.ISO_8859_1))
+                .hex();
     }
 }

@@ -3,6 +3,8 @@ package gossipkit.grading.cli;
 import static gossipkit.grading.cli.LearnersFolder.RUMOUR;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.Token;
 import java.io.IOException;
@@ -12,6 +14,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LabChoiceTest {
 
@@ -87,6 +91,42 @@ class LabChoiceTest {
         assertThat(out.resolve("annotations.txt"))
                 .content()
                 .startsWith("::error file=exercise/src/main/java/gossipkit/exercise/rumour/RumourProtocol.java,line=");
+    }
+
+    @Test
+    void aCommentDoesNotBeginALab() throws IOException {
+        folder.edit(RUMOUR, "// TODO 1: deliver", "/* later */ // done on Monday");
+
+        assertThat(folder.run("labs --begun").ending(0)).isEmpty();
+    }
+
+    @Test
+    void theChecksumOfAnEarlierReleaseStillKnowsItsStarter() throws IOException {
+        String starter = Files.readString(folder.source(RUMOUR), StandardCharsets.ISO_8859_1)
+                .replaceAll("\\s", "");
+        Files.writeString(
+                folder.kit().root().resolve(Starters.FILE),
+                "rumour=" + new Sha256().add(starter).hex());
+        assertThat(folder.run("labs --begun").ending(0)).isEmpty();
+
+        folder.answerNothing();
+        assertThat(folder.run("labs --begun").ending(0)).isEqualTo("rumour\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RumourProtocol.java", "exercise/rumour/RumourProtocol.java"})
+    void aClassInAnotherFolderIsGradedAsInABatch(String place, @TempDir Path out) throws IOException {
+        Path upload = folder.kit().root().resolve(place);
+        OutputFolder.writeFile(upload, Files.readString(folder.source(RUMOUR)));
+        assertThat(folder.run("labs --begun").ending(0)).isEmpty();
+
+        Files.writeString(upload, "package gossipkit.exercise.rumour; public class RumourProtocol {");
+        assertThat(folder.run("labs --begun").ending(0)).isEqualTo("rumour\n");
+        folder.run("grade rumour --out " + out).ending(3);
+        assertThat(out.resolve("annotations.txt")).content().startsWith("::error file=" + place + ",line=1");
+
+        folder.answerNothing();
+        folder.run("grade rumour --task 1").ending(1);
     }
 
     @Test

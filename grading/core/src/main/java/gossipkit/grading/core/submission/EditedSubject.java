@@ -61,7 +61,7 @@ public final class EditedSubject {
         }
         Subject subject = subjects.parse(argument);
         return subject instanceof Subject.Starter starter
-                ? starter.folder()
+                ? starter.searched()
                 : subjects.kit().solution(subject.lab());
     }
 }

@@ -14,6 +14,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Sources in a folder. Links in it are not followed: a submission is what is in its folder. */
 final class FolderTree implements SourceTree {
@@ -23,6 +24,7 @@ final class FolderTree implements SourceTree {
 
     private final String name;
     private final Path root;
+    private final Predicate<String> wanted;
 
     /** A name that is no valid text in this locale does not lead back to its file. */
     private final SortedMap<String, Path> walked = new TreeMap<>();
@@ -33,6 +35,12 @@ final class FolderTree implements SourceTree {
      * @throws IOException if it cannot be read
      */
     FolderTree(String name, Path folder) throws IOException {
+        this(name, folder, any -> true);
+    }
+
+    /** @param wanted chooses among the paths of its files */
+    FolderTree(String name, Path folder, Predicate<String> wanted) throws IOException {
+        this.wanted = wanted;
         this.name = name;
         this.root = folder.toRealPath();
     }
@@ -82,7 +90,7 @@ final class FolderTree implements SourceTree {
         @Override
         public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
             String path = PathOrder.nameIn(root, file);
-            if (FileKinds.isAuthored(path)) {
+            if (FileKinds.isAuthored(path) && wanted.test(path)) {
                 walked.put(path, file);
             }
             return ++seen > UnpackLimit.FILES_MAX ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;

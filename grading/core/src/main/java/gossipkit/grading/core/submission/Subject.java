@@ -33,7 +33,7 @@ public sealed interface Subject {
     }
 
     /** The class in the exercise folder: the starter, or what the learner has made of it. */
-    record Starter(String argument, Lab lab, Path folder) implements Subject {
+    record Starter(String argument, Lab lab, Path folder, KitFolder kit) implements Subject {
 
         static final String OF_FLAGSHIP = "exercise";
 
@@ -42,9 +42,14 @@ public sealed interface Subject {
             return lab.equals(Labs.flagship()) ? OF_FLAGSHIP : lab.id();
         }
 
+        /** Where its sources are looked for. With misplaced code that is the whole handout, as in a batch. */
+        public Path searched() {
+            return new MisplacedCode(kit, lab).exists() ? kit.root() : folder;
+        }
+
         @Override
         public SubjectSources sources() throws Ungradable {
-            return SubjectFinder.inKit(argument, lab, folder);
+            return SubjectFinder.inKit(argument, lab, searched());
         }
     }
 

@@ -61,7 +61,7 @@ public final class SubjectFinder {
             return new Reference(argument, lab, unambiguous(argument, kit.solution(lab)));
         }
         Lab lab = argument.equals(Starter.OF_FLAGSHIP) ? Labs.flagship() : Labs.of(argument);
-        return new Starter(argument, lab, unambiguous(argument, kit.exercise(lab)));
+        return new Starter(argument, lab, unambiguous(argument, kit.exercise(lab)), kit);
     }
 
     private Subject read(String argument) {

@@ -57,7 +57,7 @@ public final class Subjects implements SubjectLoader {
 
     /** The learner's class of that lab. */
     public Subject starter(Lab lab) {
-        return new Subject.Starter(Subject.Starter.argumentFor(lab), lab, kit().exercise(lab));
+        return new Subject.Starter(Subject.Starter.argumentFor(lab), lab, kit().exercise(lab), kit());
     }
 
     /** The reference of that lab. */

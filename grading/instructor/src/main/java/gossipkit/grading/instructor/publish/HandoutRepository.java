@@ -3,13 +3,13 @@ package gossipkit.grading.instructor.publish;
 import gossipkit.grading.cli.Starters;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.KitVersion;
-import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.process.Program;
+import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.ProjectPlace;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +19,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -133,7 +132,7 @@ public final class HandoutRepository {
     }
 
     private void replaceKitFiles(Path tree, SortedMap<String, byte[]> files) throws IOException {
-        keepStarterChecksums(tree.resolve(Starters.FILE), files);
+        keepStarterChecksums(new Starters(new KitFolder(tree)), files);
         for (String path : baseFiles) {
             if (!isLearners(path) && isRemovable(path)) {
                 Files.delete(tree.resolve(path));
@@ -183,11 +182,14 @@ public final class HandoutRepository {
     }
 
     /** Starters stay as they were handed out. With this kit's checksums, their labs could look begun. */
-    private static void keepStarterChecksums(Path earlier, SortedMap<String, byte[]> files) throws IOException {
-        Properties kept = Resource.properties(Files.exists(earlier) ? Files.readString(earlier) : "");
+    private void keepStarterChecksums(Starters earlier, SortedMap<String, byte[]> files) throws IOException {
+        Map<String, String> kept = new TreeMap<>();
+        for (Lab lab : labs) {
+            earlier.handedOut(lab).ifPresent(checksum -> kept.put(lab.id(), checksum));
+        }
         String text = Pattern.compile("(?m)^([a-z]+)=(.*)")
                 .matcher(new String(files.get(Starters.FILE), StandardCharsets.UTF_8))
-                .replaceAll(line -> "$1=" + kept.getProperty(line.group(1), line.group(2)));
+                .replaceAll(line -> "$1=" + kept.getOrDefault(line.group(1), line.group(2)));
         files.put(Starters.FILE, text.getBytes(StandardCharsets.UTF_8));
     }
 

@@ -67,7 +67,7 @@ public final class Annotations {
 
     private String location(Place place) {
         List<String> files = sources.stream()
-                .filter(path -> path.endsWith("/" + place.file()))
+                .filter(path -> ("/" + path).endsWith("/" + place.file()))
                 .toList();
         return files.size() == 1 ? "file=" + escapeProperty(files.get(0)) + ",line=" + place.line() + "," : "";
     }
