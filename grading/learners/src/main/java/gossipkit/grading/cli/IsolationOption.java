@@ -101,20 +101,28 @@ public final class IsolationOption {
         }
 
         /**
-         * Says so if there is a stronger box than that one.
+         * Says so if foreign code could have a stronger box than that one. The user's own code needs none.
          *
          * @param foreign whether somebody else wrote what is to run in it
          * @throws UsageError if the box hides nothing from foreign code, and that was not asked for
          */
         public void check(Box box, boolean foreign) {
-            if (foreign && !box.hidesFiles() && !given) {
-                String refusal = "no sandbox works here, so a submission could read the kit and other submissions: "
-                        + box.stronger().orElseThrow() + ", or add " + NAME + " to run it anyway";
-                throw new UsageError(refusal + "\n" + String.join("\n", Container.instructions(KitFolder.find())));
+            if (!foreign) {
+                return;
             }
+            require(box);
             if (box.stronger().isPresent()) {
                 String notice = "submissions run in a separate process " + box.text();
                 ErrorLine.notice(notice, spec.commandLine().getErr());
+            }
+        }
+
+        /** @throws UsageError if the box hides nothing, and that was not asked for */
+        public void require(Box box) {
+            if (!box.hidesFiles() && !given) {
+                String refusal = "no sandbox works here, so a submission could read the kit and other submissions: "
+                        + box.stronger().orElseThrow() + ", or add " + NAME + " to run it anyway";
+                throw new UsageError(refusal + "\n" + String.join("\n", Container.instructions(KitFolder.find())));
             }
         }
     }

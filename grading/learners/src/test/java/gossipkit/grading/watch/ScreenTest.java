@@ -46,6 +46,7 @@ class ScreenTest {
                 new TreeSet<>(),
                 Optional.empty(),
                 Map.of(),
+                Optional.empty(),
                 Optional.empty());
 
         assertThat(text(TWO_FAIL.after(new Event.CourseRead(terms)), 100))

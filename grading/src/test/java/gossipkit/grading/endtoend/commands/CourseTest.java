@@ -282,6 +282,18 @@ class CourseTest {
     }
 
     @Test
+    void eachWayToAMarkRefusesWhatABatchRefuses() throws Exception {
+        write("course/course.yaml", "labs: {versions: {parts: {code: 90, comments: 10}}}");
+        write("in/ada/VersionedRegister.java", "class VersionedRegister {}");
+
+        for (String command :
+                List.of("batch in --out out", "course check", "package gradescope --lab versions --out out")) {
+            assertThat(kit(2, command)).contains("the part \"comments\" has the name of another column");
+        }
+        assertThat(folder.resolve("out")).doesNotExist();
+    }
+
+    @Test
     @Tag("weekly")
     @DisabledOnOs(OS.WINDOWS)
     void anImportedLabWithSoftAssertionsFitsClassroom50AndGradesThere() throws Exception {

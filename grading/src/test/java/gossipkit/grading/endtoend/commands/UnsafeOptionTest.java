@@ -86,6 +86,8 @@ class UnsafeOptionTest {
     void whatComesWithTheKitNeedsNoBox() throws Exception {
         Said said = kit("grade", "exercise", "--item", "bootstrap", "--isolation", "process");
 
+        assertThat(said.errors()).doesNotContain("bubblewrap");
+
         assertThat(said.status()).isEqualTo(ExitStatus.BELOW.code());
     }
 }

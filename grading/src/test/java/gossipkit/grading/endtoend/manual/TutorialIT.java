@@ -28,8 +28,8 @@ class TutorialIT {
 
     private static final Path ZIP = Checkout.path(Machine.ZIP);
 
-/** The README shows these for a checkout. */
-private static final String OTHER_USES = """
+    /** The README shows these for a checkout. */
+    private static final String OTHER_USES = """
             kit package github --out handout
             kit report --lab versions --out report
             """;
@@ -78,8 +78,6 @@ private static final String OTHER_USES = """
             default -> block.getLiteral();
         };
     }
-
-    
 
     private void run(String script) throws Exception {
         ProcessBuilder bash = new ProcessBuilder("bash", "-exc", script).directory(folder.toFile());

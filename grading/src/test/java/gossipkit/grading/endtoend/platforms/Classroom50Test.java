@@ -59,7 +59,7 @@ class Classroom50Test {
 
     @BeforeAll
     static void pack() {
-        Platform.CLASSROOM50.write(Checkout.KIT, bundle, Labs.of("rumour"), Optional.empty());
+        Platform.CLASSROOM50.write(Checkout.KIT, bundle, Labs.of("rumour"), Optional.empty(), Optional.empty());
     }
 
     @Test

@@ -47,7 +47,7 @@ class PipelineTest {
         KitRun.of("package", "github", "--lab=tides", "--out", repository).ending(0);
         KitRun.of("package", "gitlab", "--out", repository).ending(0);
 
-        assertThat(repository.resolve(WORKFLOW)).content().contains("java-version: 21");
+        assertThat(repository.resolve(WORKFLOW)).content().contains("java-version: 21", "only=\"tides\"");
         assertThat(repository.resolve(PIPELINE)).content().contains("eclipse-temurin:21");
     }
 
@@ -59,9 +59,18 @@ class PipelineTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, '', 0", "echo tides, tides, 0", "echo sets tides, sets tides, 1", "exit 2, sets tides, 1"})
+    @CsvSource({
+        ", true, '', 0",
+        ", echo tides, tides, 0",
+        ", echo sets tides, sets tides, 1",
+        ", exit 2, sets tides, 1",
+        "tides, echo sets; echo tides, tides, 0",
+        "tides, echo sets, '', 0",
+        "sets, exit 2, sets, 1"
+    })
     @EnabledOnOs(OS.LINUX)
-    void eachBegunLabIsGradedAndOnlyTheseCanFailTheJob(String begun, String graded, int status) throws Exception {
+    void eachBegunLabIsGradedAndOnlyTheseCanFailTheJob(String only, String begun, String graded, int status)
+            throws Exception {
         Path kit = Files.writeString(repository.resolve("grading/kit"), """
                 #!/bin/sh
                 if [ "$1" = labs ]; then %s; else echo "graded $2"; [ "$2" = tides ]; fi
@@ -69,7 +78,8 @@ class PipelineTest {
         assertThat(kit.toFile().setExecutable(true)).isTrue();
 
         for (Platform platform : List.of(Platform.GITHUB, Platform.GITLAB)) {
-            Script job = run(platform.write(Checkout.KIT, repository, Labs.flagship(), Optional.empty())
+            Script job = run(platform.write(
+                            Checkout.KIT, repository, Labs.flagship(), Optional.ofNullable(only), Optional.empty())
                     .get(0));
 
             assertThat(job.status()).as(job.toString()).isEqualTo(status);

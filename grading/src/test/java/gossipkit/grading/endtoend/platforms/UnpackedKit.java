@@ -20,7 +20,7 @@ final class UnpackedKit {
 
     static void of(Platform platform, Path folder, Optional<String> hiddenSeed) throws IOException {
         Path packages = folder.resolve("package");
-        List<String> files = platform.write(Checkout.KIT, packages, Swim.LAB, hiddenSeed);
+        List<String> files = platform.write(Checkout.KIT, packages, Swim.LAB, Optional.empty(), hiddenSeed);
         Path zip = Files.move(packages.resolve(files.get(files.size() - 1)), folder.resolve("kit.zip"));
         unpack(zip, folder);
     }

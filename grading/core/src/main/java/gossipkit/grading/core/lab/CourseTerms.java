@@ -1,6 +1,7 @@
 package gossipkit.grading.core.lab;
 
 import gossipkit.grading.core.base.UsageError;
+import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.function.BiConsumer;
  * @param late what it costs to miss the deadline
  * @param parts what each part of the final mark is worth, in the course's order; empty if the code is all
  * @param maxIfNotPassed the highest final mark without a pass
+ * @param autograderPoints what Gradescope awards if all that the kit grades there is correct
  */
 public record CourseTerms(
         Optional<String> course,
@@ -28,7 +30,8 @@ public record CourseTerms(
         SortedSet<String> dropped,
         Optional<LatePolicy> late,
         Map<String, Integer> parts,
-        Optional<Integer> maxIfNotPassed) {
+        Optional<Integer> maxIfNotPassed,
+        Optional<BigDecimal> autograderPoints) {
 
     /** The terms of a lab as its card has it. */
     public static final CourseTerms NONE = named(Optional.empty());
@@ -48,6 +51,7 @@ public record CourseTerms(
                 new TreeSet<>(),
                 Optional.empty(),
                 Map.of(),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -111,7 +111,8 @@ public record Lab(
                 new TreeSet<>(dropped),
                 terms.late(),
                 terms.parts(),
-                terms.maxIfNotPassed());
+                terms.maxIfNotPassed(),
+                terms.autograderPoints());
         return with(passMark, Item::points, classicMistakes, others, java);
     }
 

@@ -2,6 +2,7 @@ package gossipkit.grading.core.lab;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,9 +25,10 @@ final class LabSettings {
     private static final String LATE = "late";
     private static final String PARTS = "parts";
     private static final String CAP = "maxIfNotPassed";
+    private static final String AUTOGRADER = "autograderPoints";
 
-    static final List<String> KEYS =
-            List.of(DEADLINE, PASS_MARK, POINTS, HINTS, GUARANTEES, MISTAKES, LATE, PARTS, CAP, JavaSetting.KEY);
+    static final List<String> KEYS = List.of(
+            DEADLINE, PASS_MARK, POINTS, HINTS, GUARANTEES, MISTAKES, LATE, PARTS, CAP, AUTOGRADER, JavaSetting.KEY);
 
     private static final int FULL = 100;
     private static final int HINTS_MAX = 3;
@@ -65,7 +67,8 @@ final class LabSettings {
                         dropped,
                         find(keys, LATE).map(LatePolicy::read),
                         find(keys, PARTS).map(LabSettings::parts).orElse(Map.of()),
-                        find(keys, CAP).map(node -> node.number(0, FULL))),
+                        find(keys, CAP).map(node -> node.number(0, FULL)),
+                        find(keys, AUTOGRADER).map(LabSettings::autograderPoints)),
                 card.java());
     }
 
@@ -139,6 +142,13 @@ final class LabSettings {
         return parts;
     }
 
+    private static BigDecimal autograderPoints(CardNode node) {
+        if (!node.text().matches("\\d{1,6}(\\.\\d{1,3})?")) {
+            throw node.wrongKey("must be the autograder's points on Gradescope, such as 100 or 12.5");
+        }
+        return new BigDecimal(node.text());
+    }
+
     /** Writes the settings of a lab, in the form that {@link #apply} reads. */
     static void write(Lab lab, ObjectNode settings) {
         CourseTerms terms = lab.terms();
@@ -148,6 +158,7 @@ final class LabSettings {
             terms.parts().forEach(settings.putObject(PARTS)::put);
         }
         terms.maxIfNotPassed().ifPresent(cap -> settings.put(CAP, cap));
+        terms.autograderPoints().ifPresent(most -> settings.put(AUTOGRADER, most.toPlainString()));
         settings.put(JavaSetting.KEY, lab.java().number());
         terms.hints().ifPresent(hints -> settings.put(HINTS, hints));
         settings.put(PASS_MARK, lab.passMark()).put(GUARANTEES, !terms.drops(Item.GUARANTEES.id()));

@@ -36,6 +36,9 @@ public record CourseSummary(Lab lab, Lab card) {
             lines.add("pass mark: " + lab.passMark());
         }
         lab.terms().maxIfNotPassed().ifPresent(cap -> lines.add("highest final mark without a pass: " + cap));
+        lab.terms()
+                .autograderPoints()
+                .ifPresent(most -> lines.add("points of the autograder on Gradescope: " + most.toPlainString()));
         if (!lab.items().equals(card.items())) {
             lines.add(lab.items().stream()
                     .map(item -> item.id() + " " + item.points())

@@ -7,8 +7,10 @@ import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Deadline;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.instructor.classroom.HandIns;
+import gossipkit.grading.report.platform.MarkCoverage;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -23,6 +25,8 @@ import java.util.Optional;
 /** Gradescope's {@code submission_metadata.json}. */
 record GradescopeMetadata(JsonNode root) {
 
+    private static final int DECIMALS = 6;
+
     /** A trial outside Gradescope has no such file. Only a course with a late policy needs it. */
     static GradescopeMetadata read(Path file) {
         try {
@@ -33,15 +37,40 @@ record GradescopeMetadata(JsonNode root) {
         }
     }
 
-    /** A mark in the points of the assignment. */
-    double scale(Points mark) {
-        String total = root.at("/assignment/total_points").asText("100");
-        if (!total.matches("\\d+(\\.\\d+)?")) {
-            throw new GraderFault("total_points in submission_metadata.json is no number: " + total);
+    /** A mark in the points of the assignment, without those of its manual questions. */
+    double scale(Points mark, MarkCoverage coverage) {
+        if (coverage.points() == 0) {
+            return 0;
         }
-        return new BigDecimal(total)
-                .multiply(BigDecimal.valueOf(mark.tenths(), 3))
+        BigDecimal total =
+                number("total_points", root.at("/assignment/total_points").asText("100"));
+        BigDecimal stated =
+                coverage.terms().autograderPoints().orElse(total.multiply(BigDecimal.valueOf(coverage.points(), 2)));
+        BigDecimal most = autograderWeight()
+                .filter(weight -> weight.compareTo(total) < 0)
+                .map(stated::min)
+                .orElse(stated);
+        return most.multiply(BigDecimal.valueOf(mark.tenths(), 1))
+                .divide(BigDecimal.valueOf(coverage.points()), DECIMALS, RoundingMode.HALF_UP)
                 .doubleValue();
+    }
+
+    /** Gradescope does not document the outline of questions, so it may be missing. */
+    private Optional<BigDecimal> autograderWeight() {
+        for (JsonNode question : root.at("/assignment/outline")) {
+            if (question.path("type").asText().equals("ProgrammingQuestion") && question.hasNonNull("weight")) {
+                return Optional.of(
+                        number("the autograder's weight", question.get("weight").asText()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static BigDecimal number(String name, String text) {
+        if (!text.matches("\\d+(\\.\\d+)?")) {
+            throw new GraderFault(name + " in submission_metadata.json is no number: " + text);
+        }
+        return new BigDecimal(text);
     }
 
     /**

@@ -30,6 +30,7 @@ import gossipkit.grading.instructor.exam.OwnTestsGrader;
 import gossipkit.grading.instructor.exam.OwnTestsReport;
 import gossipkit.grading.instructor.exam.OwnTestsText;
 import gossipkit.grading.instructor.exam.TestsWorker;
+import gossipkit.grading.instructor.guard.CourseGuard;
 import gossipkit.grading.report.platform.GradescopeReport;
 import gossipkit.grading.report.platform.MarkCoverage;
 import gossipkit.grading.report.platform.ReportFiles;
@@ -78,6 +79,7 @@ public final class MarkCommand extends Subcommand implements MoreCommands {
     @Override
     protected ExitStatus execute() {
         Lab lab = Labs.flagship();
+        CourseGuard.require(equipment.kit(), lab);
         Seed seed = seedOption.seed();
         Submission upload = new Submission(NAME, Optional.empty(), NAME, new TreeMap<>(Map.of(NAME, folder)));
         GradeReport code = new LearnersView(false, !seed.hidden()).of(gradeCode(upload, lab, seed.value()));
@@ -97,7 +99,8 @@ public final class MarkCommand extends Subcommand implements MoreCommands {
 
     private GradeReport gradeCode(Submission upload, Lab lab, long seed) {
         Grader grader = equipment.grader(lab);
-        try (IsolatedSubjects sandbox = isolation.unsafe().start(equipment.isolated(), true)) {
+        try (IsolatedSubjects sandbox = equipment.isolated().get()) {
+            isolation.unsafe().require(sandbox.box());
             Optional<FileSelection> files = Optional.empty();
             try {
                 SubjectSources sources = upload.read(lab);
@@ -115,7 +118,7 @@ public final class MarkCommand extends Subcommand implements MoreCommands {
     private OwnTestsReport gradeTests(Submission upload, Lab lab, Seed ofCode) {
         long seed = TestsWorker.seedOfTests(ofCode);
         try (IsolatedTests sandbox = IsolatedTests.start()) {
-            isolation.unsafe().check(sandbox.box(), true);
+            isolation.unsafe().require(sandbox.box());
             try {
                 // Learners can upload again, so the name of a mutant would give its test away.
                 return new OwnTestsGrader(equipment.kit(), lab)
@@ -140,7 +143,7 @@ public final class MarkCommand extends Subcommand implements MoreCommands {
         files.put("mark.txt", mark.points() + "\n");
         if (metadata.isPresent()) {
             Optional<String> onTests = tests.map(report -> OwnTestsText.of(report, Paint.PLAIN));
-            double score = metadata.get().scale(mark.points());
+            double score = metadata.get().scale(mark.points(), coverage);
             files.put(
                     "gradescope.json",
                     GradescopeReport.marked(code, hint.steps(code.lab()), score, account.paragraphs(), onTests));

@@ -27,6 +27,7 @@ import gossipkit.grading.instructor.cohort.KnownMistakes;
 import gossipkit.grading.instructor.compat.EarlierQueue;
 import gossipkit.grading.instructor.exam.OwnTestsGrader;
 import gossipkit.grading.instructor.exam.TestsReports;
+import gossipkit.grading.instructor.guard.CourseGuard;
 import gossipkit.grading.instructor.mutation.GradedMutants;
 import java.nio.file.Path;
 import java.util.List;
@@ -124,6 +125,7 @@ final class BatchCommand extends Subcommand {
                     + " leave out --isolation none");
         }
         Lab graded = lab(handedIn);
+        CourseGuard.require(equipment.kit(), graded);
         KeptTerms kept = course.terms(out(), graded, terminal::notice);
         BatchOrder order = order(kept, graded);
         // A wrong file is reported before anything slow begins.
@@ -170,11 +172,10 @@ final class BatchCommand extends Subcommand {
     }
 
     private TestsReports testsReports(BatchOrder order, GradebookOptions.Opened opened) {
-        GradedMutants mutants = new GradedMutants(equipment.kit(), order.lab());
-        if (mutants.isNoneLeft()) {
-            throw new UsageError(order.lab() + ": " + GradedMutants.NONE_LEFT);
-        }
-        mutants.warning().ifPresent(warning -> terminal.notice("warning: " + warning));
+        CourseGuard.requireMutants(equipment.kit(), order.lab());
+        new GradedMutants(equipment.kit(), order.lab())
+                .warning()
+                .ifPresent(warning -> terminal.notice("warning: " + warning));
         OwnTestsGrader grader = new OwnTestsGrader(equipment.kit(), order.lab());
         return new TestsReports(
                 order, grader, opened.gradebook(), opened.terms().flag("hide-mutants", hideMutants.isGiven()));

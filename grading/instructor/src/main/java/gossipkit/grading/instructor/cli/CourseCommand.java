@@ -11,6 +11,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.instructor.authoring.CourseSummary;
 import gossipkit.grading.instructor.authoring.NewCourse;
+import gossipkit.grading.instructor.guard.CourseGuard;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,7 @@ final class CourseCommand extends Subcommand {
     int check() {
         CourseFolder course = ActiveCourse.folder()
                 .orElseThrow(() -> new UsageError("name the course with --course DIR, or in GOSSIPKIT_COURSE"));
+        Labs.all().forEach(lab -> CourseGuard.require(equipment.kit(), lab));
         terminal.println("course: " + Labs.flagship().terms().course().orElse("no name") + ", in " + course.root());
         List<String> unchanged = new ArrayList<>();
         for (Lab lab : Labs.all()) {

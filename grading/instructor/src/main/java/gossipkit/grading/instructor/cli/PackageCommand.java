@@ -8,10 +8,12 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.instructor.guard.CourseGuard;
 import gossipkit.grading.instructor.publish.GradedLabs;
 import gossipkit.grading.instructor.publish.Platform;
 import gossipkit.grading.report.platform.MarkCoverage;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,11 +53,21 @@ final class PackageCommand extends Subcommand {
         handout.ifPresent(this::requireNamedLab);
         // A handout may have labs of a course that this command has not loaded.
         Lab graded = handout.isPresent() ? Labs.flagship() : lab.one();
-        chosen.write(equipment.kit(), out, graded, hiddenSeed.secret())
+        handout
+                .filter(any -> !lab.isGiven())
+                .map(GradedLabs::names)
+                .orElse(List.of(lab.name().orElse(graded.id())))
+                .stream()
+                .filter(Labs::has)
+                .forEach(name -> CourseGuard.require(equipment.kit(), Labs.of(name)));
+        chosen.write(equipment.kit(), out, graded, lab.name(), hiddenSeed.secret())
                 .forEach(file -> terminal.println(out.resolve(file)));
         if (chosen.isWorkflow()) {
             int java = handout.map(GradedLabs::java).orElse(graded.java().number());
-            terminal.notice("it grades the code of each lab that a learner has begun, with Java " + java
+            String which = lab.name()
+                    .map(name -> "the lab " + name + " alone, once a learner has begun it")
+                    .orElse("each lab that a learner has begun");
+            terminal.notice("it grades the code of " + which + ", with Java " + java
                     + ". Other parts of a mark and late days count only in kit batch");
             terminal.notice("next, commit this file in your handout, and push it");
         } else {
@@ -81,8 +93,12 @@ final class PackageCommand extends Subcommand {
     }
 
     private void explainGradescope(MarkCoverage coverage) {
-        terminal.notice(
-                "the mark is scaled to the assignment's total points, so list any manual questions under parts in course.yaml");
+        terminal.notice(coverage.terms()
+                .autograderPoints()
+                .map(points -> "the mark is scaled to the course's autograderPoints: " + points.toPlainString())
+                .orElse(
+                        "the mark is scaled to the assignment's total points, less the manual questions that Gradescope reports."
+                                + " To be sure of the maximum, set autograderPoints in course.yaml"));
         coverage.terms()
                 .late()
                 .ifPresent(policy ->

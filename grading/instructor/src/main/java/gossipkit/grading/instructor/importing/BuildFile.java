@@ -34,8 +34,11 @@ record BuildFile(Path file) {
     List<Path> dependencies() throws IOException {
         Path maven = SearchPath.ofThisProcess()
                 .find("mvn")
-                .orElseThrow(() -> new UsageError(
-                        "Maven is not installed, so the dependencies of " + file + " were not fetched."));
+                .orElseThrow(
+                        () -> new UsageError(
+                                "Maven is not installed, so the dependencies of " + file
+                                        + " were not fetched. Install Maven. Or, as in the kit's container, fetch"
+                                        + " the jars elsewhere, for example with mvn dependency:copy-dependencies, and name each with --library."));
         try (TemporaryFolder work = TemporaryFolder.create("maven")) {
             Path pom = file.endsWith("pom.xml")
                     ? file

@@ -51,7 +51,7 @@ public record GradedMutants(KitFolder kit, Lab lab) {
     }
 
     /** Whether tests can run in this lab, but earn nothing. */
-    public boolean isNoneLeft() {
+    private boolean isNoneLeft() {
         return lab.isProject() && stream().findAny().isEmpty();
     }
 

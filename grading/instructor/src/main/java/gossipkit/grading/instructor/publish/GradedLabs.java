@@ -14,13 +14,21 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The labs that a package grades, and the Java release that they need. */
-public record GradedLabs(List<String> names, int java) {
+/**
+ * The labs that a package grades, and the Java release that they need.
+ *
+ * @param only the one lab to which a workflow is limited
+ */
+public record GradedLabs(List<String> names, int java, Optional<String> only) {
 
     private static final Pattern RELEASE = Pattern.compile("compiler\\.release>(\\d\\d)<");
 
     static GradedLabs of(Lab lab) {
-        return new GradedLabs(List.of(lab.id()), lab.java().number());
+        return new GradedLabs(List.of(lab.id()), lab.java().number(), Optional.empty());
+    }
+
+    GradedLabs limitedTo(Optional<String> lab) {
+        return new GradedLabs(names, java, lab);
     }
 
     /** The labs of the handout in a folder, from any course; empty if the folder is not a handout. */
@@ -40,6 +48,7 @@ public record GradedLabs(List<String> names, int java) {
         return Optional.of(new GradedLabs(
                 Stream.concat(inModules, projects.keySet().stream()).toList(),
                 IntStream.concat(ofPoms, projects.values().stream().mapToInt(ProjectPlace::java))
-                        .reduce(JavaRelease.DEFAULT.number(), Math::max)));
+                        .reduce(JavaRelease.DEFAULT.number(), Math::max),
+                Optional.empty()));
     }
 }

@@ -25,7 +25,7 @@ record MarkingFiles(KitFolder kit, Lab lab) {
     /** The jar with {@link MarkCommand}. Platforms limit a package's size, so only tests bring the whole module. */
     static byte[] commandJar(boolean withTests) throws IOException {
         Pattern wanted = Pattern.compile(
-                withTests ? "gossipkit/.*\\.class" : ".*/(autograder/.*|classroom/.*|OwnTestsReport)\\.class");
+                withTests ? "gossipkit/.*\\.class" : ".*/(autograder/.*|guard/.*|classroom/.*|OwnTestsReport)\\.class");
         SortedMap<String, byte[]> entries =
                 CodeSources.contents(CodeSources.of(MarkCommand.class), wanted.asMatchPredicate());
         entries.put(

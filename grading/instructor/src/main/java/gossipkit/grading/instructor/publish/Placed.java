@@ -21,7 +21,7 @@ record Placed(String resource, String path) {
 
     /** The Java release and the labs in a written file. */
     private static final Pattern FILLED_IN = Pattern.compile(
-            "(?<=java-version: |temurin:|\"java\": \")\\d+|(?<=kit grade |gossipkit/exercise/)[a-z]+|(?<=labs=\")[a-z ]+");
+            "(?<=java-version: |temurin:|\"java\": \")\\d+|(?<=kit grade |gossipkit/exercise/)[a-z]+|(?<=labs=\"|only=\")[a-z ]+");
 
     /**
      * What is in it, for that lab.
@@ -36,6 +36,7 @@ record Placed(String resource, String path) {
         return Resource.text(Placed.class, resource)
                 .replace(SUBMISSION, Resource.text(Placed.class, "vpl/submission.sh"))
                 .replace("@labs@", String.join(" ", all.names()))
+                .replace("@only@", all.only().orElse(""))
                 .replace("@java@", Integer.toString(all.java()))
                 .replace("@javaAtLeast21@", Integer.toString(Math.max(lab.java().number(), 21)))
                 .replace("@lab@", lab.id())

@@ -99,16 +99,17 @@ public enum Platform {
      * Writes what it needs into a folder.
      *
      * @param lab what is graded there
+     * @param only the lab to which a workflow is limited
      * @param hiddenSeed the secret to grade with, for a platform that keeps secrets
      * @return the files, as paths from there
      * @throws UsageError if that folder cannot be written to, has somebody else's file in the way, or the files are too large
      */
-    public List<String> write(KitFolder kit, Path out, Lab lab, Optional<String> hiddenSeed) {
+    public List<String> write(KitFolder kit, Path out, Lab lab, Optional<String> only, Optional<String> hiddenSeed) {
         files.forEach(placed -> requireReplaceable(out.resolve(placed.path()), Placed::recognises));
         zip.ifPresent(one -> requireReplaceable(out.resolve(one.name()), one::recognises));
         // The zip comes first: if it is refused, nothing is written.
         zip.ifPresent(one -> new OutputFolder(out).write(one.name(), file -> writeZip(file, kit, lab, hiddenSeed)));
-        writeFiles(out, lab);
+        writeFiles(out, lab, only);
         return Stream.concat(files.stream().map(Placed::path), zip.map(RuntimeZip::name).stream())
                 .toList();
     }
@@ -123,8 +124,14 @@ public enum Platform {
 
     /** Writes all but the zip. */
     public void writeFiles(Path out, Lab lab) {
-        GradedLabs target =
-                GradedLabs.ofHandout(out).filter(any -> isWorkflow()).orElse(GradedLabs.of(lab));
+        writeFiles(out, lab, Optional.empty());
+    }
+
+    private void writeFiles(Path out, Lab lab, Optional<String> only) {
+        GradedLabs target = GradedLabs.ofHandout(out)
+                .filter(any -> isWorkflow())
+                .orElse(GradedLabs.of(lab))
+                .limitedTo(only);
         for (Placed placed : files) {
             Path file = out.resolve(placed.path());
             String text = placed.text(lab, target);

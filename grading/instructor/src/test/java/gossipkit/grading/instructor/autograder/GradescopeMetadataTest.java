@@ -10,7 +10,9 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.LatePolicy;
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.report.platform.MarkCoverage;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -24,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class GradescopeMetadataTest {
 
     private static final String BERLIN = "2027-03-01 23:59 Europe/Berlin";
+    private static final MarkCoverage WHOLE = new MarkCoverage(CourseTerms.NONE, false, true);
 
     private final ObjectNode json = new ObjectMapper().createObjectNode();
     private final GradescopeMetadata metadata = new GradescopeMetadata(json);
@@ -66,7 +69,41 @@ class GradescopeMetadataTest {
     void theMarkIsScaledToTheAssignment(String total, double score) {
         json.putObject("assignment").put("total_points", total);
 
-        assertThat(metadata.scale(new Points(833))).isEqualTo(score);
+        assertThat(metadata.scale(new Points(833), WHOLE)).isEqualTo(score);
+    }
+
+    @ParameterizedTest
+    @CsvSource(useHeadersInDisplayName = true, textBlock = """
+            total, weight in the outline, autograderPoints, part of the code, best score
+            120.0, 100.0, ,     100, 100
+            120.0, ,      100,  100, 100
+            120.0, ,      ,     100, 120
+            120.0, 100.0, 120,  100, 100
+            30.0,  30.0,  ,     100, 30
+            50.0,  40.0,  ,     80,  40
+            50.0,  50.0,  ,     80,  40
+            120.0, 90.0,  ,     90,  90
+            20.0,  ,      12.5, 60,  12.5
+            """)
+    void manualPointsAreNotAwarded(String total, String weight, BigDecimal stated, int code, double best) {
+        ArrayNode outline =
+                json.putObject("assignment").put("total_points", total).putArray("outline");
+        if (weight != null) {
+            outline.addObject().put("type", "ProgrammingQuestion").put("weight", weight);
+        }
+        CourseTerms terms = new CourseTerms(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                new TreeSet<>(),
+                Optional.empty(),
+                Map.of("code", code, "essay", 100 - code),
+                Optional.empty(),
+                Optional.ofNullable(stated));
+        MarkCoverage coverage = new MarkCoverage(terms, false, true);
+
+        assertThat(metadata.scale(Points.of(code), coverage)).isEqualTo(best);
+        assertThat(metadata.scale(Points.of(code / 2), coverage)).isEqualTo(best / 2);
     }
 
     @Test
@@ -82,10 +119,10 @@ class GradescopeMetadataTest {
     @Test
     void theFileGivesTheTotalAndWithoutItMarksAreOutOf100(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("submission_metadata.json");
-        assertThat(GradescopeMetadata.read(file).scale(Points.of(50))).isEqualTo(50);
+        assertThat(GradescopeMetadata.read(file).scale(Points.of(50), WHOLE)).isEqualTo(50);
 
         Files.writeString(file, "{\"assignment\": {\"total_points\": \"20.0\"}}");
-        assertThat(GradescopeMetadata.read(file).scale(Points.of(50))).isEqualTo(10);
+        assertThat(GradescopeMetadata.read(file).scale(Points.of(50), WHOLE)).isEqualTo(10);
     }
 
     private long lateDays(String deadline) {
@@ -96,6 +133,7 @@ class GradescopeMetadataTest {
                 new TreeSet<>(),
                 Optional.of(LatePolicy.DEFAULT),
                 Map.of(),
+                Optional.empty(),
                 Optional.empty()));
     }
 }

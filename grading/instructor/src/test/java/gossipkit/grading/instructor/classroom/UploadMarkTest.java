@@ -62,7 +62,8 @@ class UploadMarkTest {
                 new TreeSet<>(),
                 Optional.of(late),
                 parts,
-                Optional.of(30));
+                Optional.of(30),
+                Optional.empty());
         Map<Work, Score> scores =
                 Map.of(Work.CODE, Score.of(Points.of(90), ""), Work.TESTS, Score.of(Points.of(20), ""));
         return UploadMark.of(70, new MarkCoverage(terms, trusted, trusted), scores, lateDays);

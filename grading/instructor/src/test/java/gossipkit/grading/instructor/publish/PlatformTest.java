@@ -65,6 +65,6 @@ class PlatformTest {
     }
 
     private void write(Platform platform) {
-        platform.write(Checkout.KIT, out, Labs.flagship(), Optional.empty());
+        platform.write(Checkout.KIT, out, Labs.flagship(), Optional.empty(), Optional.empty());
     }
 }

@@ -17,6 +17,11 @@ public record MarkCoverage(CourseTerms terms, boolean tests, boolean lateness) {
         return terms.parts().keySet().stream().filter(part -> !grades(part)).toList();
     }
 
+    /** How many of the final mark's 100 points it can award. */
+    public int points() {
+        return 100 - missingParts().stream().mapToInt(terms.parts()::get).sum();
+    }
+
     private boolean grades(String part) {
         return part.equals("code") || tests && part.equals("tests");
     }
@@ -27,8 +32,8 @@ public record MarkCoverage(CourseTerms terms, boolean tests, boolean lateness) {
         if (!missingParts().isEmpty()) {
             List<String> graded =
                     terms.parts().keySet().stream().filter(this::grades).toList();
-            int points = graded.stream().mapToInt(terms.parts()::get).sum();
-            lines.add((graded.isEmpty() ? "feedback" : String.join(" and ", graded)) + " only: " + points
+
+            lines.add((graded.isEmpty() ? "feedback" : String.join(" and ", graded)) + " only: " + points()
                     + " of the 100 points of the final mark; parts graded separately: "
                     + String.join(", ", missingParts()));
         }

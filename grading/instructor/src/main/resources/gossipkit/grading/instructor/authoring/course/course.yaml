@@ -21,4 +21,5 @@ java: 17
 #   guarantees   false lets a submission pass without the lab's guarantees
 #   classicMistakes   the letters of those with which nobody passes, such as [A, C]
 #   maxIfNotPassed    the highest final mark without a pass. By default, code that does not pass keeps its points
+#   autograderPoints  what the autograder is worth on Gradescope, without your manual questions
 labs:

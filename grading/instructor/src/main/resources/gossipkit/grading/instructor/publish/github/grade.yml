@@ -26,7 +26,10 @@ jobs:
           for owner in java javac maven-javac; do echo "::remove-matcher owner=$owner::"; done
           # A handout of Gossip Kit 1.3 or older cannot tell which labs are begun.
           labs=$(grading/kit labs --begun) || labs="@labs@"
-          [ -n "$labs" ] || echo "Nothing to grade: no lab is begun." | tee -a "$GITHUB_STEP_SUMMARY"
+          # The lab that kit package got with --lab. If it is empty, all labs count.
+          only="@only@"
+          [ -z "$only" ] || labs=$(echo "$labs" | grep -ow "$only" || true)
+          [ -n "$labs" ] || echo "Nothing to grade: you have not begun ${only:-any lab}." | tee -a "$GITHUB_STEP_SUMMARY"
           status=0
           failed=
           for lab in $labs; do

@@ -7,7 +7,10 @@ grade:
     - |
       # A handout of Gossip Kit 1.3 or older cannot tell which labs are begun.
       labs=$(grading/kit labs --begun) || labs="@labs@"
-      [ -n "$labs" ] || echo "Nothing to grade: no lab is begun."
+      # The lab that kit package got with --lab. If it is empty, all labs count.
+      only="@only@"
+      [ -z "$only" ] || labs=$(echo "$labs" | grep -ow "$only" || true)
+      [ -n "$labs" ] || echo "Nothing to grade: you have not begun ${only:-any lab}."
       status=0
       failed=
       for lab in $labs; do

@@ -1,0 +1,31 @@
+package gossipkit.grading.instructor.guard;
+
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.instructor.classroom.Adjustments;
+import gossipkit.grading.instructor.exam.OwnTestsGrader;
+import gossipkit.grading.instructor.mutation.GradedMutants;
+
+/** Refuses a course under which a lab cannot be marked. Batches, packages and their graders all ask it first. */
+public final class CourseGuard {
+
+    private CourseGuard() {}
+
+    /** @throws UsageError if no submission to that lab could get the mark that the course describes */
+    public static void require(KitFolder kit, Lab lab) {
+        // The columns of --adjust are named after the parts of the mark, so it refuses a part with a taken name.
+        Adjustments.layout(lab.terms());
+        // A package without the reference awards no points for tests.
+        if (lab.terms().parts().containsKey("tests") && !kit.isLearners()) {
+            requireMutants(kit, lab);
+        }
+    }
+
+    /** @throws UsageError if learners' tests of that lab could earn nothing */
+    public static void requireMutants(KitFolder kit, Lab lab) {
+        if (new OwnTestsGrader(kit, lab).mutants().isEmpty()) {
+            throw new UsageError(lab + ": " + GradedMutants.NONE_LEFT);
+        }
+    }
+}
