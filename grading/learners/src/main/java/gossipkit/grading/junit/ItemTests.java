@@ -3,6 +3,7 @@ package gossipkit.grading.junit;
 import gossipkit.grading.cli.LastGrades;
 import gossipkit.grading.cli.Starters;
 import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.StepwiseGrader;
@@ -23,6 +24,7 @@ import gossipkit.grading.debug.FailureFrame;
 import gossipkit.grading.report.text.FailureText;
 import gossipkit.grading.report.text.NotGraded;
 import gossipkit.grading.report.text.Paint;
+import java.net.URI;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -34,16 +36,21 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.function.Executable;
 import org.opentest4j.AssertionFailedError;
 
 /**
  * The checks of one item as tests: a test for each check, which fails with what {@code kit grade} says of it. They run
- * on the learner's class, compiled anew from its sources, by the same grader.
+ * on the learner's class, compiled anew from its sources, by the same grader. Only the first bug of a lab in a run is
+ * explained in full, since one bug fails many checks.
  */
 public final class ItemTests {
 
+    static final String NOT_BEGUN = "not begun";
+
     private static final long SEED = 1;
     private static final int HINTS = 1;
+    private static final int REASON_CHARS_MAX = 160;
 
     /** Maven's {@code -Dtest}: whoever asks for a task by name gets its checks, also on the starter. */
     private static final String CHOSEN_TESTS = "test";
@@ -61,6 +68,7 @@ public final class ItemTests {
     private final StepwiseGrader steps;
     private final LastGrades lastGrades;
     private final SortedMap<CheckInfo, CheckReport> red;
+    private boolean toldWhyUngradable;
 
     ItemTests(Subject starter, SubjectLoader loader, CheckCatalogue checks, LastGrades lastGrades) {
         this.lab = starter.lab();
@@ -94,7 +102,8 @@ public final class ItemTests {
     private static Stream<DynamicTest> of(Lab lab, Item item) {
         Subjects subjects = new Subjects();
         Starters starters = new Starters(subjects.kit());
-        if (System.getProperty(CHOSEN_TESTS) == null && !starters.isBegun(lab)) {
+        boolean chosen = System.getProperty(CHOSEN_TESTS) != null;
+        if (!chosen && !starters.isBegun(lab)) {
             boolean noneIsBegun = Labs.all().stream().noneMatch(starters::isBegun);
             return Stream.of(notBegun(lab, noneIsBegun && !HAS_FAILED.getAndSet(true)));
         }
@@ -103,25 +112,35 @@ public final class ItemTests {
                         lab.id(),
                         id -> new ItemTests(
                                 subjects.starter(lab), subjects, CheckCatalogue.of(lab), LastGrades.of(subjects.kit())))
-                .tests(item);
+                .tests(item, chosen);
     }
 
     static DynamicTest notBegun(Lab lab, boolean fails) {
-        return DynamicTest.dynamicTest("not begun", () -> {
-            if (fails) {
+        AtomicBoolean mustFail = new AtomicBoolean(fails);
+        return named(NOT_BEGUN, () -> {
+            if (mustFail.getAndSet(false)) {
                 throw failure("you have not begun any lab: README.md says how to start");
             }
             Assumptions.abort("you have not begun the lab " + lab + ": see exercise/" + lab + "/README.md");
         });
     }
 
-    /** A check runs only when its test does: an editor may have selected just one. */
-    Stream<DynamicTest> tests(Item item) {
+    /** Surefire numbers a dynamic test whose source is a method or a class. With any other source it uses its name. */
+    private static DynamicTest named(String name, Executable test) {
+        return DynamicTest.dynamicTest(name, URI.create("gossipkit:check"), test);
+    }
+
+    /**
+     * A check runs only when its test does: an editor may have selected just one.
+     *
+     * @param chosen whether Maven was asked for these tests by name, so that none is skipped
+     */
+    Stream<DynamicTest> tests(Item item, boolean chosen) {
         LoadedSubject subject = load(item);
         steps.begin(subject);
         return grader.catalogue().of(item).stream()
                 .filter(check -> lab.decidesPass(check.id()))
-                .map(check -> DynamicTest.dynamicTest(check.id(), () -> run(subject, check)))
+                .map(check -> named(check.id(), () -> run(subject, check, chosen)))
                 .onClose(subject::close);
     }
 
@@ -129,11 +148,19 @@ public final class ItemTests {
         try {
             return loader.load(starter.sources());
         } catch (Ungradable why) {
-            throw failure(NotGraded.text(grader.ungradable(why, Isolation.NONE, SEED, Optional.of(item))));
+            throw notGraded(grader.ungradable(why, Isolation.NONE, SEED, Optional.of(item)));
         }
     }
 
-    private void run(LoadedSubject subject, CheckInfo check) throws Ungradable {
+    private AssertionFailedError notGraded(GradeReport report) {
+        if (toldWhyUngradable) {
+            return failure(NotGraded.title(report.verdict()) + ": the lab's first failure says why");
+        }
+        toldWhyUngradable = true;
+        return failure(NotGraded.text(report));
+    }
+
+    private void run(LoadedSubject subject, CheckInfo check, boolean chosen) throws Ungradable {
         GradeReport report = steps.gradeCheck(subject, SEED, check);
         if (report.verdict() != Verdict.GRADED) {
             throw failure(NotGraded.text(report));
@@ -143,27 +170,53 @@ public final class ItemTests {
                 .filter(one -> one.id().equals(check.id()))
                 .findFirst()
                 .orElseThrow();
-        if (!result.passed()) {
-            red.put(check, result);
-            lastGrades.rememberTests(starter, List.copyOf(red.values()));
-            Optional<StackTraceElement> frame =
-                    FailureFrame.of(result, subject.origin().orElseThrow(), grader.catalogue());
-            throw failure(text(result), frame.stream().toArray(StackTraceElement[]::new));
+        if (result.passed()) {
+            return;
         }
+        boolean inFull =
+                result.isUnwritten() ? red.isEmpty() : red.values().stream().allMatch(CheckReport::isUnwritten);
+        boolean skipped = result.isUnwritten() && !chosen && isRedAtTodo(check);
+        red.put(check, result);
+        lastGrades.rememberTests(starter, List.copyOf(red.values()));
+        String reason = FailureText.reason(result, REASON_CHARS_MAX);
+        if (skipped) {
+            Assumptions.abort(reason);
+        }
+        Optional<StackTraceElement> frame =
+                FailureFrame.of(result, subject.origin().orElseThrow(), grader.catalogue());
+        throw new CheckFailure(
+                reason,
+                inFull ? "\n" + fullText(result).stripTrailing() : shortText(result, reason),
+                frame.stream().toArray(StackTraceElement[]::new));
     }
 
-    private String text(CheckReport check) {
-        Paint paint = Paint.onTerminal(false);
-        String text = "\n" + new FailureText(paint, starter.argument(), HINTS).full(check);
-        String command = check.replayedByName()
-                .replayCommand(paint.kit(), starter.argument())
-                .orElseGet(() -> paint.kit().line("grade", starter.argument(), "--all-failures"));
-        return check.hintSteps() > HINTS ? text + "  next hint: " + command + " --hint " + (HINTS + 1) + "\n" : text;
+    /** One red test is enough to say that a task is not written: dozens would bury the bugs of the other tasks. */
+    private boolean isRedAtTodo(CheckInfo check) {
+        return !red.containsKey(check)
+                && red.entrySet().stream()
+                        .anyMatch(other -> other.getKey().item().equals(check.item())
+                                && other.getValue().isUnwritten());
     }
 
-    private static AssertionFailedError failure(String text, StackTraceElement... place) {
+    private String shortText(CheckReport check, String reason) {
+        return check.id() + "  " + FailureText.word(check) + ": " + reason + "\n    replay    " + command(check);
+    }
+
+    private String command(CheckReport check) {
+        KitCommand kit = Paint.onTerminal(false).kit();
+        return check.replayedByName()
+                .replayCommand(kit, starter.argument())
+                .orElseGet(() -> kit.line("grade", starter.argument(), "--all-failures"));
+    }
+
+    private String fullText(CheckReport check) {
+        String text = new FailureText(Paint.onTerminal(false), starter.argument(), HINTS).full(check);
+        return check.hintSteps() > HINTS ? text + "  next hint: " + command(check) + " --hint " + (HINTS + 1) : text;
+    }
+
+    private static AssertionFailedError failure(String text) {
         AssertionFailedError failure = new AssertionFailedError(text);
-        failure.setStackTrace(place);
+        failure.setStackTrace(new StackTraceElement[0]);
         return failure;
     }
 }

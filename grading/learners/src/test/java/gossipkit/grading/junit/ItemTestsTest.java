@@ -14,8 +14,10 @@ import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.DynamicTest;
@@ -51,13 +53,59 @@ class ItemTestsTest {
 
     @Test
     void oneThatFailsSaysWhatTheGraderSays() {
-        Map<String, String> failures = run(FORGETFUL, Swim.item("indirect_probe"));
+        Throwable thrown = runOnly(FORGETFUL, "indirect_probe.silence-asks-the-relays");
 
-        assertThat(failures.get("indirect_probe.silence-asks-the-relays"))
+        assertThat(thrown.toString())
                 .contains("indirect_probe.silence-asks-the-relays  FAILED  essential")
                 .contains("rule P4", "found     no PingReq", "node1 with scripted peers", "hint ")
                 .contains("replay    grading/kit replay indirect_probe.silence-asks-the-relays~1~");
-        assertThat(failures.values()).contains("");
+        assertThat(thrown.getMessage()).hasLineCount(1).contains("P4, expected ", "found no PingReq");
+    }
+
+    @Test
+    void failuresAfterTheFirstHaveTwoLinesWithTheirReplayCommand() {
+        List<Map.Entry<String, String>> failures = run(FORGETFUL, Swim.item("indirect_probe")).entrySet().stream()
+                .filter(test -> !test.getValue().isEmpty())
+                .toList();
+
+        assertThat(failures.get(0).getValue()).contains("rule P4", "node1 with scripted peers", "hint ");
+        assertThat(failures.stream().skip(1))
+                .isNotEmpty()
+                .allSatisfy(test -> assertThat(test.getValue())
+                        .hasLineCount(2)
+                        .startsWith("CheckFailure: " + test.getKey() + "  FAILED: ")
+                        .endsWith("grading/kit replay " + test.getKey() + " exercise"));
+    }
+
+    @Test
+    void aTaskThatIsNotWrittenFailsOnceUnlessItIsChosen() {
+        assertThat(outcomes(testsOf(new Subjects()), "bootstrap", true)).hasOnlyElementsOfType(CheckFailure.class);
+
+        ItemTests tests = testsOf(new Subjects());
+        for (String task : List.of("bootstrap", "indirect_probe")) {
+            List<Throwable> outcomes = outcomes(tests, task, false);
+            assertThat(outcomes.get(0)).isInstanceOf(CheckFailure.class).hasMessageStartingWith("not written yet");
+            assertThat(outcomes.stream().skip(1)).isNotEmpty().hasOnlyElementsOfType(TestAbortedException.class);
+        }
+    }
+
+    @Test
+    void aBugAfterATaskThatIsNotWrittenIsStillShownInFull() {
+        Iterator<SubjectLoader> loaders = List.of(new Subjects(), FORGETFUL).iterator();
+        ItemTests tests = testsOf(subject -> loaders.next().load(subject));
+        outcomes(tests, "bootstrap", false);
+
+        assertThat(outcomes(tests, "indirect_probe", false).get(0).toString()).contains("rule P4", "hint ");
+    }
+
+    private ItemTests testsOf(SubjectLoader loader) {
+        return new ItemTests(new Subjects().starter(Swim.LAB), loader, CheckCatalogue.of(Swim.LAB), grades());
+    }
+
+    private static List<Throwable> outcomes(ItemTests tests, String task, boolean chosen) {
+        return tests.tests(Swim.item(task), chosen)
+                .map(test -> Assertions.catchThrowable(test.getExecutable()::execute))
+                .toList();
     }
 
     @Test
@@ -76,7 +124,8 @@ class ItemTestsTest {
         Subjects subjects = new Subjects();
         SubjectLoader loader = subject -> subjects.load(Sources.subject(unfinished));
 
-        assertThat(run(loader, Swim.item("ping_ack")).get("ping_ack.null-is-refused-and-changes-nothing"))
+        assertThat(runOnly(loader, "ping_ack.null-is-refused-and-changes-nothing")
+                        .toString())
                 .contains("  NOT WRITTEN\n    found     not written yet: TODO 1 (GossipProtocol.java:")
                 .doesNotContain("rule", "hint");
     }
@@ -85,9 +134,9 @@ class ItemTestsTest {
     void aRedTestLeadsToTheFailingCallAndTheNextHint() {
         Throwable thrown = runOnly(FORGETFUL, "indirect_probe.silence-asks-the-relays");
 
-        assertThat(thrown)
-                .hasMessageContaining("next hint: grading/kit replay indirect_probe.silence-asks-the-relays")
-                .hasMessageEndingWith(" --hint 2\n");
+        assertThat(thrown.toString())
+                .contains("next hint: grading/kit replay indirect_probe.silence-asks-the-relays")
+                .endsWith(" --hint 2");
         assertThat(thrown.getStackTrace())
                 .singleElement()
                 .asString()
@@ -119,7 +168,7 @@ class ItemTestsTest {
     private Throwable runOnly(SubjectLoader loader, String check) {
         DynamicTest chosen = new ItemTests(
                         new Subjects().starter(Swim.LAB), loader, CheckCatalogue.of(Swim.LAB), grades())
-                .tests(CheckCatalogue.of(Swim.LAB).check(check).orElseThrow().item())
+                .tests(CheckCatalogue.of(Swim.LAB).check(check).orElseThrow().item(), true)
                 .filter(test -> test.getDisplayName().equals(check))
                 .findFirst()
                 .orElseThrow();
@@ -130,9 +179,11 @@ class ItemTestsTest {
     void whatCannotBeGradedFailsWithItsVerdict() {
         ItemTests tests = new ItemTests(new Subjects().starter(Swim.LAB), BROKEN, Swim.checks(), grades());
 
-        assertThatThrownBy(() -> tests.tests(Swim.item("leave")))
+        assertThatThrownBy(() -> tests.tests(Swim.item("leave"), true))
                 .isInstanceOf(AssertionFailedError.class)
                 .hasMessage("not graded: it does not compile:\n  GossipProtocol.java:3: ';' expected");
+        assertThatThrownBy(() -> tests.tests(Swim.item("bootstrap"), true))
+                .hasMessage("not graded: it does not compile: the lab's first failure says why");
     }
 
     @Test
@@ -147,12 +198,12 @@ class ItemTestsTest {
 
     /** What each test fails with; nothing if it passes. */
     private Map<String, String> run(SubjectLoader subjects, Item item) {
-        Map<String, String> failures = new TreeMap<>();
+        Map<String, String> failures = new LinkedHashMap<>();
         new ItemTests(new Subjects().starter(Swim.LAB), subjects, CheckCatalogue.of(Swim.LAB), grades())
-                .tests(item)
+                .tests(item, true)
                 .forEach(test -> {
                     Throwable thrown = Assertions.catchThrowable(test.getExecutable()::execute);
-                    failures.put(test.getDisplayName(), thrown == null ? "" : thrown.getMessage());
+                    failures.put(test.getDisplayName(), thrown == null ? "" : thrown.toString());
                 });
         return failures;
     }

@@ -45,6 +45,15 @@ class BuiltHandoutTest {
     /** Where Maven keeps what it has fetched, if not in its usual place. */
     private static final String REPOSITORY = System.getProperty("localRepository");
 
+    private static final String TEST_OF_AN_OLD_HANDOUT = """
+            class OldTest {
+                @org.junit.jupiter.api.TestFactory
+                java.util.stream.Stream<org.junit.jupiter.api.DynamicTest> checks() {
+                    return gossipkit.grading.junit.ItemTests.of("swim", "leave");
+                }
+            }
+            """;
+
     @TempDir
     private static Path folder;
 
@@ -64,6 +73,7 @@ class BuiltHandoutTest {
     static void build() throws Exception {
         handout = folder.resolve("handout");
         new Handout(KIT.root(), List.of(Swim.LAB), SECRETS::search).write(handout);
+        Files.writeString(handout.resolve("grading/src/test/java/OldTest.java"), TEST_OF_AN_OLD_HANDOUT);
         useLocalRepository();
         hideTheRepositoryOfJars();
         // This comes first: any other build would leave the grader in the local repository.
@@ -161,6 +171,22 @@ class BuiltHandoutTest {
                 .contains("at gossipkit.exercise.swim.GossipProtocol.bootstrap(GossipProtocol.java:")
                 .contains("Tests run: 8, Failures: 8, Errors: 0")
                 .doesNotContain("at gossipkit.grading.", "probe_cycle.");
+    }
+
+    @Test
+    void mavenNamesEachTestAfterItsCheckAndRunsTheTasksInOrder() throws Exception {
+        Ran ran = run("mvn", "-B", "-q", "test", "-Dtest=LeaveTest#anyHistory,RefutationTest#anyHistory,OldTest");
+
+        assertThat(ran.all())
+                .containsSubsequence("swim.RefutationTest.anyHistory ", "swim.LeaveTest.anyHistory ")
+                .containsPattern("Tests run: 1, .* in Task 9: leave")
+                .contains("OldTest.leave.any-history ")
+                .doesNotContain("checks()");
+        Path reports = handout.resolve("grading/target/surefire-reports");
+        assertThat(reports.resolve("TEST-gossipkit.exercise.swim.LeaveTest.xml"))
+                .content()
+                .contains("<testcase name=\"anyHistory\"", "type=\"CheckFailure\"");
+        assertThat(reports.resolve("TEST-OldTest.xml")).content().contains("<testcase name=\"leave.any-history\"");
     }
 
     @Test
