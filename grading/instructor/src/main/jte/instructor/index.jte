@@ -32,9 +32,9 @@
 !{String link = report.lab().id() + "/report.html";}
 <tr>
 <th scope="row"><a href="${link}">${report.lab().id()}</a></th>
-<td>@template.instructor.score(score = report.score())</td>
+<td>@template.instructor.score(score = report.score(), origins = report.provenance().mutants())</td>
 <td>@template.instructor.outcome(outcome = report.pit().reference())</td>
-<td>@if(report.pit().variants().isEmpty())no variants @else @template.instructor.outcome(outcome = report.pit().ofVariants())@endif</td>
+<td>@template.instructor.variants(pit = report.pit())</td>
 <td><a href="${link}#survivors">${report.openSurvivorsText()}</a></td>
 <td>${report.unguardedText()}</td>
 <td><a href="${link}#changes">${report.changesText()}</a></td>
@@ -45,12 +45,14 @@
 </tbody>
 </table>
 </div>
-@if(!page.reports().stream().allMatch(report -> report.pit().isComplete()))
+<p>Each lab's page has the commands that run its recorded and cached results again.</p>
+@if(!page.reports().stream().allMatch(report -> report.pit().isComplete() || report.pit().variantsPending()))
 <p>Some of PIT's results are missing, or stale: the code or the checks have changed since PIT ran. To run it, add <code>--with-pit</code> to <code>kit report</code>.</p>
 @endif
 </section>
-<section class="card stack" id="legend">
-<h2>What the columns mean</h2>
+<section class="card">
+@template.piece.fold(id = "legend", summary = @`<h2>What the columns mean</h2>`, content = @`
+<div class="stack">
 <dl class="facts">
 <dt>written mutants</dt><dd>Mutants that come with the kit. One is killed when a check fails on it.</dd>
 <dt>PIT on the reference</dt><dd>Small automatic changes of the reference: killed / all. If the checks were tuned on these mutants, the score overstates what they catch.</dd>
@@ -61,6 +63,8 @@
 <dt>first failure names the rule</dt><dd>Written mutants whose report begins with the rule that they break. For the others, a learner would start looking in the wrong place.</dd>
 <dt>changed line among the suspicious lines</dt><dd>Written mutants for which one of the five suspicious lines in a learner's report is a line that the mutant changes.</dd>
 </dl>
+</div>
+`)
 </section>
 </main>
 <footer class="page-foot"><p>Beside this page: report.md for the summary of a job, and a folder for each lab.</p></footer>

@@ -6,7 +6,8 @@
 
 <section class="card stack" id="matrix">
 <h2>Mutants and checks</h2>
-<p class="soft">■ the check fails on the mutant; <span class="alone">◆</span> no other check does. Press a name to sort by it; press it again to reverse the order. A mutant leads to the file that it changes: tick Killed there.</p>
+<p class="soft">■ kills it, <span class="alone">◆</span> alone (<a href="#legend">legend</a>). You can also see <a href="mutation-report.html">all mutants in the source code</a>.
+@template.instructor.origin(origins = page.report().provenance().mutants())</p>
 <p><label>Checks in the order of <select id="check-order"><option value="rubric">the tasks</option><option value="kills">their kills</option></select></label></p>
 <div class="scroll" tabindex="0" role="region" aria-label="Mutants and checks">
 <table class="matrix sortable">

@@ -4,7 +4,7 @@
 @param PitOutcome outcome
 
 @if(outcome.results().isPresent())
-@template.instructor.score(score = outcome.results().get().score())
+@template.instructor.score(score = outcome.results().get().score(), origins = outcome.origins())
 <p class="soft">${outcome.results().get().breakdown()}</p>
 @else
 @template.piece.badge(text = outcome.text(), tone = outcome.stale() ? Tone.WARN : Tone.PLAIN)

@@ -17,7 +17,12 @@
 @if(pit.hasExclusions())
 <p><a href="#exclusions">The survivors with an exclusion</a> are at the end of this page.</p>
 @endif
-@if(!pit.isComplete())
+@for(var problem : pit.problems())
+<p><strong>${problem.toString()}</strong></p>
+@endfor
+@if(pit.variantsPending())
+<p><span class="badge warn">PIT: not finished on the variants</span> Load this page again when the command has ended.</p>
+@elseif(!pit.isComplete())
 <p>
 @if(pit.isStale())
 <span class="badge warn">PIT: stale</span> The code or the checks have changed since PIT ran, so those results are not shown.

@@ -8,7 +8,7 @@
 
 @template.piece.failure(check = check, run = @`
 @if(check.diagram().isPresent())
-@template.report.drawing(drawing = new Drawing(check.diagram().get()), name = check.inWords())
+@template.piece.drawing(drawing = new Drawing(check.diagram().get()), name = check.inWords())
 @endif
 `)
 @if(check.essential())

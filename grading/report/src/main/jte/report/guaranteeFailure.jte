@@ -14,7 +14,7 @@
 @template.report.beliefs(chart = diagram.beliefs().get(), diagram = diagram)
 @endif
 @template.piece.fold(id = check.id(), open = diagram.beliefs().isEmpty() && check.breaksGuarantee(), summary = @`The run, step by step`, content = @`
-@template.report.drawing(drawing = new Drawing(diagram), name = check.inWords())
+@template.piece.drawing(drawing = new Drawing(diagram), name = check.inWords())
 `)
 @endif
 @if(page.report().diagnosis().leadingGuarantee().filter(check::equals).isPresent())

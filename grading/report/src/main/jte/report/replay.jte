@@ -14,7 +14,7 @@
 @if(page.check().diagram().isPresent())
 <section class="card stack" aria-labelledby="diagram">
 <h2 id="diagram">Diagram</h2>
-@template.report.drawing(drawing = new Drawing(page.check().diagram().get()), name = page.check().inWords())
+@template.piece.drawing(drawing = new Drawing(page.check().diagram().get()), name = page.check().inWords())
 </section>
 @endif
 </main>

@@ -123,7 +123,8 @@ class CourseTest {
                 "id: tired\ntitle: t\nrule: V1\norigin: kit\ndeclared: merge\nbelief: b\nwrong: w\n");
         kit(0, open);
 
-        assertThat(kit(0, "mutants --only tired")).contains("merge.sixty-merges-with-itself-keep-a-value: tired");
+        assertThat(kit(0, "mutants --only tired"))
+                .contains("merge.sixty-merges-with-itself-keep-a-value (and no other check)");
         edit("course/mutants/versions/tired.diff", "declared: merge", "declared: merges");
         assertThat(kit(2, "labs")).contains("tired.diff, line 5: there is no task \"merges\"; did you mean merge?");
     }

@@ -86,6 +86,17 @@ class SuggestTest {
     }
 
     @Test
+    void whatWasFoundComesFirstAndALabWithoutClassicMutantsListsNone() {
+        assertThat(folder.resolve("report/report.html"))
+                .content()
+                .containsSubsequence("id=\"suggested\"", "id=\"scores\"", ">run now<", "id=\"tasks\"")
+                .doesNotContain("Classic mutants");
+        assertThat(folder.resolve("report/report.md"))
+                .content()
+                .containsSubsequence("## Suggested tests", "PIT in total");
+    }
+
+    @Test
     void onlyEarlierSuggestionsAreReplaced() {
         assertThat(folder.resolve("report/suggested").toFile().list()).containsOnly("post", "notes.txt");
     }

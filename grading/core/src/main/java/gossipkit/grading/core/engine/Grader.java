@@ -90,6 +90,16 @@ public final class Grader {
                 () -> suite.run(subject, seed, catalogue.base(), Progress.NONE));
     }
 
+    /** Runs and explains one check. The points of this report mean nothing, since the rest of the task is missing. */
+    public GradeReport gradeCheck(LoadedSubject subject, long seed, CheckInfo check) {
+        return grade(
+                subject,
+                seed,
+                Optional.of(check.item()),
+                Progress.NONE,
+                () -> suite.run(subject, seed, List.of(check), Progress.NONE));
+    }
+
     /**
      * Runs the checks one by one, and returns the first that the subject fails or crashes in. To learn whether a mutant
      * is killed, this costs a fraction of a grade.

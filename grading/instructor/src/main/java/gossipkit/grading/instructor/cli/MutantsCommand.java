@@ -11,13 +11,18 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.instructor.mutation.ExplainedMutant;
 import gossipkit.grading.instructor.mutation.FailureRecord;
 import gossipkit.grading.instructor.mutation.KillMatrix;
 import gossipkit.grading.instructor.mutation.MatrixJson;
 import gossipkit.grading.instructor.mutation.MatrixText;
+import gossipkit.grading.instructor.mutation.MutantResult;
+import gossipkit.grading.instructor.mutation.MutantRun;
+import gossipkit.grading.instructor.mutation.VerdictText;
 import gossipkit.grading.report.text.Paint;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -40,7 +45,11 @@ import picocli.CommandLine.Option;
         })
 final class MutantsCommand extends Subcommand {
 
-    @Option(names = "--only", paramLabel = "ID", split = ",", description = "Only these mutants.")
+    @Option(
+            names = "--only",
+            paramLabel = "ID",
+            split = ",",
+            description = "Only these mutants: print their points, their verdicts and the checks that kill them.")
     private List<String> only = List.of();
 
     @Mixin
@@ -164,6 +173,23 @@ final class MutantsCommand extends Subcommand {
 
     private void show(KillMatrix matrix) {
         Paint paint = terminal.paint();
-        terminal.print(json ? MatrixJson.of(matrix) : MatrixText.of(matrix, paint));
+        if (json) {
+            terminal.print(MatrixJson.of(matrix));
+        } else {
+            terminal.print(
+                    only.isEmpty() ? MatrixText.of(matrix, paint) : VerdictText.of(matrix, explain(matrix), paint));
+        }
+    }
+
+    private List<ExplainedMutant> explain(KillMatrix matrix) {
+        MutantRun run = seeds.run(equipment, matrix.reference().lab());
+        List<ExplainedMutant> explained = new ArrayList<>();
+        try (ProgressLine progress = terminal.progress("verdicts")) {
+            for (MutantResult result : matrix.mutants()) {
+                explained.add(new ExplainedMutant(result, run.verdict(result)));
+                progress.ended(explained.size(), matrix.mutants().size());
+            }
+        }
+        return explained;
     }
 }

@@ -26,8 +26,11 @@ final class PitCommand extends Subcommand {
         PitLookup pit = new PitLookup(kit, List.of(), terminal.err()::println);
         List<Lab> chosen = lab.equals("*") ? Labs.all() : List.of(Labs.of(lab));
         List<CheckCatalogue> labs = chosen.stream().map(equipment.checks()).toList();
-        try (ProgressLine progress = terminal.progress("PIT")) {
-            pit.update(labs, progress::show);
+        try (ProgressLine progress = terminal.progress("PIT on references")) {
+            pit.updateReferences(labs, new PitProgress(progress));
+        }
+        try (ProgressLine progress = terminal.progress("PIT on variants")) {
+            pit.updateVariants(labs, new PitProgress(progress));
         }
         for (CheckCatalogue checks : labs) {
             PitFindings found = pit.find(checks);

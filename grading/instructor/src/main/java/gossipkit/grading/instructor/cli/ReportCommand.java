@@ -13,8 +13,11 @@ import gossipkit.grading.instructor.mutation.InstructorFolder;
 import gossipkit.grading.instructor.mutation.InstructorReport;
 import gossipkit.grading.instructor.mutation.LabReports;
 import gossipkit.grading.instructor.mutation.MinimumScore;
+import gossipkit.grading.instructor.mutation.PitFindings;
 import gossipkit.grading.instructor.mutation.PitLookup;
+import gossipkit.grading.instructor.mutation.Reruns;
 import gossipkit.grading.instructor.mutation.SuggestedTests;
+import gossipkit.grading.instructor.mutation.VerdictText;
 import gossipkit.grading.instructor.suggest.Cohort;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -97,17 +100,19 @@ final class ReportCommand extends Subcommand {
             cohort = suggest.cohort(labs, equipment, out, seeds.first(), progress);
         }
 
-        List<Lab> mutated =
-                labs.stream().filter(lab -> withPit || suggest.appliesTo(lab)).toList();
+        List<CheckCatalogue> mutated =
+                labs.stream().filter(this::isMutated).map(equipment.checks()).toList();
         if (!mutated.isEmpty()) {
-            try (ProgressLine progress = terminal.progress("PIT")) {
-                pit.update(mutated.stream().map(equipment.checks()).toList(), progress::show);
+            try (ProgressLine progress = terminal.progress("PIT on references")) {
+                pit.updateReferences(mutated, new PitProgress(progress));
             }
         }
-        List<InstructorReport> reports = new ArrayList<>();
+        List<InstructorReport> early = new ArrayList<>();
         for (Lab lab : labs) {
-            InstructorReport report =
-                    report(lab, labReports, pit, lab + " (lab " + (reports.size() + 1) + " of " + labs.size() + ")");
+            early.add(report(lab, labReports, pit, lab + " (lab " + (early.size() + 1) + " of " + labs.size() + ")"));
+        }
+        List<InstructorReport> reports = new ArrayList<>();
+        for (InstructorReport report : withVariants(early, pit, folder)) {
             show(report);
             reports.add(suggest.isGiven() ? withSuggestions(report, cohort) : report);
         }
@@ -130,14 +135,50 @@ final class ReportCommand extends Subcommand {
     }
 
     private InstructorReport report(Lab lab, LabReports labReports, PitLookup pit, String heading) {
-        CheckCatalogue checks = equipment.checks().apply(lab);
+        PitFindings found = pit.find(equipment.checks().apply(lab));
+        if (isMutated(lab)) {
+            found = found.beforeVariants();
+        }
+        if (found.variantsPending()) {
+            terminal.println(
+                    lab + ", PIT on the reference: " + found.reference().text());
+        }
         try (ProgressLine progress = terminal.progress(heading)) {
             return labReports.of(
                     lab,
                     seeds.explainedRun(equipment, lab),
-                    pit.find(checks),
+                    found,
                     (done, total) -> progress.show("written mutants, " + done + " of " + total));
         }
+    }
+
+    private boolean isMutated(Lab lab) {
+        return withPit || suggest.appliesTo(lab);
+    }
+
+    /** The variants take most of PIT's time, so the reader gets the page before they begin. */
+    private List<InstructorReport> withVariants(List<InstructorReport> early, PitLookup pit, InstructorFolder folder) {
+        List<CheckCatalogue> pending = early.stream()
+                .filter(report -> report.pit().variantsPending())
+                .map(InstructorReport::lab)
+                .map(equipment.checks())
+                .toList();
+        if (pending.isEmpty()) {
+            return early;
+        }
+        folder.writePreliminary(early);
+        terminal.println("You can open " + page(early) + " now. PIT goes on with the variants.\n");
+        terminal.out().flush();
+        try (ProgressLine progress = terminal.progress("PIT on variants")) {
+            pit.updateVariants(pending, new PitProgress(progress));
+        }
+        return early.stream()
+                .map(report -> report.with(pit.find(equipment.checks().apply(report.lab()))))
+                .toList();
+    }
+
+    private Path page(List<InstructorReport> reports) {
+        return out.resolve(reports.size() == 1 ? "report.html" : InstructorFolder.INDEX);
     }
 
     private InstructorReport withSuggestions(InstructorReport report, Cohort cohort) {
@@ -161,6 +202,14 @@ final class ReportCommand extends Subcommand {
         terminal.println("  PIT on the reference: " + report.pit().reference().text());
         terminal.println("  PIT on the variants:  " + report.pit().variantsText());
         report.pit().problems().forEach(problem -> terminal.println("  " + problem));
+        terminal.println("");
+        if (!report.classics().isEmpty()) {
+            terminal.println(VerdictText.table(report.classics()));
+        }
+        report.origins().forEach((label, origin) -> terminal.println("  " + label + ": " + origin));
+        Reruns.onTerminal(report, out)
+                .forEach(rerun -> terminal.println("  " + rerun.purpose() + ": " + rerun.command()));
+        terminal.println("");
     }
 
     private void showEnd(List<InstructorReport> reports, List<String> shortfalls) {
@@ -172,7 +221,7 @@ final class ReportCommand extends Subcommand {
             terminal.println("To run PIT, add --with-pit.");
         }
         Labs.settings().terms().course().ifPresent(name -> terminal.println("course: " + name));
-        terminal.println("report: " + out.resolve(reports.size() == 1 ? "report.html" : InstructorFolder.INDEX));
+        terminal.println("report: " + page(reports));
         for (InstructorReport report : reports) {
             Path folder = (reports.size() == 1 ? out : out.resolve(report.lab().id())).resolve(SuggestedTests.FOLDER);
             report.suggested()

@@ -18,7 +18,8 @@ final class CourseMarkdown {
                 |---|---|---|---|---|---|---|---|---|
                 """);
         reports.forEach(report -> text.append(row(report)));
-        text.append('\n').append(InstructorMarkdown.of(main));
+        text.append("\nEach lab's section says which results were run now, and how to run the others again.\n\n");
+        text.append(InstructorMarkdown.of(main));
         for (InstructorReport report : reports) {
             if (!report.lab().equals(main.lab())) {
                 text.append("\n<details><summary>")

@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.mutation;
 
 import com.github.difflib.DiffUtils;
+import com.github.difflib.UnifiedDiffUtils;
 import com.github.difflib.patch.AbstractDelta;
 import com.github.difflib.patch.Chunk;
 import java.util.List;
@@ -14,8 +15,9 @@ import java.util.stream.Collectors;
  * @param firstLine the first changed line there, from 1
  * @param lastLine the last one
  * @param replacement what the mutant has in place of the changed lines
+ * @param diff the lines of a unified diff of all files
  */
-public record Difference(String file, int firstLine, int lastLine, String replacement) {
+public record Difference(String file, int firstLine, int lastLine, String replacement, List<String> diff) {
 
     /**
      * Compares files by name.
@@ -35,7 +37,16 @@ public record Difference(String file, int firstLine, int lastLine, String replac
                 last(deltas.get(deltas.size() - 1).getSource()),
                 deltas.stream()
                         .flatMap(delta -> delta.getTarget().getLines().stream())
-                        .collect(Collectors.joining("\n")));
+                        .collect(Collectors.joining("\n")),
+                reference.keySet().stream()
+                        .flatMap(name ->
+                                unified(name, lines(reference.get(name)), lines(mutant.getOrDefault(name, "")))
+                                        .stream())
+                        .toList());
+    }
+
+    private static List<String> unified(String file, List<String> before, List<String> after) {
+        return UnifiedDiffUtils.generateUnifiedDiff(file, file, before, DiffUtils.diff(before, after), 1);
     }
 
     /** What is only inserted stands before the line there. */

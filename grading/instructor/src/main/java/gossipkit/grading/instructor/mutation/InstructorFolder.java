@@ -4,7 +4,6 @@ import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,25 +45,43 @@ public final class InstructorFolder {
      * @return the reports with what has changed since the last
      */
     public List<InstructorReport> write(List<InstructorReport> reports) {
-        List<InstructorReport> compared = new ArrayList<>();
+        List<InstructorReport> compared = compared(reports);
         for (InstructorReport report : reports) {
-            compared.add(report.since(histories.get(report.lab()).last()));
             histories.compute(report.lab(), (lab, history) -> history.with(Snapshot.of(report)));
         }
         // Of all labs, because the history at the top is about to be replaced.
         histories.forEach((lab, history) ->
                 history.last().ifPresent(last -> folderOf(lab).write(History.FILE, history.text())));
+        writePages(compared);
+        top.write(History.FILE, histories.get(atTop(compared).lab()).text());
+        return compared;
+    }
+
+    /** Writes reports that this command is going to replace. They do not enter the history. */
+    public void writePreliminary(List<InstructorReport> reports) {
+        writePages(compared(reports));
+    }
+
+    private List<InstructorReport> compared(List<InstructorReport> reports) {
+        return reports.stream()
+                .map(report -> report.since(histories.get(report.lab()).last()))
+                .toList();
+    }
+
+    private static InstructorReport atTop(List<InstructorReport> reports) {
+        return reports.stream()
+                .filter(report -> report.lab().equals(Labs.flagship()))
+                .findFirst()
+                .orElse(reports.get(0));
+    }
+
+    private void writePages(List<InstructorReport> compared) {
         for (InstructorReport report : compared) {
             write(folderOf(report.lab()), report, "../" + INDEX, InstructorMarkdown.of(report));
         }
-        InstructorReport main = compared.stream()
-                .filter(report -> report.lab().equals(Labs.flagship()))
-                .findFirst()
-                .orElse(compared.get(0));
+        InstructorReport main = atTop(compared);
         write(top, main, INDEX, CourseMarkdown.of(compared, main));
-        top.write(History.FILE, histories.get(main.lab()).text());
         top.write(INDEX, CoursePage.of(compared));
-        return compared;
     }
 
     private OutputFolder folderOf(Lab lab) {

@@ -5,6 +5,7 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.report.text.MarkdownText;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -20,6 +21,9 @@ public final class InstructorMarkdown {
     public static String of(InstructorReport report) {
         GradeReport reference = report.matrix().reference();
         return "# How good the checks are: " + report.lab() + "\n\n"
+                + report.suggested()
+                        .map(tests -> suggested(tests) + "## Scores\n\n")
+                        .orElse("")
                 + headline(List.of(report))
                 + MarkdownText.course(Labs.settings().terms())
                 + "Gossip Kit " + reference.header().kit() + ", " + report.seedText() + ", fingerprint "
@@ -29,12 +33,13 @@ public final class InstructorMarkdown {
                 + (reference.bonusMax() == 0 ? "" : ", bonus " + reference.bonus() + " of " + reference.bonusMax())
                 + ".\n\n"
                 + scores(report)
-                + report.suggested().map(InstructorMarkdown::suggested).orElse("")
+                + origins(report)
+                + classics(report)
                 + survivors(report)
-                + firstFailures(report.matrix())
                 + changes(report)
                 + (report.lab().rules().isEmpty() ? "" : rules(report))
-                + checks(report);
+                + checks(report)
+                + "\n<details><summary>Diagnostics</summary>\n\n" + firstFailures(report.matrix()) + "</details>\n";
     }
 
     static String headline(List<InstructorReport> reports) {
@@ -54,9 +59,42 @@ public final class InstructorMarkdown {
                 + "| written mutants | " + report.score() + " |\n"
                 + "| PIT on the reference | " + report.pit().reference().text() + " |\n"
                 + "| PIT on the variants | " + report.pit().variantsText() + " |\n\n"
-                + (report.pit().isComplete()
+                + (report.pit().isComplete() || report.pit().variantsPending()
                         ? ""
                         : "To run PIT, add `--with-pit`, or run `mvn -Pmutation verify` in a checkout.\n\n");
+    }
+
+    private static String origins(InstructorReport report) {
+        List<String> lines = new ArrayList<>();
+        report.origins().forEach((label, origin) -> lines.add(label + ": " + origin));
+        Reruns.inFiles(report).forEach(rerun -> lines.add(rerun.purpose() + ": `" + rerun.command() + "`"));
+        return list(lines) + "\n";
+    }
+
+    private static String classics(InstructorReport report) {
+        if (report.classics().isEmpty()) {
+            return "";
+        }
+        return report.classics().stream()
+                .map(InstructorMarkdown::row)
+                .collect(Collectors.joining(
+                        "",
+                        "## Classic mutants\n\n| mutant | what it changes | points | verdict | killed by |\n|---|---|---|---|---|\n",
+                        "\n"));
+    }
+
+    private static String row(ExplainedMutant mutant) {
+        List<String> cells = List.of(
+                "`" + mutant.id() + "`",
+                MarkdownText.escape(mutant.result().mutant().title()),
+                mutant.result().score().toString(),
+                MarkdownText.escape(mutant.verdict().text()),
+                mutant.killerText()
+                        + mutant.verdict()
+                                .killer()
+                                .map(killer -> " (`" + killer.method() + "`)")
+                                .orElse(""));
+        return "| " + String.join(" | ", cells) + " |\n";
     }
 
     private static String suggested(SuggestedTests tests) {

@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.mutation;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Templates;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * {@code report.html}: what {@code mutation-report.html} beside it does not show.
@@ -23,8 +24,22 @@ public record InstructorPage(InstructorReport report, List<CheckKills> checks, S
     /** For the layout. */
     public Page page() {
         return Page.of("How good the checks of " + report.lab() + " are - Gossip Kit")
-                .withStyle("sortable.css", "failure.css", "instructor.css")
+                .withStyle("sortable.css", "report.css", "failure.css", "instructor.css")
                 .withScript("sortable.js", "instructor.js");
+    }
+
+    /** The rows of the chart. */
+    public List<TaskKills> tasks() {
+        return TaskKills.of(report);
+    }
+
+    /** The command that repeats the smallest run of that mutant, if it has one. */
+    public Optional<String> replay(ExplainedMutant mutant) {
+        return mutant.verdict()
+                .killer()
+                .flatMap(killer -> killer.check()
+                        .replayCommand(
+                                Reruns.kitInFiles(), mutant.result().mutant().argument()));
     }
 
     /** Where the other page shows what a mutant changes. */

@@ -3,16 +3,13 @@ package gossipkit.grading.instructor.mutation;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Rule;
-import gossipkit.grading.core.submission.KnownMutants;
-import gossipkit.grading.core.submission.SubjectSources;
-import gossipkit.grading.core.submission.Ungradable;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -20,6 +17,8 @@ import java.util.stream.Collectors;
  *
  * @param matrix the known mutants against the checks
  * @param differences what each known mutant changes in the reference, by its id
+ * @param classics the mutants that make the classic mistakes
+ * @param provenance which results were run now
  * @param pit what PIT found
  * @param sources the text of the reference's files, by name
  * @param changes what is otherwise than in the last report; empty if this is the first
@@ -28,24 +27,22 @@ import java.util.stream.Collectors;
 public record InstructorReport(
         KillMatrix matrix,
         Map<String, Difference> differences,
+        List<ExplainedMutant> classics,
+        Provenance provenance,
         PitFindings pit,
         SortedMap<String, String> sources,
         Optional<List<String>> changes,
         Optional<SuggestedTests> suggested) {
 
-    /** The report, not yet compared with an earlier one. */
-    static InstructorReport of(KillMatrix matrix, PitFindings pit, SubjectSources reference, KnownMutants mutants) {
-        Map<String, Difference> differences = new TreeMap<>();
-        for (MutantResult result : matrix.mutants()) {
-            SubjectSources mutant = Ungradable.orFault(() -> mutants.sources(result.mutant()));
-            differences.put(result.mutant().id(), Difference.of(reference.files(), mutant.files()));
-        }
-        return new InstructorReport(matrix, differences, pit, reference.files(), Optional.empty(), Optional.empty());
+    /** This report with other results of PIT. */
+    public InstructorReport with(PitFindings found) {
+        return new InstructorReport(matrix, differences, classics, provenance, found, sources, changes, suggested);
     }
 
     /** This report with suggested tests. */
     public InstructorReport with(SuggestedTests tests) {
-        return new InstructorReport(matrix, differences, pit, sources, changes, Optional.of(tests));
+        return new InstructorReport(
+                matrix, differences, classics, provenance, pit, sources, changes, Optional.of(tests));
     }
 
     /** The survivors of the reference or of a variant. */
@@ -61,6 +58,9 @@ public record InstructorReport(
     /** The sentences to quote about those labs: PIT's total, if no result is missing, and who wrote the exclusions. */
     public static List<String> headline(List<InstructorReport> reports) {
         List<String> sentences = new ArrayList<>();
+        if (reports.stream().anyMatch(report -> report.pit.variantsPending())) {
+            sentences.add("This report was written before PIT began on the variants. It is replaced when PIT ends.");
+        }
         PitOutcome total = PitOutcome.sum(
                 "all",
                 reports.stream().flatMap(report -> report.pit.all().stream()).toList());
@@ -88,12 +88,30 @@ public record InstructorReport(
 
     /** The seeds of the matrix, in words. */
     public String seedText() {
-        return "seed " + matrix.seed() + (matrix.seeds() == 1 ? "" : " and following, " + matrix.seeds() + " seeds");
+        return matrix.seedText();
     }
 
     /** The share of the written mutants that is killed. */
     public Score score() {
         return matrix.score();
+    }
+
+    /** Where the results come from, under a label for each kind that the report has. */
+    public Map<String, String> origins() {
+        Map<String, List<Origin>> kinds = new LinkedHashMap<>();
+        kinds.put(matrix.kinds(), provenance.mutants());
+        kinds.put("classic mutants' verdicts and runs", provenance.classicRuns());
+        kinds.put("the reference's grade", List.of(provenance.reference()));
+        kinds.put("PIT's mutants of the reference", pit.reference().origins());
+        kinds.put(
+                "PIT's mutants of the variants",
+                pit.variants().stream()
+                        .flatMap(variant -> variant.origins().stream())
+                        .toList());
+        kinds.values().removeIf(List::isEmpty);
+        Map<String, String> texts = new LinkedHashMap<>();
+        kinds.forEach((label, origins) -> texts.put(label, Origin.describe(origins)));
+        return texts;
     }
 
     /** The ids of the rules that no check checks. */
@@ -136,6 +154,13 @@ public record InstructorReport(
     InstructorReport since(Optional<Snapshot> last) {
         Snapshot now = Snapshot.of(this);
         return new InstructorReport(
-                matrix, differences, pit, sources, last.map(before -> Changes.between(before, now)), suggested);
+                matrix,
+                differences,
+                classics,
+                provenance,
+                pit,
+                sources,
+                last.map(before -> Changes.between(before, now)),
+                suggested);
     }
 }

@@ -19,6 +19,24 @@ public record KillMatrix(long seed, int seeds, GradeReport reference, List<Mutan
         return mutants.size() - survivors().size();
     }
 
+    /** The seeds, in words. */
+    String seedText() {
+        return "seed " + seed + (seeds == 1 ? "" : " and following, " + seeds + " seeds");
+    }
+
+    /** The options that choose these seeds; none for the default. */
+    List<Object> seedOptions() {
+        return seed == 1 && seeds == 1 ? List.of() : List.of("--seed", seed, "--seeds", seeds);
+    }
+
+    /** What to call its mutants: an import generates some. */
+    public String kinds() {
+        if (written().size() == mutants.size()) {
+            return "written mutants";
+        }
+        return written().isEmpty() ? "generated mutants" : "written and generated mutants";
+    }
+
     /** Those that count for a mutation score. */
     List<MutantResult> written() {
         return mutants.stream().filter(result -> !result.mutant().isGenerated()).toList();

@@ -82,7 +82,7 @@ public final class MatrixText {
         return String.format("%6s", content);
     }
 
-    private static String verdict(MutantResult result, Paint paint) {
+    static String verdict(MutantResult result, Paint paint) {
         if (result.isKilledAsDeclared()) {
             return paint.good("KILLED by " + result.mutant().declared());
         } else if (result.status() == MutantResult.Status.KILLED) {
@@ -103,7 +103,7 @@ public final class MatrixText {
                 : line + ": " + paint.strong(String.join(", ", check.alone())) + "\n";
     }
 
-    private static String summary(KillMatrix matrix, Paint paint) {
+    static String summary(KillMatrix matrix, Paint paint) {
         Score score = matrix.score();
         int generated = matrix.mutants().size() - score.of();
         String killed = score.killed() + " of " + score.of() + " killed";

@@ -13,6 +13,7 @@ import gossipkit.grading.core.result.Failure.Place;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 
@@ -120,6 +122,22 @@ public final class MutantRun {
                 .orElse(List.of(MutantFailures.NOT_COMPILED));
     }
 
+    /** Runs the mutant once more with the first seed, since its result has neither a verdict nor a failing run. */
+    public MutantVerdict verdict(MutantResult result) {
+        Optional<CheckInfo> killer = ClassicMutants.killerOf(result).flatMap(catalogue()::check);
+        Optional<CheckInfo> ofMistake = ClassicMutants.mistakeOf(result).flatMap(mistake -> killer);
+        return withLoaded(result.mutant(), subject -> MutantVerdict.of(decidingGrade(subject, ofMistake), killer))
+                .orElse(MutantVerdict.NOT_COMPILED);
+    }
+
+    /** Nobody passes with a classic mistake, so a check that shows one saves the rest of the grade. */
+    private GradeReport decidingGrade(LoadedSubject subject, Optional<CheckInfo> ofMistake) {
+        return ofMistake
+                .map(check -> graded(grader.gradeCheck(subject, seed, check)))
+                .filter(report -> !report.classicMistakes().isEmpty())
+                .orElseGet(() -> graded(grader.grade(subject, seed, Optional.empty())));
+    }
+
     /** What those checks alone find. */
     MutantFailures check(KnownMutant mutant, List<CheckInfo> checks, long one) {
         Suite suite = new Suite(catalogue(), SuiteSettings.outcomesOnly());
@@ -134,14 +152,21 @@ public final class MutantRun {
 
     /** The hash of the reference with that mistake in it. */
     String codeHash(KnownMutant mutant) {
-        return hashes.computeIfAbsent(
-                mutant,
-                any -> Ungradable.orFault(subjects.mutant(mutant)::sources).codeHash());
+        return hashes.computeIfAbsent(mutant, any -> sources(mutant).codeHash());
+    }
+
+    /** All files of the reference with that mistake in them, those of the bonus too. */
+    SortedMap<String, String> files(KnownMutant mutant) {
+        return Ungradable.orFault(() -> subjects.mutants().sources(mutant)).files();
+    }
+
+    private SubjectSources sources(KnownMutant mutant) {
+        return Ungradable.orFault(subjects.mutant(mutant)::sources);
     }
 
     /** Empty if it does not compile. */
     private <T> Optional<T> withLoaded(KnownMutant mutant, Function<LoadedSubject, T> use) {
-        try (LoadedSubject subject = subjects.load(Ungradable.orFault(subjects.mutant(mutant)::sources))) {
+        try (LoadedSubject subject = subjects.load(sources(mutant))) {
             return Optional.of(use.apply(subject));
         } catch (Ungradable why) {
             if (why.verdict() != Verdict.NOT_COMPILED) {

@@ -3,8 +3,25 @@ package gossipkit.grading.instructor.mutation;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What PIT has to say about one lab. */
-public record PitFindings(PitOutcome reference, List<PitOutcome> variants) {
+/**
+ * What PIT has to say about one lab.
+ *
+ * @param variantsPending whether this command has yet to mutate some variants
+ */
+public record PitFindings(PitOutcome reference, List<PitOutcome> variants, boolean variantsPending) {
+
+    /** Findings to which this command adds nothing. */
+    public PitFindings(PitOutcome reference, List<PitOutcome> variants) {
+        this(reference, variants, false);
+    }
+
+    /** These findings, when PIT is about to run on the variants that have no results. */
+    public PitFindings beforeVariants() {
+        return new PitFindings(
+                reference,
+                variants,
+                variants.stream().anyMatch(variant -> variant.results().isEmpty()));
+    }
 
     /** The reference first. */
     public List<PitOutcome> all() {
@@ -18,6 +35,9 @@ public record PitFindings(PitOutcome reference, List<PitOutcome> variants) {
 
     /** The score of the variants, or why there is none. */
     public String variantsText() {
+        if (variantsPending) {
+            return "not finished";
+        }
         return variants.isEmpty() ? "no variants" : ofVariants().text();
     }
 

@@ -4,19 +4,23 @@ import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.PitFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.Subjects;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Finds PIT's results for a lab: in files that the user names, in the cache, or in the file of Maven's last run. Results
@@ -30,6 +34,7 @@ public final class PitLookup {
     private final PitCache cache;
     private final List<PitFile> named = new ArrayList<>();
     private final Optional<PitFile> ofMaven;
+    private final Set<Path> writtenNow = new HashSet<>();
 
     /**
      * @param files results of PIT for the references of any labs
@@ -72,32 +77,44 @@ public final class PitLookup {
     }
 
     /**
-     * Runs PIT on each implementation of those labs that has no current results. Maven's file does not count, since it
-     * has no witnesses.
+     * Runs PIT on each reference of those labs that has no current results. Maven's file does not count, since it has
+     * no witnesses.
      *
-     * @param progress told what is being done
+     * @param progress told about each mutant that is done
      */
-    public void update(List<CheckCatalogue> labs, Consumer<String> progress) {
+    public void updateReferences(List<CheckCatalogue> labs, Progress progress) {
+        update(labs, lab -> List.of(PitTarget.reference(lab, kit)), progress);
+    }
+
+    /** Runs PIT on each variant of those labs that has no current results. */
+    public void updateVariants(List<CheckCatalogue> labs, Progress progress) {
+        update(labs, lab -> PitTarget.variants(lab, kit), progress);
+    }
+
+    private void update(List<CheckCatalogue> labs, Function<Lab, List<PitTarget>> chosen, Progress progress) {
         List<PitTarget> targets = new ArrayList<>();
         for (CheckCatalogue checks : labs) {
-            Stream.concat(
-                            Stream.of(PitTarget.reference(checks.lab(), kit)),
-                            PitTarget.variants(checks.lab(), kit).stream())
+            chosen.apply(checks.lab()).stream()
                     .filter(target -> cache.find(target).isEmpty()
                             && namedFile(target, checks).isEmpty())
                     .forEach(targets::add);
         }
-        new PitWorkers(targets, cache::put, progress).run();
+        new PitWorkers(new Subjects(kit), targets, cache::put, progress).run();
+        targets.stream().map(cache::file).forEach(writtenNow::add);
     }
 
     private PitOutcome outcome(PitTarget target, CheckCatalogue checks) {
         boolean isNamed = about(target, named).isPresent();
-        Optional<PitResults> results =
-                isNamed ? namedFile(target, checks) : cache.find(target).or(() -> mavensFile(target, checks));
+        Optional<PitResults> cached = isNamed ? Optional.empty() : cache.find(target);
+        if (cached.isPresent()) {
+            Origin origin = writtenNow.contains(cache.file(target)) ? Origin.NOW : Origin.CACHE;
+            return PitOutcome.current(target, cached.get(), target.exclusions(kit), origin);
+        }
+        Optional<PitResults> results = isNamed ? namedFile(target, checks) : mavensFile(target, checks);
         boolean hasRun = isNamed
                 || Files.exists(cache.file(target))
                 || about(target, ofMaven.stream().toList()).isPresent();
-        return results.map(found -> PitOutcome.current(target, found, target.exclusions(kit)))
+        return results.map(found -> PitOutcome.current(target, found, target.exclusions(kit), Origin.PIT_FILE))
                 .orElse(PitOutcome.missing(target.name(), hasRun));
     }
 

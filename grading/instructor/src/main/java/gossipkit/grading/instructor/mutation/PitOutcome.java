@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.mutation;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,22 +14,30 @@ import java.util.stream.Stream;
  * @param stale whether there are only results from before a change of the code or the checks
  * @param target what was mutated; empty if there are no results, or they are those of several classes
  * @param problems those of the target's exclusions
+ * @param origins where the result of each mutation comes from
  */
 public record PitOutcome(
         String name,
         Optional<PitResults> results,
         boolean stale,
         Optional<PitTarget> target,
-        List<ExclusionProblem> problems) {
+        List<ExclusionProblem> problems,
+        List<Origin> origins) {
 
-    static PitOutcome current(PitTarget target, PitResults found, EquivalentMutations exclusions) {
+    static PitOutcome current(PitTarget target, PitResults found, EquivalentMutations exclusions, Origin origin) {
         PitResults results = PitResults.of(found.mutations(), exclusions);
         List<ExclusionProblem> problems = exclusions.problems(target.exclusionsFile(), results.survivors());
-        return new PitOutcome(target.name(), Optional.of(results), false, Optional.of(target), problems);
+        return new PitOutcome(
+                target.name(),
+                Optional.of(results),
+                false,
+                Optional.of(target),
+                problems,
+                Collections.nCopies(found.mutations().size(), origin));
     }
 
     static PitOutcome missing(String name, boolean stale) {
-        return new PitOutcome(name, Optional.empty(), stale, Optional.empty(), List.of());
+        return new PitOutcome(name, Optional.empty(), stale, Optional.empty(), List.of(), List.of());
     }
 
     /** The results of several classes together, if each has current ones. */
@@ -36,8 +45,10 @@ public record PitOutcome(
         if (parts.isEmpty() || parts.stream().anyMatch(part -> part.results().isEmpty())) {
             return missing(name, parts.stream().anyMatch(PitOutcome::stale));
         }
+        List<Origin> origins =
+                parts.stream().flatMap(part -> part.origins().stream()).toList();
         List<PitMutation> all = parts.stream().flatMap(PitOutcome::mutations).toList();
-        return new PitOutcome(name, Optional.of(new PitResults(all)), false, Optional.empty(), List.of());
+        return new PitOutcome(name, Optional.of(new PitResults(all)), false, Optional.empty(), List.of(), origins);
     }
 
     Stream<PitMutation> mutations() {

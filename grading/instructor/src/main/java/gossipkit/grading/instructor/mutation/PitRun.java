@@ -45,14 +45,15 @@ final class PitRun {
      * Judges the mutants in their order, until one hangs.
      *
      * @param first the number of the one to begin with
+     * @param end the number after the last one
      * @param progress told about each mutant that is done
      * @throws gossipkit.grading.core.base.GraderFault if the unchanged class does not pass the checks
      */
-    Stretch run(CheckCatalogue checks, int first, Progress progress) throws Ungradable {
+    Stretch run(CheckCatalogue checks, int first, int end, Progress progress) throws Ungradable {
         MutationAnalysis analysis = new MutationAnalysis(checks, load(original), load(mutants.probed()), SEED);
         List<PitMutation> untried = mutations();
         List<PitMutation> results = new ArrayList<>();
-        for (int number = first; number < untried.size() && !analysis.hasHung(); number++) {
+        for (int number = first; number < Math.min(end, untried.size()) && !analysis.hasHung(); number++) {
             results.add(untried.get(number).with(analysis.judge(load(mutants.mutant(number)), number)));
             progress.ended(number + 1, untried.size());
         }

@@ -19,8 +19,8 @@ final class PitWorker {
 
     private static final int FRAMES_SHOWN = 5;
 
-    /** A correct class to mutate, from the mutant with that number on. */
-    record Job(String lab, SortedMap<String, String> files, int first) {}
+    /** A correct class to mutate, from the mutant {@code first} up to the one before {@code end}. */
+    record Job(String lab, SortedMap<String, String> files, int first, int end) {}
 
     /** The last answer to a job has results or a problem. The others say only that one more mutant is done. */
     record Answer(Optional<PitRun.Stretch> results, Optional<String> problem) {}
@@ -39,6 +39,7 @@ final class PitWorker {
                     .run(
                             CheckCatalogue.of(lab),
                             job.first(),
+                            job.end(),
                             (done, total) -> pipe.send(new Answer(Optional.empty(), Optional.empty())));
             return new Answer(Optional.of(results), Optional.empty());
         } catch (Ungradable why) {

@@ -3,16 +3,22 @@ package gossipkit.grading.instructor.mutation;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.ThisJava;
+import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.process.Program;
 import gossipkit.grading.core.process.StoppedException;
 import gossipkit.grading.core.process.Worker;
 import gossipkit.grading.core.process.WorkerPool;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Ungradable;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Mutates correct classes, in one {@link PitWorker} for each core. They are processes, because jqwik cannot run two
@@ -20,36 +26,60 @@ import java.util.function.Consumer;
  */
 final class PitWorkers {
 
-    private final List<PitTarget> targets;
+    /**
+     * The variants wait for the references, so workers share a large one. Each part begins with a whole grade. The size
+     * is fixed, because which check kills a mutant depends on the mutants before it.
+     */
+    private static final int PART_MUTANTS_MAX = 300;
+
+    private final List<Part> parts;
+    private final Map<Part, List<PitMutation>> finished = new HashMap<>();
     private final BiConsumer<PitTarget, PitResults> results;
-    private final Consumer<String> progress;
-    private int classesDone;
+    private final Progress progress;
     private int mutantsDone;
+
+    /** The mutants of a class from {@code first} up to the one before {@code end}. */
+    private record Part(PitTarget target, int first, int end) {
+
+        int size() {
+            return end - first;
+        }
+    }
 
     /**
      * @param results told about each class that is done, by one thread at a time
-     * @param progress told how much is done
+     * @param progress told about each mutant that is done
      */
-    PitWorkers(List<PitTarget> targets, BiConsumer<PitTarget, PitResults> results, Consumer<String> progress) {
+    PitWorkers(
+            Subjects subjects, List<PitTarget> targets, BiConsumer<PitTarget, PitResults> results, Progress progress) {
         // The largest first, so that no worker starts a long job when the others have finished.
-        this.targets = targets.stream()
-                .sorted(Comparator.comparingInt(PitWorkers::size).reversed())
+        this.parts = targets.stream()
+                .flatMap(target -> split(target, countMutants(subjects, target)))
+                .sorted(Comparator.comparingInt(Part::size).reversed())
                 .toList();
         this.results = results;
         this.progress = progress;
     }
 
-    private static int size(PitTarget target) {
-        return target.sources().files().values().stream()
-                .mapToInt(String::length)
-                .sum();
+    private static int countMutants(Subjects subjects, PitTarget target) {
+        try {
+            return new PitRun(subjects, target.sources()).mutations().size();
+        } catch (Ungradable why) {
+            throw failure(target, why.reason());
+        }
+    }
+
+    private static Stream<Part> split(PitTarget target, int mutants) {
+        int count = target.isReference() ? 1 + (mutants - 1) / PART_MUTANTS_MAX : 1;
+        return IntStream.range(0, count)
+                .mapToObj(index -> new Part(target, mutants * index / count, mutants * (index + 1) / count));
     }
 
     /** @throws GraderFault if a class cannot be mutated, as when it does not pass the checks unchanged */
     void run() {
         int size = Runtime.getRuntime().availableProcessors();
         try (WorkerPool pool = new WorkerPool((number, folder) -> new Program(command(folder)), size, () -> {})) {
-            WorkerPool.inParallel(size, targets, target -> classDone(target, mutate(target, pool)));
+            WorkerPool.inParallel(size, parts, part -> partDone(part, mutate(part, pool)));
         } catch (StoppedException e) {
             throw new GraderFault("PIT was stopped", e);
         }
@@ -67,22 +97,23 @@ final class PitWorkers {
         return command;
     }
 
-    private PitResults mutate(PitTarget target, WorkerPool pool) {
+    private List<PitMutation> mutate(Part part, WorkerPool pool) {
         List<PitMutation> mutations = new ArrayList<>();
         try {
             PitRun.Stretch stretch;
             do {
-                stretch = pool.withWorker(worker -> ask(worker, target, mutations.size()));
+                stretch = pool.withWorker(
+                        worker -> ask(worker, part.target(), part.first() + mutations.size(), part.end()));
                 mutations.addAll(stretch.mutations());
             } while (stretch.hung());
         } catch (Worker.Died e) {
-            throw failure(target, "its process " + e.getMessage() + "; the machine may be out of memory");
+            throw failure(part.target(), "its process " + e.getMessage() + "; the machine may be out of memory");
         }
-        return new PitResults(mutations);
+        return mutations;
     }
 
-    private PitRun.Stretch ask(Worker worker, PitTarget target, int first) throws Worker.Died {
-        worker.send(new PitWorker.Job(target.lab().id(), target.sources().files(), first));
+    private PitRun.Stretch ask(Worker worker, PitTarget target, int first, int end) throws Worker.Died {
+        worker.send(new PitWorker.Job(target.lab().id(), target.sources().files(), first, end));
         while (true) {
             PitWorker.Answer answer = worker.receive(PitWorker.Answer.class);
             if (answer.problem().isPresent()) {
@@ -101,17 +132,23 @@ final class PitWorkers {
 
     private synchronized void mutantDone() {
         mutantsDone++;
-        showProgress();
+        progress.ended(mutantsDone, parts.stream().mapToInt(Part::size).sum());
     }
 
-    private synchronized void classDone(PitTarget target, PitResults found) {
-        results.accept(target, found);
-        classesDone++;
-        showProgress();
-    }
-
-    private void showProgress() {
-        progress.accept(classesDone + " of " + targets.size() + " classes, " + mutantsDone + " mutants");
+    private synchronized void partDone(Part part, List<PitMutation> found) {
+        finished.put(part, found);
+        List<Part> ofClass = parts.stream()
+                .filter(other -> other.target().equals(part.target()))
+                .sorted(Comparator.comparingInt(Part::first))
+                .toList();
+        if (finished.keySet().containsAll(ofClass)) {
+            results.accept(
+                    part.target(),
+                    new PitResults(ofClass.stream()
+                            .map(finished::get)
+                            .flatMap(List::stream)
+                            .toList()));
+        }
     }
 
     private static GraderFault failure(PitTarget target, String cause) {

@@ -92,7 +92,7 @@ class CourseReportTest {
     }
 
     @Test
-    void theCommittedRecordGivesTheSameFilesAsGrading(@TempDir Path other) throws IOException {
+    void theCommittedRecordGivesTheSameResultsAsGrading(@TempDir Path other) throws IOException {
         Lab lab = Labs.of("versions");
         Path cache = ResultStore.cache(copy.kit()).resolve("versions/mutants-1.txt");
         report("--lab", "versions").ending(0);
@@ -101,13 +101,54 @@ class CourseReportTest {
         // The kit's record may be stale.
         KitRun.of("mutants", "--record", "--lab", "versions").ending(0);
 
-        KitRun.of("report", "--out", other, "--lab", "versions").ending(0);
+        String screen = KitRun.of("report", "--out", other, "--lab", "versions").ending(0);
         Files.delete(record);
 
         assertThat(cache).as("no mutant was graded").doesNotExist();
-        for (String file : List.of("report.html", "report.md", "mutants.json", "mutation-report.json")) {
+        for (String file : List.of("mutants.json", "mutation-report.json")) {
             assertThat(other.resolve(file)).hasSameBinaryContentAs(out.resolve(file));
         }
+        assertThat(screen)
+                .contains(
+                        "written mutants: from the record, not run now", "mutants --lab versions", "last-writer-wins");
+        assertThat(fromClassicsOn(other)).isEqualTo(fromClassicsOn(out));
+        assertThat(other.resolve("report.html"))
+                .content()
+                .containsSubsequence(
+                        "id=\"classic-last-writer-wins\"", "classic mistake A", "expected", "<svg", "kit replay ");
+    }
+
+    private static String fromClassicsOn(Path folder) throws IOException {
+        String text = Files.readString(folder.resolve("report.md"));
+        return text.substring(text.indexOf("## Classic mutants"));
+    }
+
+    @Test
+    void fourChosenMutantsFitOnOneScreen() {
+        String screen = KitRun.of(
+                        "mutants",
+                        "--only",
+                        "last-writer-wins,one-clock-for-all,merge-keeps-everything,answers-with-all-it-knows")
+                .ending(0);
+
+        assertThat(screen.lines()).hasSizeLessThan(24);
+        assertThat(screen)
+                .contains("run now", "4 of 4 killed")
+                .containsPattern(
+                        "last-writer-wins: [\\d.]+ points, not passed: classic mistake A\\s+KILLED by \\w+Checks\\.\\w+");
+    }
+
+    @Test
+    @Tag("exhaustive")
+    @Tag("weekly")
+    void theReferencesScoreAndThePageComeBeforeTheVariants() {
+        assertThat(report("--lab", "versions", "--with-pit").ending(0))
+                .containsSubsequence(
+                        "versions, PIT on the reference: ", "You can open", "variants: run now", "PIT in total");
+        assertThat(out.resolve("report.md"))
+                .content()
+                .contains("This is the first one here.")
+                .doesNotContain("before PIT began");
     }
 
     @Test

@@ -35,15 +35,15 @@ class InstructorPageTest {
     private static Browser browser;
 
     @BeforeAll
-    static void writePages() throws Exception {
+    static void writePages(@TempDir Path cache) throws Exception {
         browser = Browser.start();
         Equipment kit = Equipment.ofKit();
         KnownMutants known = new KnownMutants(KitFolder.find());
         List<KnownMutant> some =
                 known.list().stream().filter(one -> SOME.contains(one.id())).toList();
-        KillMatrix matrix = new MutantRun(kit.subjects(), kit.outcomes(Swim.LAB), 1, 1).run(some, (done, total) -> {});
-        InstructorReport report =
-                InstructorReport.of(matrix, SmallReport.NO_PIT, new Subjects().find("solution"), known);
+        MutantRun run = new MutantRun(kit.subjects(), kit.grader(Swim.LAB), 1, 1);
+        InstructorReport report = new LabReports(new KitFolder(cache))
+                .of(new Subjects().find("solution"), some, run, SmallReport.NO_PIT, (done, total) -> {});
         new InstructorFolder(real).write(List.of(report));
         new InstructorFolder(hostile).write(List.of(SmallReport.report()));
     }
@@ -59,14 +59,25 @@ class InstructorPageTest {
     void showsTheScoresAndTheMatrixOfARealRun() {
         open(real, "report.html", 1_280, "light");
 
-        assertThat(browser.find("#scores").getText())
-                .contains("2 / 2 = 100.0 % killed", "100.0 of 100 points", "rules without a check\nnone");
+        assertThat(browser.find("#scores").getText()).contains("100.0 % 2 / 2", "run now", "100.0 of 100 points");
         assertThat(browser.find("#survivors").getText())
                 .contains("Every written mutant is killed", "PIT: not run", "mvn -Pmutation verify")
                 .doesNotContain("exclusion");
         assertThat(browser.find("#changes").getText()).contains("first report");
         assertThat(mutants()).containsExactly("no-indirect-probe", "hands-out-its-own-list");
         assertThat(browser.all(".matrix td.alone")).hasSize(1);
+    }
+
+    @Test
+    void aClassicMutantsSmallestRunIsOneClickAway() {
+        open(real, "report.html", 1_280, "light");
+        WebElement row = browser.find("#classic-no-indirect-probe > summary");
+        assertThat(row.getText()).contains("no relay is asked", "not passed", "classic mistake A", "indirect_probe.");
+        assertThat(browser.find("#classics svg").isDisplayed()).isFalse();
+
+        row.click();
+
+        assertThat(browser.find("#classics svg").isDisplayed()).isTrue();
     }
 
     @Test

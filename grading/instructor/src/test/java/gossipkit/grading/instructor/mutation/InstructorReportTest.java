@@ -9,11 +9,13 @@ import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.result.Mismatch;
 import gossipkit.grading.instructor.fixtures.Schemas;
 import gossipkit.grading.instructor.mutation.MutantResult.Status;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.pitest.classinfo.ClassName;
 import org.pitest.mutationtest.engine.Location;
 import org.pitest.mutationtest.engine.MutationDetails;
@@ -50,7 +52,7 @@ class InstructorReportTest {
 
         assertThat(page)
                 .contains(
-                        "1 / 2 = 50.0 % killed",
+                        "<strong>50.0 %</strong>",
                         "1 / 3 = 33.3 % killed (excluded: 1 equivalent; without them: 1 / 2 = 50.0 %;", "2 open");
         assertThat(text)
                 .contains(
@@ -59,6 +61,55 @@ class InstructorReportTest {
         assertThat(mutants.findValuesAsText("status"))
                 .containsExactly("Killed", "Survived", "Killed", "Ignored", "NoCoverage");
         assertThat(text).contains("`mutant:two`").contains("PIT: `Pinger.one | ReturnMutator | return 1;`");
+    }
+
+    @Test
+    void pageAndMarkdownSayWhatWasNotRunAndHowToRunIt() {
+        assertThat(List.of(page(report), InstructorMarkdown.of(report)))
+                .allSatisfy(text -> assertThat(text)
+                        .contains(
+                                "1 run now, 1 from the record",
+                                "from the cache, not run now",
+                                "grading/kit mutants --lab swim",
+                                "delete mutation/swim in the kit",
+                                "grading/kit report --lab swim --with-pit --out report")
+                        .doesNotContain("home/"));
+    }
+
+    @Test
+    void thePageBeginsWithTheScoresAndEndsWithFoldedDiagnostics() {
+        assertThat(page(report))
+                .containsSubsequence(
+                        "id=\"scores\"",
+                        "id=\"classics\"",
+                        "no check (SURVIVED)",
+                        "id=\"tasks\"",
+                        "id=\"survivors\"",
+                        "id=\"matrix\"",
+                        "<details id=\"first-failures\" class=\"fold\">",
+                        "<details id=\"legend\" class=\"fold\">");
+    }
+
+    @Test
+    void aMutantCountsOnceForATaskHoweverManyOfItsChecksFail() {
+        assertThat(TaskKills.of(SmallReport.report(List.of(SmallReport.ANSWERS), Status.KILLED)))
+                .contains(new TaskKills(Swim.item("ping_ack"), 2, 1), new TaskKills(Swim.item("leave"), 0, 0));
+    }
+
+    @Test
+    void thePageBeforeTheVariantsSaysSoAndLeavesNoHistory(@TempDir Path out) {
+        PitFindings early =
+                new PitFindings(report.pit().reference(), List.of(PitOutcome.missing("variant bits", true)));
+        InstructorFolder folder = new InstructorFolder(out);
+
+        folder.writePreliminary(List.of(report.with(early.beforeVariants())));
+
+        assertThat(out.resolve("report.html"))
+                .content()
+                .contains("33.3 %", "before PIT began on the variants")
+                .doesNotContain("PIT in total", "PIT: stale");
+        assertThat(out.resolve(History.FILE)).doesNotExist();
+        assertThat(folder.write(List.of(report)).get(0).changes()).isEmpty();
     }
 
     @Test

@@ -73,6 +73,23 @@ class LabReportsTest {
     }
 
     @Test
+    void eachResultSaysWhetherItWasRunNow() throws Ungradable {
+        InstructorReport first = report(mutants, 2);
+        InstructorReport second = report(mutants, 2);
+
+        assertThat(first.origins().values())
+                .containsExactly("results: 3 run now, 1 from the record", "run now", "run now");
+        assertThat(second.origins().values())
+                .containsExactly(
+                        "results: 1 from the record, 3 from the cache",
+                        "from the cache, not run now",
+                        "from the cache, not run now");
+        assertThat(Reruns.inFiles(second))
+                .map(Reruns.Rerun::command)
+                .containsExactly("grading/kit mutants --lab swim --seed 1 --seeds 2");
+    }
+
+    @Test
     void aRecordedMutantHasThePointsOfItsGrade() throws Ungradable {
         GradeReport report = grader.grade(subjects.load(mutants.get(0).argument()), 1, Optional.empty());
 
@@ -82,7 +99,12 @@ class LabReportsTest {
     }
 
     private KillMatrix matrix(List<KnownMutant> some, int seeds) throws Ungradable {
-        return new LabReports(kit).matrix(subjects.reference(Swim.LAB).sources(), some, run(seeds), Progress.NONE);
+        return report(some, seeds).matrix();
+    }
+
+    private InstructorReport report(List<KnownMutant> some, int seeds) throws Ungradable {
+        return new LabReports(kit)
+                .of(subjects.reference(Swim.LAB).sources(), some, run(seeds), SmallReport.NO_PIT, Progress.NONE);
     }
 
     private MutantRun run(int seeds) {

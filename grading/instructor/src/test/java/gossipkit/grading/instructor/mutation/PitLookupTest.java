@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +52,7 @@ class PitLookupTest {
         assertThat(seal).extracting(PitMutation::file).contains("Gate.java").doesNotContain("VersionedRegister.java");
         assertThat(seal).flatExtracting(PitMutation::killedBy).contains("forged.the-forged-farewell");
         assertThat(seal).filteredOn(PitMutation::survived).isNotEmpty().noneMatch(PitMutation::isOpen);
+        assertThat(reference("seal").origins()).containsOnly(Origin.PIT_FILE);
         assertThat(reference("sets").text()).isEqualTo("not run");
         assertThat(find("seal").variantsText()).isEqualTo("not run");
     }
@@ -88,13 +92,13 @@ class PitLookupTest {
     @Tag("exhaustive")
     void keptResultsOutlastACommentButNotAChangeOfTheCode() throws IOException {
         removeVariants(0);
-        update();
+        assertThat(update().reference().origins()).containsOnly(Origin.NOW);
         int line = firstLineOfRegister();
         String source = Files.readString(folder.resolve(REGISTER));
         progress.clear();
 
         copy.write(REGISTER, "// one more line\n" + source, KitCopy.EDITED);
-        update();
+        assertThat(update().reference().origins()).containsOnly(Origin.CACHE);
 
         assertThat(progress).isEmpty();
         assertThat(firstLineOfRegister()).isEqualTo(line + 1);
@@ -128,7 +132,26 @@ class PitLookupTest {
                         one -> one.source().contains("unused") && one.mutator().equals("MathMutator"))
                 .singleElement()
                 .matches(PitMutation::survived);
-        assertThat(progress).last().asString().endsWith(mutations.size() + " mutants");
+        assertThat(progress).last().asString().isEqualTo(mutations.size() + " of " + mutations.size());
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void aReferenceThatWorkersShareHasEachMutantOnceAndInOrder() throws IOException, Ungradable {
+        removeVariants(0);
+        String source = Files.readString(folder.resolve(REGISTER));
+        String large = "static int unused(int x) {\n" + "x = x * 3;\n".repeat(301) + "return x; }";
+        copy.write(REGISTER, source.substring(0, source.lastIndexOf('}')) + large + "}", KitCopy.EDITED);
+
+        PitOutcome outcome = update().reference();
+
+        List<PitMutation> all =
+                new PitRun(new Subjects(), outcome.target().orElseThrow().sources()).mutations();
+        assertThat(outcome.mutations().map(PitMutation::line))
+                .isEqualTo(all.stream().map(PitMutation::line).toList());
+        assertThat(outcome.mutations())
+                .allMatch(one -> one.survived() == one.method().endsWith("unused"));
+        assertThat(progress).last().isEqualTo(all.size() + " of " + all.size());
     }
 
     private int firstLineOfRegister() {
@@ -165,7 +188,10 @@ class PitLookupTest {
 
         PitResults results = find("versions").ofVariants().results().orElseThrow();
         assertThat(results.score().killed()).isGreaterThan(results.mutations().size() / 2);
-        assertThat(progress).last().asString().startsWith("2 of 2 classes");
+        assertThat(progress)
+                .last()
+                .asString()
+                .endsWith(" of " + results.mutations().size());
 
         String key = results.survivors().get(0).key();
         copy.write(
@@ -196,8 +222,13 @@ class PitLookupTest {
         return names.get(0);
     }
 
-    private void update() {
-        lookup().update(List.of(CheckCatalogue.of(Labs.of("versions"))), progress::add);
+    private PitFindings update() {
+        List<CheckCatalogue> labs = List.of(CheckCatalogue.of(Labs.of("versions")));
+        Progress noting = (done, total) -> progress.add(done + " of " + total);
+        PitLookup lookup = lookup();
+        lookup.updateReferences(labs, noting);
+        lookup.updateVariants(labs, noting);
+        return lookup.find(labs.get(0));
     }
 
     private PitOutcome reference(String lab, Path... files) {

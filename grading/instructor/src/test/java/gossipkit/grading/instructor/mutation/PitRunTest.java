@@ -34,7 +34,7 @@ class PitRunTest {
     @BeforeAll
     static void mutate() throws Ungradable {
         results = new PitResults(edited(PitRunTest::withUnusedMethod)
-                .run(CheckCatalogue.of(LAB), 0, Progress.NONE)
+                .run(CheckCatalogue.of(LAB), 0, Integer.MAX_VALUE, Progress.NONE)
                 .mutations());
     }
 
@@ -90,10 +90,21 @@ class PitRunTest {
     }
 
     @Test
+    void aPartHasTheFatesThatItsMutantsHaveInTheWholeRun() throws Ungradable {
+        PitRun.Stretch part = edited(PitRunTest::withUnusedMethod).run(CheckCatalogue.of(LAB), 3, 9, Progress.NONE);
+
+        assertThat(part.mutations())
+                .map(one -> one.key() + one.survived())
+                .isEqualTo(results.mutations().subList(3, 9).stream()
+                        .map(one -> one.key() + one.survived())
+                        .toList());
+    }
+
+    @Test
     void aClassThatFailsACheckIsNotMutated() throws Ungradable {
         PitRun wrong = edited(text -> text.replace("(tick + 1) % settings", "(tick + 0) % settings"));
 
-        assertThatThrownBy(() -> wrong.run(CheckCatalogue.of(LAB), 0, Progress.NONE))
+        assertThatThrownBy(() -> wrong.run(CheckCatalogue.of(LAB), 0, Integer.MAX_VALUE, Progress.NONE))
                 .isInstanceOf(GraderFault.class)
                 .hasMessageContaining("without any mutation, it fails the check");
     }

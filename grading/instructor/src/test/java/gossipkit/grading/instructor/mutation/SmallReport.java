@@ -38,7 +38,7 @@ final class SmallReport {
     }
 
     static PitOutcome ofReference(PitResults results, EquivalentMutations exclusions) {
-        return PitOutcome.current(target(true, "solution"), results, exclusions);
+        return PitOutcome.current(target(true, "solution"), results, exclusions, Origin.CACHE);
     }
 
     static EquivalentMutations exclusions(String... lines) {
@@ -47,7 +47,12 @@ final class SmallReport {
 
     static PitOutcome ofVariant(String name, PitResults results) {
         return new PitOutcome(
-                "variant " + name, Optional.of(results), false, Optional.of(target(false, name)), List.of());
+                "variant " + name,
+                Optional.of(results),
+                false,
+                Optional.of(target(false, name)),
+                List.of(),
+                List.of(Origin.NOW));
     }
 
     private static PitTarget target(boolean isReference, String name) {
@@ -55,8 +60,7 @@ final class SmallReport {
     }
 
     static InstructorReport with(InstructorReport report, PitFindings pit) {
-        return new InstructorReport(
-                report.matrix(), report.differences(), pit, report.sources(), report.changes(), Optional.empty());
+        return report.with(pit);
     }
 
     static InstructorReport report() {
@@ -89,6 +93,12 @@ final class SmallReport {
                 Map.of(
                         "mute", difference("        return 1;", "        return \"</script>\";"),
                         "two", difference("        return 1;", "        return 2;")),
+                List.of(new ExplainedMutant(second, new MutantVerdict(Optional.empty(), Optional.empty()))),
+                new Provenance(
+                        List.of(Origin.RECORD, Origin.NOW),
+                        List.of(Origin.NOW),
+                        Origin.CACHE,
+                        Path.of("home/mutation/swim")),
                 new PitFindings(pit(), List.of()),
                 sources(SOURCE),
                 Optional.empty(),

@@ -61,11 +61,14 @@ final class WeakLab {
         checks = CheckCatalogue.of(ProjectBuild.lab(new ProjectFolder(folder).sources(), JavaRelease.DEFAULT));
         reference = sources(solution);
         PitResults results = new PitResults(new PitRun(new Subjects(), reference)
-                .run(checks, 0, Progress.NONE)
+                .run(checks, 0, Integer.MAX_VALUE, Progress.NONE)
                 .mutations());
         pit = new PitFindings(
                 PitOutcome.current(
-                        new PitTarget(true, reference, folder), results, EquivalentMutations.parse(List.of(), "")),
+                        new PitTarget(true, reference, folder),
+                        results,
+                        EquivalentMutations.parse(List.of(), ""),
+                        Origin.NOW),
                 List.of());
     }
 
@@ -85,6 +88,7 @@ final class WeakLab {
                         Optional.empty(),
                         false,
                         Optional.of(new PitTarget(false, sources(code), folder)),
+                        List.of(),
                         List.of()))
                 .toList();
         return SuggestedTests.search(

@@ -23,7 +23,7 @@
 <text class="when" x="60" y="${gap.y() + 4}">⋯</text><text class="said" x="92" y="${gap.y() + 4}">${gap.text()}</text>
 @endfor
 @for(var step : drawing.steps())
-@template.report.step(step = step)
+@template.piece.step(step = step)
 @endfor
 @for(var printed : drawing.printed())
 <text class="when" x="60" y="${printed.y() + 4}">${printed.line().at()}</text><text class="printed" x="84" y="${printed.y() + 4}">&gt; ${printed.line().text()}</text>
@@ -34,7 +34,7 @@
 <p class="told soft quoted">Choose a step with the pointer, Tab or the arrow keys to see its details.</p>
 @for(var row : drawing.diagram().rows())
 @if(row.call().flatMap(call -> call.held()).isPresent())
-@template.report.held(call = row.call().get())
+@template.piece.held(call = row.call().get())
 @endif
 @endfor
 </div>
