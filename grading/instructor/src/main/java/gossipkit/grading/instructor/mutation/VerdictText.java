@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.KitCommand;
+import gossipkit.grading.core.result.Message;
 import gossipkit.grading.report.text.Columns;
 import gossipkit.grading.report.text.Paint;
 import java.util.ArrayList;
@@ -52,6 +53,15 @@ public final class VerdictText {
         return new Columns(Set.of(1)).text(rows).indent(2);
     }
 
+    /** What was found comes first, since the end of a long line is cut. */
+    private static String finding(Message message) {
+        return message.found().lines().findFirst().orElse("")
+                + message.failure()
+                        .expected()
+                        .map(expected -> "; expected " + expected.replace('\n', ' '))
+                        .orElse("");
+    }
+
     private static String details(ExplainedMutant mutant, Paint paint) {
         MutantResult result = mutant.result();
         String points = result.score() + " points"
@@ -63,7 +73,7 @@ public final class VerdictText {
             text.append("    check     " + killer.check().id() + " (and " + mutant.otherKillersText() + ")\n");
             killer.check()
                     .message()
-                    .flatMap(message -> message.found().lines().findFirst())
+                    .map(VerdictText::finding)
                     .ifPresent(found -> text.append("    found     " + Harmless.line(found, FOUND_CHARS_MAX) + "\n"));
         });
         return text.toString();
