@@ -90,14 +90,14 @@ public final class Grader {
                 () -> suite.run(subject, seed, catalogue.base(), Progress.NONE));
     }
 
-    /** Runs and explains one check. The points of this report mean nothing, since the rest of the task is missing. */
-    public GradeReport gradeCheck(LoadedSubject subject, long seed, CheckInfo check) {
+    /** Runs and explains some checks of one task. The points of this report mean nothing, since the other checks are missing. */
+    public GradeReport gradeChecks(LoadedSubject subject, long seed, List<CheckInfo> checks) {
         return grade(
                 subject,
                 seed,
-                Optional.of(check.item()),
+                Optional.of(checks.get(0).item()),
                 Progress.NONE,
-                () -> suite.run(subject, seed, List.of(check), Progress.NONE));
+                () -> suite.run(subject, seed, checks, Progress.NONE));
     }
 
     /**

@@ -32,6 +32,9 @@ import java.util.stream.LongStream;
  */
 public final class MutantRun {
 
+    /** A mistake's first check may only state the rule, and leave the symptom to the second. */
+    private static final int DECIDING_CHECKS_MAX = 2;
+
     private final Subjects subjects;
     private final Grader grader;
     private final long seed;
@@ -125,15 +128,22 @@ public final class MutantRun {
     /** Runs the mutant once more with the first seed, since its result has neither a verdict nor a failing run. */
     public MutantVerdict verdict(MutantResult result) {
         Optional<CheckInfo> killer = ClassicMutants.killerOf(result).flatMap(catalogue()::check);
-        Optional<CheckInfo> ofMistake = ClassicMutants.mistakeOf(result).flatMap(mistake -> killer);
+        List<CheckInfo> ofMistake = ClassicMutants.mistakeOf(result).stream()
+                .flatMap(mistake -> mistake.checks().stream())
+                .filter(result.killedBy()::contains)
+                .flatMap(id -> catalogue().check(id).stream())
+                .filter(check -> check.item().equals(killer.orElseThrow().item()))
+                .limit(DECIDING_CHECKS_MAX)
+                .toList();
         return withLoaded(result.mutant(), subject -> MutantVerdict.of(decidingGrade(subject, ofMistake), killer))
                 .orElse(MutantVerdict.NOT_COMPILED);
     }
 
     /** Nobody passes with a classic mistake, so a check that shows one saves the rest of the grade. */
-    private GradeReport decidingGrade(LoadedSubject subject, Optional<CheckInfo> ofMistake) {
-        return ofMistake
-                .map(check -> graded(grader.gradeCheck(subject, seed, check)))
+    private GradeReport decidingGrade(LoadedSubject subject, List<CheckInfo> ofMistake) {
+        return Optional.of(ofMistake)
+                .filter(checks -> !checks.isEmpty())
+                .map(checks -> graded(grader.gradeChecks(subject, seed, checks)))
                 .filter(report -> !report.classicMistakes().isEmpty())
                 .orElseGet(() -> graded(grader.grade(subject, seed, Optional.empty())));
     }

@@ -1,9 +1,8 @@
 package gossipkit.grading.instructor.mutation;
 
-import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.KitCommand;
-import gossipkit.grading.core.result.Message;
 import gossipkit.grading.report.text.Columns;
+import gossipkit.grading.report.text.FailureText;
 import gossipkit.grading.report.text.Paint;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +14,7 @@ public final class VerdictText {
     /** With more, the details would not fit into 24 lines. */
     private static final int DETAILED_MAX = 4;
 
-    private static final int FOUND_CHARS_MAX = 100;
+    private static final int REASON_CHARS_MAX = 105;
 
     private VerdictText() {}
 
@@ -53,15 +52,6 @@ public final class VerdictText {
         return new Columns(Set.of(1)).text(rows).indent(2);
     }
 
-    /** What was found comes first, since the end of a long line is cut. */
-    private static String finding(Message message) {
-        return message.found().lines().findFirst().orElse("")
-                + message.failure()
-                        .expected()
-                        .map(expected -> "; expected " + expected.replace('\n', ' '))
-                        .orElse("");
-    }
-
     private static String details(ExplainedMutant mutant, Paint paint) {
         MutantResult result = mutant.result();
         String points = result.score() + " points"
@@ -71,10 +61,7 @@ public final class VerdictText {
         mutant.verdict().killer().ifPresent(killer -> {
             text.append("    " + paint.good("KILLED by") + " " + killer.method() + "\n");
             text.append("    check     " + killer.check().id() + " (and " + mutant.otherKillersText() + ")\n");
-            killer.check()
-                    .message()
-                    .map(VerdictText::finding)
-                    .ifPresent(found -> text.append("    found     " + Harmless.line(found, FOUND_CHARS_MAX) + "\n"));
+            text.append("    because   " + FailureText.reason(killer.check(), REASON_CHARS_MAX) + "\n");
         });
         return text.toString();
     }
