@@ -1,5 +1,5 @@
 @import gossipkit.grading.core.diagram.Drawing
-@import gossipkit.grading.instructor.mutation.InstructorPage
+@import gossipkit.grading.instructor.mutation.report.InstructorPage
 @import gossipkit.grading.instructor.mutation.Origin
 @import gossipkit.grading.report.html.Tone
 

@@ -1,5 +1,5 @@
 @import gossipkit.grading.core.lab.Labs
-@import gossipkit.grading.instructor.mutation.ElementsPage
+@import gossipkit.grading.instructor.mutation.report.ElementsPage
 @import java.util.List
 
 @param ElementsPage page

@@ -1,4 +1,4 @@
-@import gossipkit.grading.instructor.mutation.InstructorReport
+@import gossipkit.grading.instructor.mutation.report.InstructorReport
 @import java.util.List
 
 @param List<InstructorReport> reports

@@ -1,5 +1,5 @@
-@import gossipkit.grading.instructor.mutation.CoursePage
-@import gossipkit.grading.instructor.mutation.InstructorReport
+@import gossipkit.grading.instructor.mutation.report.CoursePage
+@import gossipkit.grading.instructor.mutation.report.InstructorReport
 
 @param CoursePage page
 

@@ -1,4 +1,4 @@
-@import gossipkit.grading.instructor.mutation.InstructorPage
+@import gossipkit.grading.instructor.mutation.report.InstructorPage
 @import gossipkit.grading.instructor.mutation.CheckKills
 @import gossipkit.grading.instructor.mutation.MutantResult
 

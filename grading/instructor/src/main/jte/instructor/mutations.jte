@@ -1,4 +1,4 @@
-@import gossipkit.grading.instructor.mutation.InstructorReport
+@import gossipkit.grading.instructor.mutation.report.InstructorReport
 @import gossipkit.grading.instructor.mutation.PitOutcome
 
 @param InstructorReport report

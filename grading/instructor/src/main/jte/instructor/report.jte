@@ -1,5 +1,5 @@
 @import gossipkit.grading.core.engine.Fingerprint
-@import gossipkit.grading.instructor.mutation.InstructorPage
+@import gossipkit.grading.instructor.mutation.report.InstructorPage
 
 @param InstructorPage page
 !{var report = page.report();}

@@ -1,5 +1,5 @@
-@import gossipkit.grading.instructor.mutation.InstructorReport
-@import gossipkit.grading.instructor.mutation.Reruns
+@import gossipkit.grading.instructor.mutation.report.InstructorReport
+@import gossipkit.grading.instructor.mutation.report.Reruns
 @import java.util.List
 
 @param InstructorReport report

@@ -1,5 +1,5 @@
 @import gossipkit.grading.report.html.Tone
-@import gossipkit.grading.instructor.mutation.InstructorPage
+@import gossipkit.grading.instructor.mutation.report.InstructorPage
 @import gossipkit.grading.instructor.mutation.MutantResult
 
 @param InstructorPage page

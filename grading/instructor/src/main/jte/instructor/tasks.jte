@@ -1,5 +1,5 @@
-@import gossipkit.grading.instructor.mutation.InstructorPage
-@import gossipkit.grading.instructor.mutation.TaskKills
+@import gossipkit.grading.instructor.mutation.report.InstructorPage
+@import gossipkit.grading.instructor.mutation.report.TaskKills
 @import gossipkit.grading.report.html.Tone
 
 @param InstructorPage page

@@ -49,7 +49,7 @@ final class LabsCommand extends Subcommand {
     private String instructions(Lab lab) {
         KitFolder kit = equipment.kit();
         if (ActiveCourse.owns(lab.id())) {
-            return (lab.isProject() ? kit.rootOf(lab) : kit.instructions(lab).resolve("README.md")).toString();
+            return kit.startingPoint(lab).toString();
         }
         return kit.project(lab).map(ProjectPlace::folder).orElse("exercise/" + lab + "/README.md");
     }

@@ -7,7 +7,7 @@ import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.ShutdownHook;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.submission.Subject;
+import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
 import java.util.List;

@@ -6,7 +6,7 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.Token;
-import gossipkit.grading.core.submission.Subject;
+import gossipkit.grading.core.search.Subject;
 import java.util.List;
 import java.util.Optional;
 

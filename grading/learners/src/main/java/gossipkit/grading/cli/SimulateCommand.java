@@ -16,7 +16,7 @@ import gossipkit.grading.compat.StrategyComparison;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.submission.Subject;
+import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.tests.simulation.SimulatedLab;
 import java.io.PrintWriter;

@@ -1,18 +1,18 @@
 package gossipkit.grading.debug;
 
-import gossipkit.grading.core.engine.ImportedCalls;
 import gossipkit.grading.core.engine.KillSwitch;
 import gossipkit.grading.core.engine.PrintedOutput;
 import gossipkit.grading.core.engine.Replay;
+import gossipkit.grading.core.imported.ImportedCalls;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.Token;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Origin;
-import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.DebugStop;
 import gossipkit.grading.remote.testrunner.CheckAnswer;

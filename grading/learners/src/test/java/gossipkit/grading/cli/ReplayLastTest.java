@@ -2,8 +2,8 @@ package gossipkit.grading.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.core.submission.Subject;
-import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.search.Subject;
+import gossipkit.grading.core.search.Subjects;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,14 +3,14 @@ package gossipkit.grading.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.compiler.StandIn;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KitFolder;
-import gossipkit.grading.core.submission.StandIn;
-import gossipkit.grading.core.submission.Subjects;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
-import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.watch.Display;
 import gossipkit.grading.watch.Event;
 import gossipkit.grading.watch.Standing;

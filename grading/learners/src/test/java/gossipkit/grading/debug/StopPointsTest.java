@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.CompiledSubject;
-import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.remote.host.SubmissionLoader;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

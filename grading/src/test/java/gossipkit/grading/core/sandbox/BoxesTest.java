@@ -13,7 +13,7 @@ import gossipkit.grading.core.submission.Bonus;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
-import gossipkit.grading.core.submission.Ungated;
+import gossipkit.grading.core.compiler.Ungated;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.net.Address;
 import gossipkit.swim.GossipConfig;

@@ -7,7 +7,7 @@ import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.search.Subjects;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package gossipkit.grading.endtoend.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.Archives;
-import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import gossipkit.grading.instructor.classroom.table.Table;
 import java.nio.charset.StandardCharsets;

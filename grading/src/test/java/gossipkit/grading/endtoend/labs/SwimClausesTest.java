@@ -11,7 +11,7 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.StateTable;
-import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.endtoend.labs.SwimVerdictTest.Slip;
 import gossipkit.tests.swim.model.Clause;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.broadcast.BroadcastProtocol;
 import gossipkit.broadcast.BroadcastSettings;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.LoadedSubject;
-import gossipkit.grading.core.submission.Subjects;
 import gossipkit.net.Bytes;
 import gossipkit.rumour.RumourSettings;
 import gossipkit.rumour.Rumours;

@@ -3,8 +3,8 @@ package gossipkit.grading.endtoend.subjects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.SubjectSources;
-import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
 import java.nio.file.Files;

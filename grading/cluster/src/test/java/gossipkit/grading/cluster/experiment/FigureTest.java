@@ -2,8 +2,8 @@ package gossipkit.grading.cluster.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.LoadedSubject;
-import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package gossipkit.grading.cluster.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.fixtures.SwimTrace;
-import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.sim.Trace;
 import gossipkit.sim.TraceEvent;

@@ -1,4 +1,5 @@
 package gossipkit.grading.core.analysis;
+import gossipkit.grading.core.engine.RunKind;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.engine.Diagnosis;
@@ -15,7 +16,6 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Outcome;
-import gossipkit.grading.core.sandbox.ClassRun;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.remote.host.Coverage;
 import java.util.ArrayList;
@@ -106,7 +106,7 @@ public final class MutationAnalysis {
     /** A test may notice a mutation that only another test of its class has reached, as in a static initialiser. */
     private CoveredRun withItsClass(CoveredRun run) {
         CheckInfo check = run.sample().check();
-        return ClassRun.isShared(check)
+        return RunKind.of(check.lab()).sharesState(check)
                 ? runs.stream()
                         .filter(other -> other.sample().check().type() == check.type())
                         .reduce(run, CoveredRun::and)

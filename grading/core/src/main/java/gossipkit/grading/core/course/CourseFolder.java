@@ -153,4 +153,11 @@ public record CourseFolder(Path root) {
         }
         return files;
     }
+
+    /** The names that the folder of one of its labs may have in it. */
+    List<String> namesIn(String lab) {
+        return isProject(lab)
+                ? List.of("lab.yaml", "project", "starter", "lib", "mutants")
+                : List.of("exercise", "tests", "solution", "mutants");
+    }
 }

@@ -14,8 +14,7 @@ import javax.lang.model.SourceVersion;
 public final class CourseLayout {
 
     private static final List<String> TOP = List.of(CourseFolder.SETTINGS, "checks", "mutants", "labs");
-    private static final List<String> MODULES = List.of("exercise", "tests", "solution", "mutants");
-    private static final List<String> OF_PROJECT = List.of("lab.yaml", "project", "starter", "lib", "mutants");
+
     private static final Pattern LAB_NAME = Pattern.compile("[a-z]+");
 
     /** The folders and packages beside those of labs. */
@@ -108,7 +107,7 @@ public final class CourseLayout {
         if (ofKit.contains(lab) || SHARED.contains(lab)) {
             throw new UsageError(folder + ": the kit uses the name " + lab + " itself. Give your lab another name");
         }
-        requireOnly(folder, course.isProject(lab) ? OF_PROJECT : MODULES);
+        requireOnly(folder, course.namesIn(lab));
         Path card = course.card(lab);
         if (!Files.isRegularFile(card)) {
             throw new UsageError(folder + " is not a lab: there is no " + PathOrder.nameIn(folder, card));

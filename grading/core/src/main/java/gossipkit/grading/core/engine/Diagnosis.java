@@ -153,7 +153,7 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
         return of(Outcome.TIMED_OUT, Failure.of(why.getMessage()), LOST);
     }
 
-    Diagnosis withNote(String note) {
+    public Diagnosis withNote(String note) {
         return new Diagnosis(outcome, failure.withNote(note), kind, fault);
     }
 

@@ -176,7 +176,7 @@ public final class Grader {
     }
 
     /** What a report says of a fault. */
-    static String told(GraderFault fault) {
+    public static String told(GraderFault fault) {
         if (Boolean.getBoolean(InheritedSettings.DEBUG)) {
             fault.printStackTrace();
         }

@@ -58,7 +58,7 @@ public final class GuardedObject implements InvocationHandler {
     }
 
     /** A test has made so many calls directly. */
-    static void addCalls(long count) {
+    public static void addCalls(long count) {
         calls += count;
     }
 

@@ -47,12 +47,9 @@ public final class HiddenRegrade {
         this.earlierShare = earlierShare;
     }
 
-    /**
-     * Whether the results of a grade's visible checks are independent of its hidden ones. In an imported lab they never
-     * count as such, because its hidden tests take part in linking the submission.
-     */
+    /** Whether the results of a grade's visible checks are independent of its hidden ones. */
     public static boolean isReusable(CheckCatalogue catalogue, GradeReport report, double shareUsed) {
-        return !catalogue.lab().isImported()
+        return !RunKind.of(catalogue.lab()).dependsOnHiddenChecks()
                 && catalogue.checks().stream()
                         .filter(CheckInfo::hidden)
                         .noneMatch(check -> check.essential() || OtherOrderRun.isNamed(check))

@@ -64,7 +64,7 @@ public final class KillSwitch {
         return debugged ? LIMIT_AT_BREAKPOINTS : LIMIT;
     }
 
-    Duration limitOfRun() {
+    public Duration limitOfRun() {
         return limit;
     }
 

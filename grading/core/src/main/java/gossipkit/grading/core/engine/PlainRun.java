@@ -27,7 +27,7 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
 /** One run of an ordinary test by its own engine, JUnit Jupiter or jqwik: with its fixtures, and all its arguments. */
-final class PlainRun implements TestExecutionListener {
+public final class PlainRun implements TestExecutionListener {
 
     private static final Map<Class<?>, Map<String, byte[]>> PACKAGES = new HashMap<>();
     private static volatile PlainRun current;
@@ -69,9 +69,18 @@ final class PlainRun implements TestExecutionListener {
      * @return why it did not pass; empty if it did
      */
     Optional<Diagnosis> on(LoadedSubject subject, long seed, KillSwitch killSwitch) throws TimedOut {
-        if (check.lab().isImported()) {
-            return ImportedRun.run(check, subject, seed, shrinkTriesMax, killSwitch);
-        }
+        return RunKind.of(check.lab()).run(this, subject, seed, killSwitch);
+    }
+
+    public CheckInfo check() {
+        return check;
+    }
+
+    public int shrinkTriesMax() {
+        return shrinkTriesMax;
+    }
+
+    Optional<Diagnosis> inGrader(LoadedSubject subject, long seed, KillSwitch killSwitch) throws TimedOut {
         loader = new TestLoader(
                 PACKAGES.computeIfAbsent(check.type(), PlainRun::untimedPackageOf),
                 LinkedClasses.NONE,

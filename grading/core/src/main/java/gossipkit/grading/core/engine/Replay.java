@@ -83,7 +83,7 @@ public final class Replay {
 
     /** The same result with its calls. Only an imported lab needs another run for them. */
     public CheckResult withCalls(LoadedSubject subject, CheckResult shown) {
-        return subject.lab().isImported() ? new ImportedCalls(subject, killSwitch).addTo(shown) : shown;
+        return RunKind.of(subject.lab()).withCalls(subject, shown, killSwitch);
     }
 
     private CheckResult run(LoadedSubject subject, Token token, int statesFrom) {
@@ -94,10 +94,7 @@ public final class Replay {
             if (check.isPlain()) {
                 PlainRun run = new PlainRun(check, SuiteSettings.explaining().shrinkTriesMax(), recorder);
                 Optional<Diagnosis> diagnosis = run.on(subject, token.seed(), killSwitch);
-                if (check.lab().isImported()
-                        && diagnosis
-                                .filter(found -> found.isLoss() && found.fault().isEmpty())
-                                .isPresent()) {
+                if (diagnosis.filter(RunKind.of(check.lab())::losesCalls).isPresent()) {
                     return CheckResult.of(
                                     check,
                                     diagnosis.get().outcome(),

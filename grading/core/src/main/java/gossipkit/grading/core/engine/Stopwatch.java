@@ -29,7 +29,7 @@ public final class Stopwatch {
     }
 
     /** The run under way has made progress: its time begins anew. It never returns if the run was given up. */
-    void lap() {
+    public void lap() {
         long run = started.get();
         if (run == EXPIRED || run != IDLE && !started.compareAndSet(run, run + 2)) {
             sleepForEver();

@@ -13,10 +13,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What something thrown out of an ordinary test means. */
-final class TestFailure {
+public final class TestFailure {
 
     /** Skipped or aborted is not passed. */
-    static final Diagnosis SKIPPED =
+    public static final Diagnosis SKIPPED =
             new Diagnosis(Outcome.NOT_RUN, Failure.of("the check was skipped or gave up"), "aborted", Optional.empty());
 
     private static final int CHARS_MAX = 2_000;
@@ -31,7 +31,7 @@ final class TestFailure {
     private TestFailure() {}
 
     /** A message and its place, without what differs between processes. It is one line, since AssertJ's first says nothing. */
-    static String text(String message, String place) {
+    public static String text(String message, String place) {
         String line = repeatable(message)
                 .lines()
                 .map(String::strip)

@@ -17,7 +17,7 @@ public final class TimedOut extends Exception {
         this.waits = waits;
     }
 
-    boolean waits() {
+    public boolean waits() {
         return waits;
     }
 

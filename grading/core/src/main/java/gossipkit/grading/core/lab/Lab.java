@@ -1,4 +1,5 @@
 package gossipkit.grading.core.lab;
+import java.util.concurrent.ConcurrentHashMap;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
@@ -7,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
@@ -49,6 +51,8 @@ public record Lab(
         Map<String, Clause> clauses,
         CourseTerms terms,
         JavaRelease java) {
+
+    private static final Map<Class<?>, Object> SERVICES = new ConcurrentHashMap<>();
 
     /**
      * What learners need for a lab who know Java.
@@ -133,11 +137,7 @@ public record Lab(
 
     /** Whether this grader lacks the checks that earn the points of that task, because they are hidden. */
     public boolean withholds(Item task) {
-        return isImported()
-                && project()
-                        .index(Project.HIDDEN_TASKS, false)
-                        .orElse(List.of())
-                        .contains(task.id());
+        return project().index(Project.HIDDEN_TASKS, false).orElse(List.of()).contains(task.id());
     }
 
     /** The same with no points for the tasks that this grader cannot grade. */
@@ -145,9 +145,35 @@ public record Lab(
         return with(passMark, task -> withholds(task) ? 0 : task.points(), classicMistakes, terms, java);
     }
 
-    /** The teacher's project, if the lab is an imported one. */
+    /** The teacher's project. That of a lab which was written for the kit is empty. */
     public Project project() {
-        return exercise.imported().orElseThrow().project();
+        return exercise.imported().map(Part.Imported::project).orElse(Project.EMPTY);
+    }
+
+    /** This lab's side of a seam. An imported lab's is a service, so that no layer depends on the code for such labs. */
+    public <T> T choose(Class<T> seam, T builtIn) {
+        return isImported()
+                ? seam.cast(SERVICES.computeIfAbsent(
+                        seam,
+                        type -> ServiceLoader.load(type, type.getClassLoader())
+                                .findFirst()
+                                .orElseThrow()))
+                : builtIn;
+    }
+
+    /** Multiplies the limits of steps and calls. */
+    public int limitFactor() {
+        return exercise.imported().map(Part.Imported::limitFactor).orElse(1);
+    }
+
+    /** The ids of the tests that are no checks. */
+    public Set<String> leftOut() {
+        return exercise.imported().map(Part.Imported::leftOut).orElse(Set.of());
+    }
+
+    /** The interface through which checks call the learner's class; empty if they call the class itself. */
+    public Optional<Class<?>> api() {
+        return isImported() ? Optional.empty() : Optional.of(exercise.type());
     }
 
     /** How its checks share the points of their tasks. */
@@ -157,7 +183,7 @@ public record Lab(
 
     /** The package of what the learner's class speaks of. */
     public String vocabulary() {
-        return exercise.hasInterface() ? exercise.type().getPackageName() : "gossipkit." + id;
+        return api().map(Class::getPackageName).orElse("gossipkit." + id);
     }
 
     /** All items, those of the bonus last. */

@@ -65,12 +65,7 @@ public record Part(
 
     /** A sentence for each constructor and method that uses what cannot go over a pipe. */
     public List<String> whatCannotCross() {
-        return imported.isPresent() ? List.of() : Contract.problems(type, constructor);
-    }
-
-    /** Whether the class implements one of the lab's API types. That of an imported lab does not. */
-    public boolean hasInterface() {
-        return type != Object.class;
+        return Contract.problems(type, constructor);
     }
 
     /** The file that the class is in. */

@@ -32,6 +32,11 @@ public final class Project {
     /** The list in the index of a learner's grader with the tasks whose checks are all hidden. */
     public static final String HIDDEN_TASKS = "hidden-tasks.txt";
 
+    /** The list in the index with the libraries that the tests use. */
+    public static final String TEST_LIBRARIES = "test-libraries.txt";
+
+    static final Project EMPTY = empty();
+
     private final String lab;
     private final ProjectJar jar;
     private final Map<String, Path> unpacked = new HashMap<>();
@@ -42,6 +47,17 @@ public final class Project {
     Project(String lab, ProjectJar jar) {
         this.lab = lab;
         this.jar = jar;
+    }
+
+    private static Project empty() {
+        Project empty = new Project("", ProjectJar.of(Map.of(Folder.INDEX.path(false) + TEST_LIBRARIES, new byte[0])));
+        empty.outline = new ProjectOutline("", List.of(), List.of(), List.of(), false, false, false, false);
+        return empty;
+    }
+
+    /** The project as far as learners get it as one. A converted lab is handed out in the kit's modules. */
+    public Project handedOut() {
+        return isConverted() ? EMPTY : this;
     }
 
     /** The types that a submission must fit. */
@@ -169,6 +185,9 @@ public final class Project {
     }
 
     private List<Path> jarsIn(Folder folder) {
+        if (this == EMPTY) {
+            return List.of();
+        }
 
         // That folder is a Maven repository: group, artifact, version, jar.
         Path handedOut = CodeSources.of(Project.class)

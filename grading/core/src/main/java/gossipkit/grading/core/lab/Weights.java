@@ -70,9 +70,7 @@ public final class Weights {
                 new CheckCatalogue(lab, CheckCatalogue.shownClasses(lab), CheckCatalogue.hiddenClasses(lab));
         for (Item item : lab.exercise().items()) {
             CardNode task = tasks.get(item.id());
-            List<String> names = Stream.concat(
-                            catalogue.of(item).stream().map(CheckInfo::id),
-                            lab.exercise().imported().orElseThrow().leftOut().stream())
+            List<String> names = Stream.concat(catalogue.of(item).stream().map(CheckInfo::id), lab.leftOut().stream())
                     .filter(id -> id.startsWith(item.id() + "."))
                     .map(Weights::nameOf)
                     .toList();

@@ -2,13 +2,11 @@ package gossipkit.grading.core.linking;
 
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.remote.host.CountedClass;
-import gossipkit.grading.remote.host.StandIns;
 import gossipkit.grading.remote.testrunner.CallMeter;
 import gossipkit.grading.remote.testrunner.CheckRunner;
 import gossipkit.grading.remote.testrunner.EqualsGuard;
 import gossipkit.tests.Check;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -113,16 +111,8 @@ public final class Instrumentation {
         }
     }
 
-    /** Makes the class files of an imported lab's tests ready to run. */
-    public static void prepareChecks(Map<String, byte[]> tests, Simulated simulated) {
-        tests.replaceAll((name, bytes) -> StandIns.hashesIn(metered(untimed(simulated.in(bytes)))));
-        if (simulated == Simulated.FILES) {
-            JunitFiles.redirectIn(tests);
-        }
-    }
-
     /** A class of a submission that counts its steps, and reports what it throws. */
-    static byte[] counted(byte[] classFile) {
+    public static byte[] counted(byte[] classFile) {
         ClassNode type = new ClassNode();
         new ClassReader(classFile).accept(new EqualsGuard(type), ClassReader.EXPAND_FRAMES);
         forEachInstruction(type, (method, instruction) -> {

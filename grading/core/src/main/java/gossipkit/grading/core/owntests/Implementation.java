@@ -1,9 +1,8 @@
 package gossipkit.grading.core.owntests;
+import java.util.Optional;
 
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.submission.CompiledSubject;
-import gossipkit.grading.remote.disguise.DisguisingWrapper;
 import gossipkit.grading.remote.host.LocalHost;
 import java.io.IOException;
 
@@ -14,21 +13,15 @@ import java.io.IOException;
 public final class Implementation {
 
     private final CompiledSubject compiled;
-    private final LocalHost host;
+    private final Optional<LocalHost> host;
     private long secret;
 
     /** @throws GraderFault if it is no class of its lab */
     public Implementation(CompiledSubject compiled) {
-        Part part = compiled.lab().exercise();
+
         this.compiled = compiled;
         try {
-            this.host = compiled.lab().isImported()
-                    ? null
-                    : new LocalHost(
-                            compiled.classes(),
-                            compiled.className(part),
-                            part.contract(),
-                            new DisguisingWrapper(() -> secret));
+            this.host = BenchKind.of(compiled.lab()).host(compiled, () -> secret);
         } catch (ReflectiveOperationException e) {
             throw new GraderFault(name() + " cannot be loaded: " + e.getMessage(), e);
         }
@@ -39,7 +32,7 @@ public final class Implementation {
         return compiled.name();
     }
 
-    CompiledSubject compiled() {
+    public CompiledSubject compiled() {
         return compiled;
     }
 
@@ -49,12 +42,10 @@ public final class Implementation {
     }
 
     byte[] answer(byte[] call) throws IOException {
-        return host.answer(call);
+        return host.orElseThrow().answer(call);
     }
 
     void endRun() {
-        if (host != null) {
-            host.endRun();
-        }
+        host.ifPresent(LocalHost::endRun);
     }
 }

@@ -1,4 +1,5 @@
 package gossipkit.grading.core.owntests;
+import java.util.function.Consumer;
 
 import gossipkit.grading.core.owntests.Rounds.Round;
 import gossipkit.grading.core.result.Outcome;
@@ -27,12 +28,12 @@ final class Runs {
     record Sequence(TestMethod test, List<TestMethod> earlier) {}
 
     private final TestProcess process;
-    private final Optional<LinkedBench> linked;
+    private final Optional<Consumer<Implementation>> linked;
     private final Map<TestMethod, Boolean> endless = new HashMap<>();
     private Duration deadline;
 
     /** @param linked present in an imported lab, where no call passes the grader, so that none can be replayed */
-    Runs(TestProcess process, Optional<LinkedBench> linked) {
+    Runs(TestProcess process, Optional<Consumer<Implementation>> linked) {
         this.process = process;
         this.linked = linked;
         renewBudget();
@@ -52,7 +53,7 @@ final class Runs {
     }
 
     Run run(Sequence tests, Implementation on, Round round, int callsMax, int failedRowsMax) throws Rejected {
-        linked.ifPresent(bench -> bench.use(on));
+        linked.ifPresent(bench -> bench.accept(on));
         Transcript transcript = new Transcript();
         try (Session session = session(on, round, callsMax)) {
             TestResult result = process.run(

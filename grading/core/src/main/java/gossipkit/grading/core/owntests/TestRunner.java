@@ -1,16 +1,16 @@
 package gossipkit.grading.core.owntests;
+import java.util.function.Consumer;
+import gossipkit.grading.core.compiler.LabKind;
 
 import static java.util.function.Predicate.not;
 
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Progress;
-import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.owntests.TestList.Test;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.sandbox.TestProcess;
 import gossipkit.grading.core.sandbox.TestResult;
 import gossipkit.grading.core.submission.CompiledTests;
-import gossipkit.grading.core.submission.DefaultPackage;
 import gossipkit.grading.core.submission.LeftOut;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
@@ -69,9 +69,8 @@ public final class TestRunner {
             Progress progress)
             throws Ungradable {
         process.load(compiled, seed);
-        Optional<LinkedBench> linked = Optional.of(sources.lab())
-                .filter(Lab::isImported)
-                .map(lab -> new LinkedBench(lab, compiled, process, seed));
+        Optional<Consumer<Implementation>> linked =
+                BenchKind.of(sources.lab()).linker(sources.lab(), compiled, process, seed);
         TestRunner runner = new TestRunner(sources, compiled);
         List<Test> tests = runner.find(process);
         if (!tests.isEmpty()) {
@@ -176,10 +175,7 @@ public final class TestRunner {
         if (results.isEmpty()) {
             throw nothingToGrade();
         }
-        return new TestResults(
-                results,
-                leftOut,
-                DefaultPackage.move(sources.lab(), sources.files()).remarks());
+        return new TestResults(results, leftOut, LabKind.of(sources.lab()).remarksOnMove(sources.files()));
     }
 
     private Ungradable nothingToGrade() {

@@ -29,7 +29,7 @@ public record Box(String level, String keepsFrom, Optional<String> stronger, Lis
     }
 
     /** Whether a process in it starts in the folder of its jar, and sees the {@link HostArchive} there. */
-    boolean showsArchive() {
+    public boolean showsArchive() {
         return command.contains(WORKING_FOLDER);
     }
 
@@ -45,7 +45,7 @@ public record Box(String level, String keepsFrom, Optional<String> stronger, Lis
     }
 
     /** This box with a file that can be written, for trusted code. It must be one that {@link #showsArchive}. */
-    Box writing(Path file) {
+    public Box writing(Path file) {
         List<String> words = new ArrayList<>(command);
         words.remove("--fsize=0");
         words.addAll(words.indexOf(WORKING_FOLDER), List.of("--bind", file.toString(), file.toString()));
@@ -53,7 +53,7 @@ public record Box(String level, String keepsFrom, Optional<String> stronger, Lis
     }
 
     /** This box with another limit of threads. */
-    Box withThreads(int count) {
+    public Box withThreads(int count) {
         return new Box(
                 level,
                 keepsFrom,

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The boxes that may be had on this machine. A process in one sees no files but a Java and what that is to run. */
-final class Boxes {
+public final class Boxes {
 
     /** A loaded machine must not get a weaker box. */
     private static final int PROBE_SECONDS_MAX = 300;
@@ -37,12 +37,12 @@ final class Boxes {
     private final Path files;
 
     /** @param files what runs in a box: a jar, or a folder of jars; a folder {@code root} is written beside it */
-    Boxes(Path files) {
+    public Boxes(Path files) {
         this.files = files;
     }
 
     /** The best one that works here, or else one that hides nothing. */
-    Box best() {
+    public Box best() {
         if (!OperatingSystem.LINUX.isCurrent()) {
             return plain();
         }

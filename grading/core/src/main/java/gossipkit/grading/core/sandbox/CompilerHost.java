@@ -2,15 +2,15 @@ package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.compiler.OwnTestsCompiler;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.CompiledChecks;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.CompiledTests;
 import gossipkit.grading.core.submission.LeftOut;
-import gossipkit.grading.core.submission.OwnTestsCompiler;
 import gossipkit.grading.core.submission.SubjectSources;
-import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.wire.Codec;
 import gossipkit.grading.remote.wire.Decoder;

@@ -1,18 +1,18 @@
 package gossipkit.grading.core.sandbox;
+import gossipkit.grading.core.compiler.LabKind;
 
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.compiler.OwnTestsCompiler;
+import gossipkit.grading.core.compiler.StandIn;
 import gossipkit.grading.core.process.ChildProcess;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.Bonus;
 import gossipkit.grading.core.submission.CompiledChecks;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.CompiledTests;
 import gossipkit.grading.core.submission.LeftOut;
-import gossipkit.grading.core.submission.OwnTestsCompiler;
-import gossipkit.grading.core.submission.StandIn;
 import gossipkit.grading.core.submission.SubjectSources;
-import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.remote.wire.Codec;
 import gossipkit.grading.remote.wire.Decoder;
 import gossipkit.grading.remote.wire.Encoder;
@@ -29,9 +29,6 @@ final class CompilerProcess implements AutoCloseable {
 
     /** As many submissions as there are; a single one is stopped by the limit. */
     private static final Duration LIFE = Duration.ofDays(1);
-
-    /** The tests of an imported lab are compiled too, several times if parts of them must be cut. */
-    private static final int IMPORT_FACTOR = 4;
 
     private final List<String> command;
     private ChildProcess child;
@@ -115,7 +112,7 @@ final class CompilerProcess implements AutoCloseable {
 
     private <T> T exchangeOnce(int kind, SubjectSources sources, Decoder.Reader<T> compiled)
             throws IOException, Ungradable {
-        Duration wanted = Limits.COMPILING.multipliedBy(sources.lab().isImported() ? IMPORT_FACTOR : 1);
+        Duration wanted = LabKind.of(sources.lab()).timeToCompile();
         if (child == null || !wanted.equals(timeLimit)) {
             close();
             timeLimit = wanted;

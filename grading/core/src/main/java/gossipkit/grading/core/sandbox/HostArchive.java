@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 public final class HostArchive {
 
     static final String JAR = "host.jar";
-    static final String FILE = "host.jsa";
+    public static final String FILE = "host.jsa";
 
     /** How a list of loaded classes names those of the subject, in a class loader of its own. */
     private static final Pattern OF_SUBJECT = Pattern.compile("gossipkit/(exercise|solution)/| source: ");

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.apache.commons.io.function.IOConsumer;
 
 /** Temporary folders with what a host needs, readable for the user that a box runs it as. */
-final class HostFolder {
+public final class HostFolder {
 
     private HostFolder() {}
 
@@ -21,7 +21,7 @@ final class HostFolder {
      *
      * @throws GraderFault if there is no room for temporary files
      */
-    static TemporaryFolder with(IOConsumer<Path> content) {
+    public static TemporaryFolder with(IOConsumer<Path> content) {
         TemporaryFolder folder = TemporaryFolder.createForAll("host");
         try {
             content.accept(folder.path());

@@ -2,7 +2,6 @@ package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.remote.host.Host;
 import gossipkit.grading.remote.host.jdk.MemberJvm;
@@ -56,10 +55,9 @@ final class HostJar {
 
     /** Adds the vocabularies of all labs and what they share, but neither the simulator nor what learners write, which lie beside them. */
     private static void addVocabularies(JarOutputStream jar) throws IOException {
-        for (Lab lab : Labs.all()) {
-            if (lab.exercise().hasInterface()) {
-                add(jar, lab.exercise().type());
-            }
+        for (Class<?> api :
+                Labs.all().stream().flatMap(lab -> lab.api().stream()).toList()) {
+            add(jar, api);
         }
         add(jar, Bytes.class);
     }

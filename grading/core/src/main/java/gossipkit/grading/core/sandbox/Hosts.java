@@ -6,7 +6,7 @@ import java.util.List;
 
 /** Where processes for submissions come from. */
 @FunctionalInterface
-interface Hosts {
+public interface Hosts {
     /**
      * One that has not seen any submission. It may still be starting.
      *

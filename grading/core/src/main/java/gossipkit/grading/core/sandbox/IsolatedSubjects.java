@@ -4,22 +4,17 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.course.ActiveCourse;
-import gossipkit.grading.core.lab.CheckCatalogue;
-import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.CompiledSubject;
-import gossipkit.grading.core.submission.LinkedSubject;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Origin;
 import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.core.submission.SubjectSources;
-import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Loads untrusted submissions: each runs in a process of its own, in the best box of this machine. */
@@ -29,7 +24,7 @@ public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
     private final Box box;
     private final CompilerProcess compiler;
     private final SpareHost hosts;
-    private final Map<Lab, CheckSandbox> ofImportedLabs = new ConcurrentHashMap<>();
+    private final Map<Lab, Hosting> byLab = new ConcurrentHashMap<>();
     private final Map<Lab, Boolean> referencePasses = new ConcurrentHashMap<>();
 
     private IsolatedSubjects(TemporaryFolder folder) {
@@ -89,49 +84,24 @@ public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
 
     /** @throws Ungradable as {@link #load(SubjectSources)} */
     public CompiledSubject compile(SubjectSources sources) throws Ungradable {
-        if (sources.lab().isImported()) {
-            sandboxOf(sources.lab()).prepare();
-        } else {
-            hosts.prepare();
-        }
+        hostingOf(sources.lab()).prepare();
         return compiler.compile(sources);
     }
 
-    private CheckSandbox sandboxOf(Lab lab) {
-        return ofImportedLabs.computeIfAbsent(lab, CheckSandbox::new);
+    private Hosting hostingOf(Lab lab) {
+        return byLab.computeIfAbsent(lab, first -> Hosting.Kind.of(lab).open(lab, hosts));
     }
 
-    /** Only a course has the reference of an imported lab. Learners may read the reason, so it names no check. */
+    /**  Learners may read the reason, so it names no check. */
     private void requireFairSandbox(SubjectSources sources, boolean manyGrades) throws Ungradable {
         Lab lab = sources.lab();
-        if (lab.isImported()
-                && ActiveCourse.owns(lab.id())
-                && !referencePasses.computeIfAbsent(lab, first -> tryReference(lab, manyGrades))) {
+        if (!referencePasses.computeIfAbsent(lab, first -> hostingOf(lab).isFair(() -> reference(lab), manyGrades))) {
             throw new Ungradable(
                     Verdict.GRADER_ERROR,
                     sources.name(),
                     "the lab's own solution fails a check in the sandbox, so nothing was graded."
                             + " The instructor can find the cause with: kit verify --quick --lab " + lab);
         }
-    }
-
-    private boolean tryReference(Lab lab, boolean manyGrades) {
-        CheckCatalogue checks = CheckCatalogue.of(lab);
-        if (manyGrades) {
-            sandboxOf(lab).speedUp(() -> reference(lab), checks);
-        }
-        String hash = ActiveCourse.sourceHash(lab.id(), true).orElseThrow()
-                + lab.java()
-                + lab.exercise().imported().orElseThrow().limitFactor();
-        return sandboxOf(lab).passes(() -> reference(lab), checks, hash);
-    }
-
-    /** Runs the reference of an imported lab in the sandbox, and says why each check that it does not pass has failed. */
-    public Map<CheckInfo, String> failuresOfReference(CheckCatalogue checks) {
-        Lab lab = checks.lab();
-        CompiledSubject reference = reference(lab);
-        sandboxOf(lab).speedUp(() -> reference, checks);
-        return sandboxOf(lab).failures(reference, checks);
     }
 
     private CompiledSubject reference(Lab lab) {
@@ -148,19 +118,15 @@ public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
                 compiled.name(),
                 lab,
                 isolation(),
-                lab.isImported()
-                        ? new LinkedSubject(compiled, Optional.of(sandboxOf(lab).open(budget)))
-                        : new RemoteInstances(hosts, compiled, lab.exercise(), budget),
-                compiled.bonus()
-                        .map(bonus ->
-                                new RemoteInstances(hosts, bonus, lab.bonus().orElseThrow(), budget)),
+                hostingOf(lab).start(compiled, lab.exercise(), budget),
+                compiled.bonus().map(bonus -> hosts.start(bonus, lab.bonus().orElseThrow(), budget)),
                 budget);
     }
 
     @Override
     public void close() {
         hosts.close();
-        ofImportedLabs.values().forEach(CheckSandbox::close);
+        byLab.values().stream().filter(own -> own != hosts).forEach(Hosting::close);
         compiler.close();
         // A compiler that was killed leaves its own files there.
         folder.close();

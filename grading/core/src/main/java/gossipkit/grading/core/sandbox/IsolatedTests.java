@@ -51,7 +51,7 @@ public final class IsolatedTests implements AutoCloseable {
     /**
      * Compiles tests.
      *
-     * @throws Ungradable as {@link gossipkit.grading.core.submission.OwnTestsCompiler#compile}
+     * @throws Ungradable as {@link gossipkit.grading.core.compiler.OwnTestsCompiler#compile}
      */
     public CompiledTests compile(SubjectSources sources) throws Ungradable {
         return compiler.compileTests(sources);

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The command lines of the processes that a submission is compiled and run in. */
-final class Jvm {
+public final class Jvm {
 
     /** Whatever they say belongs to no answer. */
     private static final List<String> SILENT = List.of(
@@ -95,7 +95,7 @@ final class Jvm {
     }
 
     /** The class path for a jar or a folder of jars, which the process knows by that name. */
-    static String classPath(Path files, Path name) {
+    public static String classPath(Path files, Path name) {
         if (!Files.isDirectory(files)) {
             return name.toString();
         }
@@ -105,7 +105,7 @@ final class Jvm {
     }
 
     /** Runs an imported lab's checks. If all objects had one hash code, no test could notice a missing hashCode(). */
-    static List<String> checkHost(Box box, Path jars, String... options) {
+    public static List<String> checkHost(Box box, Path jars, String... options) {
         List<String> all = Stream.of(TESTS, CACHED_ARCHIVE, MockitoAgent.options(jars), List.of(options))
                 .flatMap(List::stream)
                 .toList();

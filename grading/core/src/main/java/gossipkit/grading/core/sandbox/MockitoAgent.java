@@ -22,7 +22,7 @@ import org.objectweb.asm.tree.ClassNode;
  * Lets Mockito mock final and static code in the sandbox. Left alone, it would attach an agent to the running JVM and write
  * a temporary jar for the boot class path. A sandbox allows neither, so the JVM starts with both.
  */
-final class MockitoAgent {
+public final class MockitoAgent {
     private static final String BOOT = "mockito/boot.jar";
     private static final String AGENT = "mockito/agent.jar";
     private static final String INSTALLER = "net/bytebuddy/agent/ByteBuddyAgent";
@@ -51,7 +51,7 @@ final class MockitoAgent {
     }
 
     /** The options that start the agent. */
-    static List<String> options(Path jars) {
+    public static List<String> options(Path jars) {
         return Files.exists(jars.resolve(AGENT))
                 ? List.of("-javaagent:" + jars.resolve(AGENT), "-Xbootclasspath/a:" + jars.resolve(BOOT))
                 : List.of();

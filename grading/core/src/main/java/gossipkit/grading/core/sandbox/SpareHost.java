@@ -1,4 +1,8 @@
 package gossipkit.grading.core.sandbox;
+import gossipkit.grading.core.lab.Part;
+import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.submission.Instances;
+import gossipkit.grading.core.submission.Budget;
 
 import gossipkit.grading.core.process.ChildProcess;
 import gossipkit.grading.remote.host.AsItIs;
@@ -8,7 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** Keeps one host started, so that a grade does not wait for a JVM. Each host still serves one submission only. */
-final class SpareHost implements Hosts, AutoCloseable {
+public final class SpareHost implements Hosts, Hosting {
     private final Hosts hosts;
 
     /** It lives as long as they do: a box ends a process when the thread ends that has started it. */
@@ -20,12 +24,13 @@ final class SpareHost implements Hosts, AutoCloseable {
 
     private CompletableFuture<ChildProcess> spare;
 
-    SpareHost(Hosts hosts) {
+    public SpareHost(Hosts hosts) {
         this.hosts = hosts;
     }
 
     /** One will be needed soon. */
-    synchronized void prepare() {
+    @Override
+    public synchronized void prepare() {
         if (spare == null) {
             spare = CompletableFuture.supplyAsync(hosts::next, starter);
         }
@@ -60,5 +65,10 @@ final class SpareHost implements Hosts, AutoCloseable {
             spare = null;
         }
         starter.shutdown();
+    }
+
+    @Override
+    public Instances start(CompiledSubject compiled, Part part, Budget budget) {
+        return new RemoteInstances(this, compiled, part, budget);
     }
 }

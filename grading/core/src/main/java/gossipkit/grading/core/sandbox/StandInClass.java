@@ -1,8 +1,8 @@
 package gossipkit.grading.core.sandbox;
 
+import gossipkit.grading.core.compiler.OwnTestsCompiler;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
-import gossipkit.grading.core.submission.OwnTestsCompiler;
 import gossipkit.grading.remote.testrunner.StandIn;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;

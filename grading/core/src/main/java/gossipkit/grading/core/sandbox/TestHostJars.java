@@ -4,9 +4,6 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.linking.Effects;
-import gossipkit.grading.core.linking.Simulated;
-import gossipkit.grading.core.submission.OwnTestsCompiler;
 import gossipkit.grading.core.submission.TestLibrary;
 import gossipkit.grading.remote.client.RemoteObject;
 import gossipkit.grading.remote.files.CheckFiles;
@@ -31,7 +28,7 @@ import net.jqwik.api.lifecycle.LifecycleHook;
 import net.jqwik.api.providers.ArbitraryProvider;
 
 /** All that a process with somebody's tests in it gets to see: libraries, the vocabulary, the simulator, the host. */
-final class TestHostJars {
+public final class TestHostJars {
 
     private static final String OF_LAB = "lab-";
     private static final String KIT = "kit.jar";
@@ -43,11 +40,7 @@ final class TestHostJars {
         try (JarOutputStream jar = begin(folder, TestLibrary.ofLearners(Labs.all()), SeedHook.class)) {
             HostJar.add(jar, Simulation.class);
             for (Lab lab : Labs.all()) {
-                if (!lab.isImported()) {
-                    HostJar.add(jar, OwnTestsCompiler.classUnderTest(lab), StandInClass.of(lab));
-                } else if (Effects.of(lab).ofTests() == Simulated.FILES) {
-                    CodeSources.write(lab.project().checkFiles(false), folder.resolve(lab.id()));
-                }
+                Hosting.Kind.of(lab).addForOwnTests(lab, jar, folder);
             }
         }
         LibraryPatches.applyIn(folder);
@@ -72,7 +65,7 @@ final class TestHostJars {
     }
 
     /** The class path in such a folder. The kit's libraries come before the lab's, as in the grader's own process. */
-    static List<Path> in(Path folder) {
+    public static List<Path> in(Path folder) {
         return CourseFolder.entries(folder).stream()
                 .filter(file -> file.toString().endsWith(".jar"))
                 .sorted(Comparator.comparing(jar -> jar.getFileName().toString().startsWith(OF_LAB)))
@@ -80,7 +73,7 @@ final class TestHostJars {
     }
 
     /** The folder, beside the jars, with the resources of hidden or of visible checks. */
-    static String resources(boolean hidden) {
+    public static String resources(boolean hidden) {
         return (hidden ? "all/" : "visible/") + CheckFiles.RESOURCES;
     }
 

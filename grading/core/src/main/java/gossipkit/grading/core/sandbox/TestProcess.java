@@ -64,14 +64,14 @@ public final class TestProcess implements AutoCloseable {
     }
 
     /** Starts it, so that it is ready when the tests are compiled. */
-    TestProcess(Hosts hosts, Duration limit, Path jars) {
+    public TestProcess(Hosts hosts, Duration limit, Path jars) {
         this.hosts = hosts;
         this.limit = limit;
         this.jars = jars;
         start();
     }
 
-    static Hosts hosts(List<String> command, Duration limit) {
+    public static Hosts hosts(List<String> command, Duration limit) {
         return () -> new ChildProcess(command, limit, LIFE);
     }
 
@@ -98,7 +98,7 @@ public final class TestProcess implements AutoCloseable {
         files = jars.resolve(lab.id()).toString();
     }
 
-    void loadChecks(Map<String, byte[]> checks) {
+    public void loadChecks(Map<String, byte[]> checks) {
         if (loaded && tests != checks && child != null) {
             tests = checks;
             sendTests();
@@ -199,7 +199,7 @@ public final class TestProcess implements AutoCloseable {
     }
 
     /** Each turn of a check gets the whole limit of time. */
-    void check(List<CheckRequest> checks, Consumer<CheckProgress> listener) {
+    public void check(List<CheckRequest> checks, Consumer<CheckProgress> listener) {
         prepare(TestProtocol.CHECK);
         Lists.write(request, checks, Codec.of(CheckRequest.class)::write);
         try {
@@ -230,7 +230,7 @@ public final class TestProcess implements AutoCloseable {
     }
 
     /** One request that runs no test library, and its answer. */
-    <T> T ask(int kind, Consumer<Encoder> content, Decoder.Reader<T> answer) {
+    public <T> T ask(int kind, Consumer<Encoder> content, Decoder.Reader<T> answer) {
         prepare(kind);
         runs--;
         content.accept(request);

@@ -71,7 +71,7 @@ public record CompiledSubject(
 
     /** The binary names of its classes, without those that an imported lab gives to learners. */
     public List<String> writtenClasses() {
-        List<String> given = lab.isImported() ? lab.project().outline().given() : List.of();
+        List<String> given = lab.project().outline().given();
         return classes.keySet().stream()
                 .filter(name -> !given.contains(ClassFiles.topLevel(name)))
                 .toList();

@@ -1,4 +1,5 @@
 package gossipkit.grading.core.submission;
+import java.util.function.UnaryOperator;
 
 import gossipkit.grading.remote.host.AsItIs;
 import gossipkit.grading.remote.host.Branches;
@@ -45,6 +46,11 @@ public interface Instances extends AutoCloseable {
     /** Makes objects of the same class that get exactly the calls that are made: none is made ahead, or saved. */
     default Instances callByCall() {
         return this;
+    }
+
+    /** These objects behind a wrapper that sees each call. */
+    default Instances wrapped(UnaryOperator<Instances> wrapper) {
+        return wrapper.apply(this);
     }
 
     /** What the objects have done so far, apart from their answers. */

@@ -77,7 +77,7 @@ public record KitFolder(Path root) {
     }
 
     /** Where the learner's class of that lab lives, below the root. */
-    static String placeOf(Lab lab) {
+    public static String placeOf(Lab lab) {
         return "exercise/src/main/java/gossipkit/exercise/" + lab;
     }
 
@@ -246,5 +246,10 @@ public record KitFolder(Path root) {
     /** The page of what is said of gossip in numbers. */
     public Path numbers() {
         return root.resolve("exercise/swim/NUMBERS.md");
+    }
+
+    /** Where a reader starts in a lab: the folder of a teacher's project, or else the page of instructions. */
+    public Path startingPoint(Lab lab) {
+        return lab.isProject() ? rootOf(lab) : instructions(lab).resolve("README.md");
     }
 }

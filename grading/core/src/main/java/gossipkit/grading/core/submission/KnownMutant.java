@@ -19,9 +19,12 @@ import gossipkit.grading.core.lab.Labs;
 public record KnownMutant(
         Lab lab, String id, String title, String rule, String origin, String declared, String belief, String wrong) {
 
+    /** What stands before its id on a command line. */
+    public static final String PREFIX = "mutant:";
+
     /** How a command line names it. */
     public String argument() {
-        return Subject.Mutant.PREFIX + id;
+        return PREFIX + id;
     }
 
     /** Whether it is a mistake in the bonus: of the exercise itself it breaks nothing. */

@@ -61,14 +61,15 @@ public record LoadedSubject(
         return part == lab.exercise() ? instances : bonus.usable().orElseThrow();
     }
 
-    /** This subject with a wrapper around each part; none in an imported lab, whose tests call it directly. */
+    /** This subject with a wrapper around each part, if its calls pass the grader. */
     public LoadedSubject wrapped(BiFunction<Instances, Part, Instances> wrapper) {
-        if (lab.isImported()) {
+        Instances ofBase = instances.wrapped(own -> wrapper.apply(own, lab.exercise()));
+        if (ofBase == instances) {
             return this;
         }
         Bonus<Instances> ofBonus =
                 bonus.map(own -> wrapper.apply(own, lab.bonus().orElseThrow()));
-        Instances ofBase = wrapper.apply(instances, lab.exercise());
+
         return new LoadedSubject(name, lab, isolation, ofBase, ofBonus, budget);
     }
 

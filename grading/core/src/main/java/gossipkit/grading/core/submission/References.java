@@ -12,7 +12,7 @@ import java.util.TreeSet;
  * The names by which a source file can mean a type in another file. When in doubt, a name counts: a file too many is
  * compiled in vain, but a file too few is a compile error.
  */
-final class References {
+public final class References {
 
     /** Types that are declared in deeper blocks hide no name here. It bounds the work for a hostile file. */
     private static final int DEPTH_MAX = 8;
@@ -38,7 +38,7 @@ final class References {
         }
     }
 
-    References(String text) {
+    public References(String text) {
         tokens = JavaLexer.tokens(text);
         int index = 0;
         while (index < tokens.size()) {
@@ -50,17 +50,17 @@ final class References {
     }
 
     /** The simple names that the file neither declares nor imports one by one. */
-    Set<String> simple() {
+    public Set<String> simple() {
         return scopes.getLast().undeclared();
     }
 
     /** Each name with dots in it, and each beginning of such a name. */
-    Set<String> qualified() {
+    public Set<String> qualified() {
         return qualified;
     }
 
     /** What it imports with a star. */
-    Set<String> importedPackages() {
+    public Set<String> importedPackages() {
         return importedPackages;
     }
 

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The packages that a subject may lie in, and which one it does. */
-final class SubjectPackage {
+public final class SubjectPackage {
 
     private static final String OF_LEARNERS = "gossipkit.exercise.";
     private static final String OF_REFERENCES = "gossipkit.solution.";
@@ -19,20 +19,19 @@ final class SubjectPackage {
     private SubjectPackage() {}
 
     /** The package of the learner's class. */
-    static String ofLearners(Lab lab) {
+    public static String ofLearners(Lab lab) {
         return OF_LEARNERS + lab;
     }
 
     /** The package that messages recommend for a learner's tests. */
-    static String ofTests(Lab lab) {
-        String main = lab.isImported() ? lab.project().outline().mainPackage() : "";
+    public static String ofTests(Lab lab) {
+        String main = lab.project().outline().mainPackage();
         return main.isEmpty() ? ofLearners(lab) : main;
     }
 
     /** Whether the lab is a teacher's project with classes or visible tests in that package, or above it. */
-    static boolean isOfProject(Lab lab, String packageName) {
-        return lab.isImported()
-                && !isProvided(packageName)
+    public static boolean isOfProject(Lab lab, String packageName) {
+        return !isProvided(packageName)
                 && Stream.concat(
                                 lab.project().outline().types().stream().map(ClassFiles::packageName),
                                 lab.project().tests(false).values().stream()
@@ -41,24 +40,20 @@ final class SubjectPackage {
     }
 
     /** The simple names of the classes that a learner's tests find in that package. */
-    static List<String> classesOf(Lab lab) {
-        return lab.isImported()
-                ? lab.project().outline().types().stream()
-                        .map(ClassFiles::simpleName)
-                        .toList()
-                : List.of(lab.exercise().className());
+    public static List<String> classesOf(Lab lab) {
+        return Stream.concat(Stream.of(lab.exercise().className()), lab.project().outline().types().stream())
+                .map(ClassFiles::simpleName)
+                .toList();
     }
 
-    /** Whether the class of that lab may lie in that package. */
-    static boolean isAccepted(Lab lab, String packageName) {
-        if (lab.isImported() && !lab.project().isConverted()) {
-            return packageName.equals(lab.project().outline().mainPackage());
-        }
+    /** Whether that is the kit's package for the learner's class, or for the reference. */
+    public static boolean isAccepted(Lab lab, String packageName) {
+
         return packageName.equals(ofLearners(lab)) || packageName.equals(OF_REFERENCES + lab);
     }
 
     /** Whether a package belongs to the JDK or to the kit, and so is never taken from a submission. */
-    static boolean isProvided(String packageName) {
+    public static boolean isProvided(String packageName) {
         String prefix = packageName + ".";
         return prefix.startsWith("java.")
                 || prefix.startsWith("gossipkit.")
@@ -71,7 +66,7 @@ final class SubjectPackage {
      *
      * @throws Ungradable if the class of the lab is in none of those accepted, or another file neither in the same nor below it
      */
-    static String of(SubjectSources subject, Iterable<? extends CompilationUnitTree> units) throws Ungradable {
+    public static String of(SubjectSources subject, Iterable<? extends CompilationUnitTree> units) throws Ungradable {
         Map<String, String> packages = new TreeMap<>();
         // By name: javac wraps the files that it was given.
         units.forEach(unit ->

@@ -1,4 +1,5 @@
 package gossipkit.grading.core.submission;
+import gossipkit.grading.core.lab.Project;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
@@ -52,9 +53,6 @@ public enum TestLibrary {
                     ? List.of(PLATFORM)
                     : List.of(PLATFORM, ASSERTJ);
 
-    /** The name of the list, in the index of a project, of the libraries that its tests use. */
-    public static final String INDEX = "test-libraries.txt";
-
     private final Pattern users;
     private final List<String> classOfEachJar;
 
@@ -66,16 +64,14 @@ public enum TestLibrary {
     /** The libraries that the checks of an imported lab need; all of them until it is built. */
     public static List<TestLibrary> of(Lab lab) {
         return lab.project()
-                .index(INDEX, false)
+                .index(Project.TEST_LIBRARIES, false)
                 .map(names -> names.stream().map(TestLibrary::valueOf).toList())
                 .orElse(List.of(values()));
     }
 
     /** What learners may write their own tests with in any of those labs. */
     public static List<TestLibrary> ofLearners(List<Lab> labs) {
-        return Stream.concat(
-                        OF_LEARNERS.stream(),
-                        labs.stream().filter(Lab::isImported).flatMap(lab -> of(lab).stream()))
+        return Stream.concat(OF_LEARNERS.stream(), labs.stream().flatMap(lab -> of(lab).stream()))
                 .distinct()
                 .toList();
     }

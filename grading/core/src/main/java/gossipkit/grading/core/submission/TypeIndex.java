@@ -19,17 +19,17 @@ import java.util.TreeSet;
  *
  * @param <F> what stands for a file
  */
-final class TypeIndex<F> {
+public final class TypeIndex<F> {
 
     private final Map<String, List<F>> files = new HashMap<>();
     private final Map<String, TreeMap<String, String>> typesByPackage = new HashMap<>();
     private final Lab lab;
 
-    TypeIndex(Lab lab) {
+    public TypeIndex(Lab lab) {
         this.lab = lab;
     }
 
-    void add(F file, Outline outline) {
+    public void add(F file, Outline outline) {
         for (String type : Set.copyOf(outline.types())) {
             files.computeIfAbsent(outline.qualified(type), first -> new ArrayList<>())
                     .add(file);
@@ -40,19 +40,19 @@ final class TypeIndex<F> {
     }
 
     /** The files that declare the type with that full name. */
-    List<F> declaring(String type) {
+    public List<F> declaring(String type) {
         return files.getOrDefault(type, List.of());
     }
 
     /** The files that declare a type which that source uses. */
-    List<F> filesUsedBy(String source) {
+    public List<F> filesUsedBy(String source) {
         return usedBy(Outline.of(source).packageName(), new References(source)).stream()
                 .flatMap(type -> declaring(type).stream())
                 .toList();
     }
 
     /** The start files, and all files that they use, directly or not. */
-    Set<F> reachedFrom(Collection<F> start, Map<F, String> sources) {
+    public Set<F> reachedFrom(Collection<F> start, Map<F, String> sources) {
         Set<F> reached = new HashSet<>();
         Deque<F> next = new ArrayDeque<>(start);
         while (!next.isEmpty()) {
@@ -65,7 +65,7 @@ final class TypeIndex<F> {
     }
 
     /** The full names of the types in this index that a file in that package needs in order to compile. */
-    SortedSet<String> usedBy(String ownPackage, References references) {
+    public SortedSet<String> usedBy(String ownPackage, References references) {
         Set<String> names = references.simple();
         SortedSet<String> used = new TreeSet<>(references.qualified());
         used.removeIf(name -> !files.containsKey(name));

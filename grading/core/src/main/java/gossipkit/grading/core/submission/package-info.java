@@ -1,2 +1,2 @@
-/** Finds the sources of a subject in folders and archives, compiles them and loads the classes. */
+/** A subject at each stage: its sources, its class files and its objects. Also where the kit keeps its own subjects. */
 package gossipkit.grading.core.submission;

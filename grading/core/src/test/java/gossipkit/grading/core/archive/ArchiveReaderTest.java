@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.entry;
 
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.process.ImitatedSystem;
+import gossipkit.grading.core.search.SubjectFinder;
 import gossipkit.grading.core.submission.Archives;
 import gossipkit.grading.core.submission.HandIn;
-import gossipkit.grading.core.submission.SubjectFinder;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

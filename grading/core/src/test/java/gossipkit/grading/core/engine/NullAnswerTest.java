@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.submission.LoadedSubject;
-import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import java.lang.reflect.InvocationHandler;
 import java.util.Optional;

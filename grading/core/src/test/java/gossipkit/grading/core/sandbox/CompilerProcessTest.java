@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.compiler.StandIn;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.submission.StandIn;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import java.nio.file.Path;

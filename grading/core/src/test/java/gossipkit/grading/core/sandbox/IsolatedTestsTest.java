@@ -2,6 +2,7 @@ package gossipkit.grading.core.sandbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.compiler.TrustedCompiler;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.fixtures.Swim;
@@ -10,10 +11,9 @@ import gossipkit.grading.core.owntests.OwnTest;
 import gossipkit.grading.core.owntests.TestBench;
 import gossipkit.grading.core.owntests.UngatedTests;
 import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.SubjectSources;
-import gossipkit.grading.core.submission.Subjects;
-import gossipkit.grading.core.submission.TrustedCompiler;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
 import java.nio.file.Files;

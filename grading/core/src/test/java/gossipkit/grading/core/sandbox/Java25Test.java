@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.compiler.OwnTestsCompiler;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.CompiledTests;
 import gossipkit.grading.core.submission.LoadedSubject;
-import gossipkit.grading.core.submission.OwnTestsCompiler;
 import gossipkit.grading.core.submission.Sources;
 import gossipkit.grading.core.submission.SubjectSources;
-import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.swim.MembershipProtocol;
 import java.lang.reflect.Proxy;

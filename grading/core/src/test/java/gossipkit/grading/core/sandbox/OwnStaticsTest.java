@@ -2,10 +2,10 @@ package gossipkit.grading.core.sandbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Sources;
-import gossipkit.grading.core.submission.Subjects;
 import gossipkit.swim.GossipAction;
 import gossipkit.swim.MembershipProtocol;
 import java.util.List;

@@ -3,11 +3,11 @@ package gossipkit.grading.core.sandbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.engine.PrintedOutput;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Sources;
-import gossipkit.grading.core.submission.Subjects;
 import gossipkit.swim.GossipAction.ScheduleTimer;
 import java.util.List;
 import java.util.stream.Collectors;

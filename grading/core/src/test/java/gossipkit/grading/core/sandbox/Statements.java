@@ -2,10 +2,10 @@ package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Sources;
-import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.swim.MembershipProtocol;
 import java.util.List;

@@ -7,6 +7,7 @@ import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.search.Submission;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,15 +19,15 @@ import java.util.TreeMap;
 /** Builds a submission of the lab "seal" in a folder. */
 public record HandIn(Path folder) {
 
-    static final Lab LAB = Labs.of("seal");
-    static final String PACKAGE = "package gossipkit.exercise.seal;\n";
+    public static final Lab LAB = Labs.of("seal");
+    public static final String PACKAGE = "package gossipkit.exercise.seal;\n";
 
     /** A class Gate that differs from each with other members. */
     public static String gate(String members) {
         return PACKAGE + "public class Gate { " + members + " }\n";
     }
 
-    static String starter() throws IOException {
+    public static String starter() throws IOException {
         return Files.readString(Checkout.KIT.exercise(LAB).resolve("Gate.java"));
     }
 
@@ -57,7 +58,7 @@ public record HandIn(Path folder) {
     }
 
     /** The folder as one submission, as a batch reads it. */
-    Submission submission() {
+    public Submission submission() {
         return new Submission("kim", Optional.empty(), "kim", new TreeMap<>(Map.of("kim", folder)));
     }
 
@@ -70,7 +71,7 @@ public record HandIn(Path folder) {
     }
 
     /** Those files of the folder as uploads to Canvas, each named {@code kim_77_NUMBER_FILE}. */
-    Submission fromCanvas(String... downloads) {
+    public Submission fromCanvas(String... downloads) {
         TreeMap<String, Path> uploads = new TreeMap<>();
         for (String download : downloads) {
             uploads.put(download.split("_", 4)[3], folder.resolve(download));

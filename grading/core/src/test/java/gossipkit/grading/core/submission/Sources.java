@@ -1,5 +1,6 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.compiler.LocalMember;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Swim;
 import java.io.IOException;
@@ -41,7 +42,7 @@ public final class Sources {
     }
 
     /** The class loader of a member in this process. */
-    static ClassLoader loaderOf(Object member) {
+    public static ClassLoader loaderOf(Object member) {
         return ((LocalMember) Proxy.getInvocationHandler(member))
                 .object()
                 .getClass()

@@ -2,8 +2,8 @@ package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Deadline;
-import gossipkit.grading.core.submission.GradedCode;
-import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.core.search.GradedCode;
+import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.instructor.batch.GitHistory.Commit;
 import gossipkit.grading.instructor.batch.GitHistory.UnusableException;
 import gossipkit.grading.instructor.classroom.HandIns;

@@ -1,8 +1,8 @@
 package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.archive.FileKinds;
-import gossipkit.grading.core.submission.GradedCode;
-import gossipkit.grading.core.submission.SourceTree;
+import gossipkit.grading.core.search.GradedCode;
+import gossipkit.grading.core.search.SourceTree;
 import gossipkit.grading.instructor.batch.GitHistory.Commit;
 import java.io.IOException;
 import java.time.Duration;

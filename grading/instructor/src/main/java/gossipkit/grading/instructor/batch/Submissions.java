@@ -1,8 +1,8 @@
 package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.submission.SubjectFinder;
-import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.core.search.SubjectFinder;
+import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.instructor.classroom.Download;
 import gossipkit.grading.instructor.classroom.DownloadName;
 import gossipkit.grading.instructor.classroom.Roster;

@@ -6,7 +6,7 @@ import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.core.search.Submission;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

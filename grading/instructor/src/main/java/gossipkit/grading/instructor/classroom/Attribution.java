@@ -1,6 +1,6 @@
 package gossipkit.grading.instructor.classroom;
 
-import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.core.search.Submission;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

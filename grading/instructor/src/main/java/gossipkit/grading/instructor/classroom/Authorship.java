@@ -1,6 +1,6 @@
 package gossipkit.grading.instructor.classroom;
 
-import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.instructor.classroom.Teams.Team;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package gossipkit.grading.instructor.classroom;
 
-import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.core.search.Submission;
 import java.time.LocalDateTime;
 import java.util.Optional;
 import java.util.regex.Matcher;

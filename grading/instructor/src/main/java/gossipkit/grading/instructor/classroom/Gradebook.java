@@ -4,7 +4,7 @@ import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.instructor.classroom.MarkingScheme.Work;
 import gossipkit.grading.report.text.Feedback;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package gossipkit.grading.instructor.classroom;
 import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.submission.GradedCode;
+import gossipkit.grading.core.search.GradedCode;
 import gossipkit.grading.instructor.classroom.table.Table;
 import gossipkit.grading.instructor.classroom.table.Words;
 import java.nio.file.Files;

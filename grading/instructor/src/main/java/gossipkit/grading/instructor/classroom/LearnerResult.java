@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.base.CsvLine;
-import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.report.text.Feedback;
 import java.util.List;
 import java.util.Optional;

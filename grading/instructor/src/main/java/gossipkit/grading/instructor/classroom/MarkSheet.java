@@ -2,7 +2,7 @@ package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.instructor.classroom.Gradebook.Problem;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.core.search.Submission;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.base.Legible;
-import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.instructor.classroom.table.Words;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.instructor.classroom.table.Layout;
 import gossipkit.grading.instructor.classroom.table.Row;
 import gossipkit.grading.instructor.classroom.table.Table;

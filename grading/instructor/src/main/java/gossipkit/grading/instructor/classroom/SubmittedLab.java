@@ -4,7 +4,7 @@ import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.ArrayList;
 import java.util.Comparator;

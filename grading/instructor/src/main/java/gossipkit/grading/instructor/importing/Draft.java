@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.importing;
 
 import gossipkit.grading.core.base.CodeSources;
-import gossipkit.grading.core.project.Role;
+import gossipkit.grading.core.imported.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.NearestNames;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.CourseFolder;
-import gossipkit.grading.core.project.Role;
+import gossipkit.grading.core.imported.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

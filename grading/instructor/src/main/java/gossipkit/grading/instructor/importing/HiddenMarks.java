@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.importing;
 
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.project.Role;
+import gossipkit.grading.core.imported.Role;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;

@@ -1,9 +1,9 @@
 package gossipkit.grading.instructor.importing;
 
+import gossipkit.grading.core.imported.Role;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
-import gossipkit.grading.core.project.Role;
 import gossipkit.grading.report.text.Columns;
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package gossipkit.grading.instructor.importing;
 
 import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.imported.Role;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.project.Role;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
@@ -145,10 +145,6 @@ final class LabYaml {
     /** Adds what the trial has found. Limits that the teacher has raised stay. */
     void record(LabTrial.Result trial, Lab tried) {
         leaveOut(trial.leftOut().keySet());
-        imported.put(
-                "limitFactor",
-                Math.max(
-                        trial.limitFactor(),
-                        tried.exercise().imported().orElseThrow().limitFactor()));
+        imported.put("limitFactor", Math.max(trial.limitFactor(), tried.limitFactor()));
     }
 }

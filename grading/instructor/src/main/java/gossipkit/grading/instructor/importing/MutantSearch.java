@@ -1,8 +1,8 @@
 package gossipkit.grading.instructor.importing;
 
 import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.imported.LinkedSubject;
 import gossipkit.grading.core.lab.CheckInfo;
-import gossipkit.grading.core.submission.LinkedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.importing.SourceMutations.Mutation;

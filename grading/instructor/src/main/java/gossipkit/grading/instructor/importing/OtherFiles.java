@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.importing;
 
 import gossipkit.grading.core.base.TextFile;
-import gossipkit.grading.core.project.Role;
+import gossipkit.grading.core.imported.Role;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;

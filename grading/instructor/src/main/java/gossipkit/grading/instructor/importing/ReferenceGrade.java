@@ -3,17 +3,11 @@ package gossipkit.grading.instructor.importing;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.engine.Grader;
-import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.imported.CheckSandbox;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.result.GradeReport;
-import gossipkit.grading.core.sandbox.CheckSandbox;
-import gossipkit.grading.core.submission.Budget;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.CompiledSubject;
-import gossipkit.grading.core.submission.LinkedSubject;
-import gossipkit.grading.core.submission.LoadedSubject;
-import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,23 +25,15 @@ final class ReferenceGrade {
     static void requireAllPoints(CheckCatalogue checks, List<Source> reference) throws IOException {
         Lab lab = checks.lab();
         try (TemporaryFolder upload = TemporaryFolder.create("reference");
-                CheckSandbox sandbox = new CheckSandbox(lab);
-                LinkedSubject.Sandbox process = sandbox.open(new Budget())) {
+                CheckSandbox sandbox = new CheckSandbox(lab)) {
             for (Source source : reference) {
                 CodeSources.write(Map.of(source.inPackage(), Files.readAllBytes(source.file())), upload.path());
             }
             CompiledSubject compiled = new Subjects().compile(LabTrial.handedIn(NAME, lab, upload.path()));
-            LoadedSubject subject = new LoadedSubject(NAME, lab, new LinkedSubject(compiled, Optional.of(process)));
-            GradeReport report = new Grader(checks, SuiteSettings.outcomesOnly()).grade(subject, 1, Optional.empty());
-            Optional<String> cause = report.reason()
-                    .or(() -> report.items().stream()
-                            .flatMap(item -> item.checks().stream())
-                            .filter(check -> !check.passed())
-                            .map(check -> check.id() + " fails"
-                                    + check.message()
-                                            .map(why -> ": " + why.failure().found())
-                                            .orElse(""))
-                            .findFirst());
+            Optional<String> cause = sandbox.failures(compiled, checks).stream()
+                    .map(failed -> failed.check().id() + " fails: "
+                            + failed.failure().orElseThrow().found())
+                    .findFirst();
             if (cause.isPresent()) {
                 throw refusal(cause.get());
             }

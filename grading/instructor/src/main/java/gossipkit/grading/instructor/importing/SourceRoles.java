@@ -1,8 +1,8 @@
 package gossipkit.grading.instructor.importing;
 
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.imported.Role;
 import gossipkit.grading.core.lab.CheckInfo;
-import gossipkit.grading.core.project.Role;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;

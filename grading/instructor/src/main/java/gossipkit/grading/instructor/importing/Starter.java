@@ -2,7 +2,7 @@ package gossipkit.grading.instructor.importing;
 
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.TextFile;
-import gossipkit.grading.core.project.Role;
+import gossipkit.grading.core.imported.Role;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package gossipkit.grading.instructor.importing;
 
 import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.imported.Role;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
-import gossipkit.grading.core.project.Role;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

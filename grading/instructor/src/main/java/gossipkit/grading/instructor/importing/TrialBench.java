@@ -1,11 +1,11 @@
 package gossipkit.grading.instructor.importing;
 
+import gossipkit.grading.core.imported.ClassRun;
+import gossipkit.grading.core.imported.LinkedSubject;
 import gossipkit.grading.core.lab.CheckInfo;
-import gossipkit.grading.core.sandbox.ClassRun;
 import gossipkit.grading.core.sandbox.HostGone;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.CompiledSubject;
-import gossipkit.grading.core.submission.LinkedSubject;
-import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.remote.testrunner.CallLimits;
 import gossipkit.grading.remote.testrunner.CheckAnswer;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;

@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Matches mutants with the classic mistakes of their lab. */
-final class ClassicMutants {
+public final class ClassicMutants {
 
     private ClassicMutants() {}
 
     /** The mutants of the exercise sheet. A lab without any gets one mutant for each classic mistake, if one fits. */
-    static List<MutantResult> among(List<MutantResult> results, Lab lab) {
+    public static List<MutantResult> among(List<MutantResult> results, Lab lab) {
         List<MutantResult> ofSheet = results.stream()
                 .filter(result -> result.mutant().origin().equals("sheet"))
                 .toList();
@@ -41,7 +41,7 @@ final class ClassicMutants {
     }
 
     /** The first failing check of its classic mistake, or else of its declared task, or else of all. */
-    static Optional<String> killerOf(MutantResult result) {
+    public static Optional<String> killerOf(MutantResult result) {
         List<String> ofMistake = mistakeOf(result).map(ClassicMistake::checks).orElse(List.of());
         List<String> ofTask = result.killedBy().stream()
                 .filter(check -> isDeclared(check, result.mutant()))

@@ -84,12 +84,12 @@ public final class FailureRecord {
         return missing.size();
     }
 
-    Optional<MutantFailures> find(KnownMutant mutant) {
+    public Optional<MutantFailures> find(KnownMutant mutant) {
         return store.find(mutant.id(), run.codeHash(mutant), MutantFailures.class);
     }
 
     /** What the mutant fails. Grades the mutant if the record lacks it. */
-    MutantFailures get(KnownMutant mutant) {
+    public MutantFailures get(KnownMutant mutant) {
         return store.get(
                 mutant.id(),
                 run.codeHash(mutant),

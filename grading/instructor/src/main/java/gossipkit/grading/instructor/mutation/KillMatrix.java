@@ -20,12 +20,12 @@ public record KillMatrix(long seed, int seeds, GradeReport reference, List<Mutan
     }
 
     /** The seeds, in words. */
-    String seedText() {
+    public String seedText() {
         return "seed " + seed + (seeds == 1 ? "" : " and following, " + seeds + " seeds");
     }
 
     /** The options that choose these seeds; none for the default. */
-    List<Object> seedOptions() {
+    public List<Object> seedOptions() {
         return seed == 1 && seeds == 1 ? List.of() : List.of("--seed", seed, "--seeds", seeds);
     }
 
@@ -38,12 +38,12 @@ public record KillMatrix(long seed, int seeds, GradeReport reference, List<Mutan
     }
 
     /** Those that count for a mutation score. */
-    List<MutantResult> written() {
+    public List<MutantResult> written() {
         return mutants.stream().filter(result -> !result.mutant().isGenerated()).toList();
     }
 
     /** The share of the written mutants that is killed. */
-    Score score() {
+    public Score score() {
         return new Score(
                 (int) written().stream()
                         .filter(result -> result.status() == MutantResult.Status.KILLED)

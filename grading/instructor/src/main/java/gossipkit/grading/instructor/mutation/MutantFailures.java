@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *     in {@code FAILED M1}; or with the rows that earn points, as in {@code FAILED +3}
  * @param first the first failure of its report, if it has one
  */
-record MutantFailures(
+public record MutantFailures(
         Map<String, String> checks,
         Optional<FirstFailure> first,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean notCompiled) {

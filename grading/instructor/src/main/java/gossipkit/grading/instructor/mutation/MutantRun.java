@@ -11,10 +11,10 @@ import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.Failure.Place;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
-import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -59,7 +59,7 @@ public final class MutantRun {
         return grader.catalogue();
     }
 
-    List<Long> seeds() {
+    public List<Long> seeds() {
         return LongStream.range(seed, seed + seeds).boxed().toList();
     }
 
@@ -166,7 +166,7 @@ public final class MutantRun {
     }
 
     /** All files of the reference with that mistake in them, those of the bonus too. */
-    SortedMap<String, String> files(KnownMutant mutant) {
+    public SortedMap<String, String> files(KnownMutant mutant) {
         return Ungradable.orFault(() -> subjects.mutants().sources(mutant)).files();
     }
 

@@ -41,7 +41,7 @@ public record PitOutcome(
     }
 
     /** The results of several classes together, if each has current ones. */
-    static PitOutcome sum(String name, List<PitOutcome> parts) {
+    public static PitOutcome sum(String name, List<PitOutcome> parts) {
         if (parts.isEmpty() || parts.stream().anyMatch(part -> part.results().isEmpty())) {
             return missing(name, parts.stream().anyMatch(PitOutcome::stale));
         }
@@ -51,7 +51,7 @@ public record PitOutcome(
         return new PitOutcome(name, Optional.of(new PitResults(all)), false, Optional.empty(), List.of(), origins);
     }
 
-    Stream<PitMutation> mutations() {
+    public Stream<PitMutation> mutations() {
         return results.stream().flatMap(found -> found.mutations().stream());
     }
 

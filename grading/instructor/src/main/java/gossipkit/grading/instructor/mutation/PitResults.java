@@ -66,7 +66,7 @@ public record PitResults(List<PitMutation> mutations) {
     }
 
     /** The score that {@code --min-score} judges and the history keeps. */
-    Score scoreWithoutExcluded() {
+    public Score scoreWithoutExcluded() {
         long counted = mutations.stream()
                 .filter(mutation -> !mutation.leavesDenominator())
                 .count();

@@ -5,10 +5,10 @@ import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.search.Subject;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KitFolder;
-import gossipkit.grading.core.submission.Subject;
 import gossipkit.grading.core.submission.SubjectSources;
-import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
 
     private static final String EXCLUSIONS = "equivalent-mutations.txt";
 
-    static PitTarget reference(Lab lab, KitFolder kit) {
+    public static PitTarget reference(Lab lab, KitFolder kit) {
         return Ungradable.orFault(() -> new PitTarget(
                 true,
                 lab.isImported()

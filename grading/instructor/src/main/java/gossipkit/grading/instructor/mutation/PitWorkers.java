@@ -8,7 +8,7 @@ import gossipkit.grading.core.process.Program;
 import gossipkit.grading.core.process.StoppedException;
 import gossipkit.grading.core.process.Worker;
 import gossipkit.grading.core.process.WorkerPool;
-import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * counts as empty. Each result is a line: its id, a checksum, and JSON. The checksum covers the line, the checked code
  * and the checks, so a line stays stale under a renewed header.
  */
-final class ResultStore {
+public final class ResultStore {
 
     private static final int DIGITS = 12;
     private static final Pattern ENTRY = Pattern.compile("(?s)(.+?) (\\p{XDigit}{" + DIGITS + "}) (\\{.*)");
@@ -42,7 +42,7 @@ final class ResultStore {
      * @param comment what the file is, in lines that begin with {@code #}
      * @param checks the hash of what all its results depend on
      */
-    ResultStore(Path file, String comment, String checks) {
+    public ResultStore(Path file, String comment, String checks) {
         this.file = file;
         this.checks = checks;
         String checksLine = "checks " + checksum(checks);
@@ -58,7 +58,7 @@ final class ResultStore {
     }
 
     /** The file of a store in the {@link #cache} of that kit. */
-    static Path inCache(KitFolder kit, Lab lab, String name) {
+    public static Path inCache(KitFolder kit, Lab lab, String name) {
         return cache(kit).resolve(lab.id()).resolve(name.replace(' ', '-') + ".txt");
     }
 
@@ -67,7 +67,7 @@ final class ResultStore {
      *
      * @throws UsageError if the user of the package has no cache folder
      */
-    static Path cache(KitFolder kit) {
+    public static Path cache(KitFolder kit) {
         if (kit.isInstalled() && !kit.canWriteCache()) {
             throw new UsageError(
                     "cannot write to the cache " + kit.cache() + ": set XDG_CACHE_HOME to a folder of your own");
@@ -88,7 +88,7 @@ final class ResultStore {
      *
      * @param code the hash of what this result alone depends on
      */
-    <T extends Record> Optional<T> find(String id, String code, Class<T> type) {
+    public <T extends Record> Optional<T> find(String id, String code, Class<T> type) {
         Entry entry = entries.get(id);
         try {
             return entry != null && entry.checksum().equals(checksum(checks, id, code, entry.json()))
@@ -100,7 +100,7 @@ final class ResultStore {
     }
 
     /** The stored result. If there is none, computes and stores it. */
-    <T extends Record> T get(String id, String code, Class<T> type, Supplier<T> computing) {
+    public <T extends Record> T get(String id, String code, Class<T> type, Supplier<T> computing) {
         return find(id, code, type).orElseGet(() -> {
             T result = computing.get();
             put(id, code, result);

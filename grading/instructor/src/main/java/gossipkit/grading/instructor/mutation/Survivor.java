@@ -55,7 +55,7 @@ public record Survivor(PitTarget target, PitMutation mutation, Optional<Suggeste
     }
 
     /** The {@link #evidence}, with the answers of the mutant and of its original. */
-    String evidenceWithAnswers() {
+    public String evidenceWithAnswers() {
         return evidence()
                 + run().flatMap(Witness.Run::answers)
                         .map(answers -> " Original: " + answers.expected() + ". Mutant: " + answers.found() + ".")

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.core.submission.KitFolder;
-import gossipkit.grading.core.submission.Subject;
 import java.time.Duration;
 
 /** What the {@link Card} of a lab says where its author has written nothing else. */
@@ -31,7 +31,7 @@ final class CardDefaults {
                 .put(Card.path(kit, kit.solution(lab)), "the reference")
                 .put(Card.path(kit, kit.variants(lab)), "correct implementations unlike the reference")
                 .put(KitCommand.SCRIPT, "the command line");
-        if (!lab.exercise().hasInterface()) {
+        if (lab.api().isEmpty()) {
             deploy.withObject("files").remove("exercise/src/main/java/gossipkit/" + lab);
         }
         ObjectNode reference = Card.expect(card, "pass", Subject.Reference.argumentFor(lab));

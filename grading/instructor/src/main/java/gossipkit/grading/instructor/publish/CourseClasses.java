@@ -2,9 +2,9 @@ package gossipkit.grading.instructor.publish;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.imported.ProjectFolder;
 import gossipkit.grading.core.lab.CourseSettings;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.project.ProjectFolder;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

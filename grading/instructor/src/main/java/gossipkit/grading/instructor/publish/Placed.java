@@ -4,7 +4,7 @@ import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.submission.Subject;
+import gossipkit.grading.core.search.Subject;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 

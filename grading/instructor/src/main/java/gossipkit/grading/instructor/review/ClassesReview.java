@@ -3,9 +3,9 @@ package gossipkit.grading.instructor.review;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.LoadedSubject;
-import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
@@ -32,7 +32,7 @@ final class ClassesReview {
     Finding starterAndReference() {
         List<Flaw> flaws = new ArrayList<>(flawsOf(kit.exercise(lab)));
         flaws.addAll(flawsOf(kit.solution(lab)));
-        if (!lab.exercise().hasInterface()) {
+        if (lab.api().isEmpty()) {
             return Finding.of("starter and reference compile", lab.exercise().className(), flaws);
         }
         return Finding.of(
@@ -67,8 +67,7 @@ final class ClassesReview {
             folders.forEach(folder -> flaws.addAll(flawsOf(folder)));
             count += folders.size();
         }
-        String promise =
-                "variants and trivial classes " + (lab.exercise().hasInterface() ? "fit the interface" : "compile");
+        String promise = "variants and trivial classes " + (lab.api().isPresent() ? "fit the interface" : "compile");
         return count == 0 && flaws.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Finding.of(promise, count + " classes", flaws));

@@ -1,10 +1,17 @@
 package gossipkit.grading.instructor.review;
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.search.Subjects;
+import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.core.engine.TestFailure;
+import gossipkit.grading.core.imported.CheckSandbox;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
@@ -48,10 +55,15 @@ record ImportedStandard(Lab lab) implements LabStandard {
 
     @Override
     public Optional<Finding> sandbox(Equipment equipment, CheckCatalogue checks) {
-        try (IsolatedSubjects isolated = equipment.isolated().get()) {
-            List<Flaw> flaws = new ArrayList<>();
-            isolated.failuresOfReference(checks)
-                    .forEach((check, why) -> flaws.add(CheckClasses.flawIn(equipment.kit(), check.method(), why)));
+        Subjects subjects = equipment.subjects();
+        CompiledSubject reference = Ungradable.orFault(
+                () -> subjects.compile(subjects.reference(lab).sources()));
+        try (CheckSandbox sandbox = new CheckSandbox(lab)) {
+            sandbox.speedUp(() -> reference, checks);
+            List<Flaw> flaws = sandbox.failures(reference, checks).stream()
+                    .map(failed ->
+                            CheckClasses.flawIn(equipment.kit(), failed.check().method(), cause(failed)))
+                    .toList();
             return Optional.of(Finding.of(
                     "the reference passes in the sandbox", checks.checks().size() + " checks", flaws));
         }
@@ -85,5 +97,12 @@ record ImportedStandard(Lab lab) implements LabStandard {
         if (lab.classicMistakes().isEmpty()) {
             listener.accept(Finding.advice("no classic mistakes", "a report would name a well-known mistake"));
         }
+    }
+
+    private static String cause(CheckResult failed) {
+        Failure failure = failed.failure().orElseThrow();
+        return failure.equals(TestFailure.SKIPPED.failure())
+                ? "this test is skipped: list it under leftOut in lab.yaml"
+                : Harmless.line(failure.found(), Harmless.CHARS_MAX);
     }
 }

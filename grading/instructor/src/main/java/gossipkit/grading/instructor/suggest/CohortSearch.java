@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.suggest;
 
-import gossipkit.grading.core.sandbox.CheckSandbox;
-import gossipkit.grading.core.sandbox.SequenceProcess;
+import gossipkit.grading.core.imported.CheckSandbox;
+import gossipkit.grading.core.imported.SequenceProcess;
 import gossipkit.grading.remote.sequence.Comparison;
 import gossipkit.grading.remote.sequence.Sequence;
 import java.util.ArrayList;

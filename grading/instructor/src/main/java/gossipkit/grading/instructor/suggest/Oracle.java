@@ -1,6 +1,6 @@
 package gossipkit.grading.instructor.suggest;
 
-import gossipkit.grading.core.sandbox.SequenceProcess;
+import gossipkit.grading.core.imported.SequenceProcess;
 import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.remote.sequence.Comparison;
 import gossipkit.grading.remote.sequence.Members;

@@ -1,9 +1,9 @@
 package gossipkit.grading.instructor.suggest;
 
 import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.imported.LinkedSubject;
 import gossipkit.grading.core.lab.ProjectOutline;
 import gossipkit.grading.core.submission.CompiledSubject;
-import gossipkit.grading.core.submission.LinkedSubject;
 import gossipkit.grading.remote.sequence.Members;
 import gossipkit.grading.remote.sequence.Term;
 import gossipkit.grading.remote.testrunner.TestLoader;

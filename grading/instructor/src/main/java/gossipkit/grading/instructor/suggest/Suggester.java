@@ -1,9 +1,9 @@
 package gossipkit.grading.instructor.suggest;
 
+import gossipkit.grading.core.imported.CheckSandbox;
+import gossipkit.grading.core.imported.SequenceProcess;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.result.Failure;
-import gossipkit.grading.core.sandbox.CheckSandbox;
-import gossipkit.grading.core.sandbox.SequenceProcess;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.suspects.Probes;
 import gossipkit.grading.remote.sequence.Sequence;

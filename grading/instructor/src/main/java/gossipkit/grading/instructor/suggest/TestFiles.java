@@ -1,10 +1,10 @@
 package gossipkit.grading.instructor.suggest;
 
 import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.imported.ReferenceCompiler;
+import gossipkit.grading.core.imported.SequenceProcess;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.sandbox.SequenceProcess;
 import gossipkit.grading.core.submission.CompiledSubject;
-import gossipkit.grading.core.submission.ReferenceCompiler;
 import gossipkit.grading.remote.testrunner.TestName;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
-import gossipkit.grading.core.submission.Subjects;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;

@@ -2,7 +2,7 @@ package gossipkit.grading.instructor.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.core.submission.Submission;
+import gossipkit.grading.core.search.Submission;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

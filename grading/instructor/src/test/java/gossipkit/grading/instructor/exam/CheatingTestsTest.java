@@ -14,7 +14,7 @@ import gossipkit.grading.core.owntests.TestRunner;
 import gossipkit.grading.core.owntests.UngatedTests;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.sandbox.IsolatedTests;
-import gossipkit.grading.core.submission.OwnTests;
+import gossipkit.grading.core.search.OwnTests;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;

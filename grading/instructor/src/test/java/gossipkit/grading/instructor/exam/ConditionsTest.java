@@ -3,9 +3,9 @@ package gossipkit.grading.instructor.exam;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.Sources;
 import gossipkit.grading.core.submission.SubjectSources;
-import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

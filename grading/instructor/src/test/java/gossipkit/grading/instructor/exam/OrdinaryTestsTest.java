@@ -6,7 +6,7 @@ import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.sandbox.IsolatedTests;
-import gossipkit.grading.core.submission.OwnTests;
+import gossipkit.grading.core.search.OwnTests;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.File;
 import java.nio.file.Path;

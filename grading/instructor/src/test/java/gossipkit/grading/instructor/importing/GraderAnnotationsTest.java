@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.source.util.JavacTask;
 import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.imported.ProjectBuild;
+import gossipkit.grading.core.imported.ProjectFolder;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.project.ProjectBuild;
-import gossipkit.grading.core.project.ProjectFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

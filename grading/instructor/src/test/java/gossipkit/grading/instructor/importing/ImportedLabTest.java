@@ -3,9 +3,9 @@ package gossipkit.grading.instructor.importing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import gossipkit.grading.core.sandbox.CheckSandbox;
+import gossipkit.grading.core.imported.CheckSandbox;
+import gossipkit.grading.core.imported.LinkedSubject;
 import gossipkit.grading.core.submission.Budget;
-import gossipkit.grading.core.submission.LinkedSubject;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.compiler.OwnTestsCompiler;
+import gossipkit.grading.core.imported.Linker;
+import gossipkit.grading.core.imported.ProjectBuild;
+import gossipkit.grading.core.imported.ProjectFolder;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.linking.Linker;
-import gossipkit.grading.core.project.ProjectBuild;
-import gossipkit.grading.core.project.ProjectFolder;
-import gossipkit.grading.core.submission.OwnTestsCompiler;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.SubjectSources;
-import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.testrunner.LinkedClasses;
 import gossipkit.grading.remote.testrunner.TestLoader;

@@ -14,6 +14,9 @@ import gossipkit.grading.core.result.Suspects;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.instructor.mutation.MutantResult.Status;
+import gossipkit.grading.instructor.mutation.report.Difference;
+import gossipkit.grading.instructor.mutation.report.InstructorReport;
+import gossipkit.grading.instructor.mutation.report.Provenance;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -23,13 +26,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A reference of one file, two checks, two mutants, and three mutations by PIT. */
-final class SmallReport {
+public final class SmallReport {
 
-    static final String SOURCE = "class Pinger {\n    int one() {\n        return 1;\n    }\n}\n";
-    static final String ANSWERS = "ping_ack.ping-is-answered-with-an-ack";
-    static final String SILENCE = "ping_ack.silence-is-noticed";
+    public static final String SOURCE = "class Pinger {\n    int one() {\n        return 1;\n    }\n}\n";
+    public static final String ANSWERS = "ping_ack.ping-is-answered-with-an-ack";
+    public static final String SILENCE = "ping_ack.silence-is-noticed";
 
-    static final PitFindings NO_PIT = new PitFindings(PitOutcome.missing("reference", false), List.of());
+    public static final PitFindings NO_PIT = new PitFindings(PitOutcome.missing("reference", false), List.of());
 
     private SmallReport() {}
 
@@ -41,11 +44,11 @@ final class SmallReport {
         return PitOutcome.current(target(true, "solution"), results, exclusions, Origin.CACHE);
     }
 
-    static EquivalentMutations exclusions(String... lines) {
+    public static EquivalentMutations exclusions(String... lines) {
         return EquivalentMutations.parse(List.of(lines), "");
     }
 
-    static PitOutcome ofVariant(String name, PitResults results) {
+    public static PitOutcome ofVariant(String name, PitResults results) {
         return new PitOutcome(
                 "variant " + name,
                 Optional.of(results),
@@ -59,7 +62,7 @@ final class SmallReport {
         return new PitTarget(isReference, new SubjectSources(name, Swim.LAB, sources(SOURCE)), Path.of("kit"));
     }
 
-    static InstructorReport with(InstructorReport report, PitFindings pit) {
+    public static InstructorReport with(InstructorReport report, PitFindings pit) {
         return report.with(pit);
     }
 
@@ -105,15 +108,15 @@ final class SmallReport {
                 Optional.empty());
     }
 
-    static Difference difference(String line, String instead) {
+    public static Difference difference(String line, String instead) {
         return Difference.of(sources(SOURCE), sources(SOURCE.replace(line, instead)));
     }
 
-    static SortedMap<String, String> sources(String text) {
+    public static SortedMap<String, String> sources(String text) {
         return new TreeMap<>(Map.of("Pinger.java", text));
     }
 
-    static PitMutation mutation(String mutator, String status, String... killers) {
+    public static PitMutation mutation(String mutator, String status, String... killers) {
         return new PitMutation(
                 "Pinger.java",
                 3,

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import gossipkit.grading.core.base.JarBytes;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.fixtures.Checkout;
-import gossipkit.grading.core.project.ProjectFolder;
+import gossipkit.grading.core.imported.ProjectFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

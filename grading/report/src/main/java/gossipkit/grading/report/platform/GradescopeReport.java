@@ -8,7 +8,7 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
-import gossipkit.grading.core.submission.Subject;
+import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.report.text.NotGraded;
 import gossipkit.grading.report.text.TextReport;
 import java.util.List;

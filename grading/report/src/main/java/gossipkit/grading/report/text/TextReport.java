@@ -9,7 +9,7 @@ import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.FailureGroup;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
-import gossipkit.grading.core.submission.SubjectFinder;
+import gossipkit.grading.core.search.SubjectFinder;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

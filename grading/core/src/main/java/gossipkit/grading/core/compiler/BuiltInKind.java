@@ -1,0 +1,50 @@
+package gossipkit.grading.core.compiler;
+
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.submission.Instances;
+import gossipkit.grading.core.submission.SubjectPackage;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.remote.host.ForbiddenCall;
+import gossipkit.tests.purity.Gate;
+import gossipkit.tests.purity.Violation;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** A lab that was written for the kit. Its checks call one class through an interface. */
+record BuiltInKind(Lab lab) implements LabKind {
+
+    @Override
+    public CompiledSubject compile(Javac javac, SubjectSources sources, CompilerMessages messages) throws Ungradable {
+        AtomicReference<String> packageName = new AtomicReference<>();
+        DefaultPackage moved = DefaultPackage.move(lab, sources.files());
+        SortedMap<String, byte[]> classes = javac.compile(
+                new SubjectSources(sources.name(), lab, moved.files()),
+                files -> MemoryFiles.vocabularyOnly(files, lab),
+                // Before the types are resolved: in the wrong package every one of them may be an error.
+                units -> packageName.set(SubjectPackage.of(sources, units)),
+                messages);
+        return new CompiledSubject(sources.name(), lab, packageName.get(), classes);
+    }
+
+    @Override
+    public List<Violation> violations(CompiledSubject compiled) {
+        return gate().violations(compiled.classes());
+    }
+
+    private Gate gate() {
+        return new Gate(lab.vocabulary(), lab.exercise().constructor(), ForbiddenCall.class);
+    }
+
+    @Override
+    public CompiledSubject gated(CompiledSubject compiled) {
+        return compiled.with(gate().rewrite(compiled.classes()));
+    }
+
+    @Override
+    public Instances load(CompiledSubject compiled) throws Ungradable {
+        return new SubjectClass(compiled, lab.exercise()).load();
+    }
+}

@@ -1,0 +1,40 @@
+package gossipkit.grading.core.compiler;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.Outline;
+import gossipkit.grading.core.submission.SubjectPackage;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Sources in which each file without a package line has got that of its lab. Lines keep their numbers.
+ *
+ * @param remarks a sentence for each such file, safe to print
+ */
+public record DefaultPackage(SortedMap<String, String> files, List<String> remarks) {
+
+    /** A file is not moved if the package already has a type of its name: it is probably an old copy. */
+    public static DefaultPackage move(Lab lab, SortedMap<String, String> texts) {
+
+        String target = SubjectPackage.ofLearners(lab);
+        String line = "package " + target + ";";
+        Set<String> declared = new HashSet<>();
+        texts.values().forEach(text -> declared.addAll(Outline.of(text).qualifiedTypes()));
+        DefaultPackage moved = new DefaultPackage(new TreeMap<>(texts), new ArrayList<>());
+        texts.forEach((name, text) -> {
+            Outline outline = Outline.of(text);
+            if (outline.packageName().isEmpty()
+                    && outline.types().stream().noneMatch(type -> declared.contains(target + "." + type))) {
+                moved.files.put(name, line + " " + text);
+                moved.remarks.add(Harmless.line(name, Harmless.CHARS_MAX)
+                        + " has no package line. The kit read it as if it began with \"" + line + "\"");
+            }
+        });
+        return moved;
+    }
+}

@@ -1,0 +1,112 @@
+package gossipkit.grading.core.compiler;
+import java.time.Duration;
+import java.util.function.Function;
+import java.util.SortedMap;
+import gossipkit.grading.remote.host.Limits;
+import gossipkit.grading.core.lab.Part;
+import gossipkit.grading.core.submission.Outline;
+import java.lang.reflect.Modifier;
+import gossipkit.grading.core.submission.SubjectPackage;
+import java.util.Arrays;
+
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.submission.Instances;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.tests.purity.Violation;
+import java.util.List;
+
+/** How the subjects of a lab are recognised, compiled, gated and loaded. The defaults are those of a built-in lab. */
+public interface LabKind {
+
+    /** The service that gives an imported lab its kind. */
+    interface Factory extends Function<Lab, LabKind> {}
+
+    static LabKind of(Lab lab) {
+        return lab.choose(Factory.class, BuiltInKind::new).apply(lab);
+    }
+
+    Lab lab();
+
+    /** Whether the lab's class belongs into that package. */
+    default boolean accepts(String packageName) {
+        return SubjectPackage.isAccepted(lab(), packageName);
+    }
+
+    /** The files in the packages in which they are compiled. */
+    default SortedMap<String, String> moved(SortedMap<String, String> files) {
+        return DefaultPackage.move(lab(), files).files();
+    }
+
+    /** What their author is told about that move. */
+    default List<String> remarksOnMove(SortedMap<String, String> files) {
+        return DefaultPackage.move(lab(), files).remarks();
+    }
+
+    /** The full names by which the lab knows the types of a file. */
+    default List<String> typesOf(Outline file) {
+        return file.qualifiedTypes();
+    }
+
+    /** Whether a file declares nothing but given types. */
+    default boolean isGiven(Outline file) {
+        return !file.types().isEmpty() && lab().project().outline().given().containsAll(typesOf(file));
+    }
+
+    /** Whether a file with the name of the lab's class declares another class, in a package of its own. */
+    default boolean isNamesake(Outline file) {
+        return false;
+    }
+
+    /** Whether a source declares a given type with other code. */
+    default boolean changesGiven(String source) {
+        return false;
+    }
+
+    /** How many methods the starter of that part leaves to the learner. */
+    default long methodsToWrite(Part part) {
+        return Arrays.stream(part.type().getDeclaredMethods())
+                .filter(method -> Modifier.isAbstract(method.getModifiers()))
+                .count();
+    }
+
+    /** A source of the lab's class that every working compiler accepts. */
+    default String standIn() {
+        return StandIn.source(lab());
+    }
+
+    default Duration timeToCompile() {
+        return Limits.COMPILING;
+    }
+
+    default TestScope testScope() {
+        return this::lab;
+    }
+
+    /** Compiles the kit's own implementations, without their bonus and without the gate. */
+    default List<CompiledSubject> compileTrusted(Javac javac, List<SubjectSources> all) {
+        return new TrustedCompiler(javac).compileInGroups(all);
+    }
+
+    /**
+     * The class files of a subject, as javac makes them.
+     *
+     * @param messages gets the errors
+     */
+    CompiledSubject compile(Javac javac, SubjectSources sources, CompilerMessages messages) throws Ungradable;
+
+    /** Only finds out whether the subject's own files compile. */
+    default void compileAlone(Javac javac, SubjectSources sources, CompilerMessages messages) throws Ungradable {
+        compile(javac, sources, messages);
+    }
+
+    /** What is forbidden in a subject, and not behind a trap. */
+    List<Violation> violations(CompiledSubject compiled);
+
+    /** The subject with substitutes and traps in place of forbidden code. */
+    CompiledSubject gated(CompiledSubject compiled) throws Ungradable;
+
+    /** Loads a subject into this process, without running any of it. */
+    Instances load(CompiledSubject compiled) throws Ungradable;
+}

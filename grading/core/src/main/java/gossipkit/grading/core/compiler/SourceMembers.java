@@ -1,0 +1,210 @@
+package gossipkit.grading.core.compiler;
+
+import com.sun.source.tree.BlockTree;
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.ModifiersTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
+import com.sun.source.util.JavacTask;
+import com.sun.source.util.SourcePositions;
+import com.sun.source.util.Trees;
+import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.base.JavaLexer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+
+/** Where the imports, classes, fields and methods of a source file are. It need not compile. */
+public final class SourceMembers {
+
+    private static final Pattern MARKS_A_TEST =
+            Pattern.compile("(.*\\.)?(Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate|Property|Example)");
+
+    private static final Pattern TRAILING_COMMENT = Pattern.compile("\\h*(//.*|/\\*.*?\\*/)");
+    private static final Pattern COMMENT_OR_CODE = Pattern.compile(
+            "(?s)//[^\\n]*|/\\*.*?\\*/|(?<code>\"\"\".*?\"\"\"|\"(?:[^\"\\\\]++|\\\\.)*+\"|'\\\\?.'|\\S)");
+    private static final Pattern WORKS_UNNAMED =
+            Pattern.compile(".*(Override|Before\\w*|After\\w*|Rule|Extension|DataPoints?)");
+
+    /** The characters from {@code start} up to, but without, {@code end}. */
+    record Span(int start, int end) {
+
+        boolean contains(int position) {
+            return start <= position && position < end;
+        }
+
+        /** What is left of this part of a text when all but its line ends is cut. */
+        String lineEndsIn(CharSequence text) {
+            return text.subSequence(start, end).toString().replaceAll("[^\n]+", "");
+        }
+    }
+
+    /**
+     * @param name its full name, with dots between all parts; empty for an import
+     * @param isImplicit whether it has an effect although no code names it, as an initialiser has
+     * @param body of a method that has one
+     * @param test its class and method, if it is a test
+     */
+    record Member(String name, Span span, boolean isImplicit, Optional<Span> body, Optional<String> test) {
+
+        boolean isImport() {
+            return name.isEmpty();
+        }
+    }
+
+    private final List<Member> members = new ArrayList<>();
+    private final List<Member> types = new ArrayList<>();
+    private final String text;
+    private final CompilationUnitTree unit;
+    private final SourcePositions positions;
+
+    public SourceMembers(SourceText source) {
+        text = source.getCharContent(true);
+        JavacTask task = (JavacTask) ToolProvider.getSystemJavaCompiler()
+                .getTask(Writer.nullWriter(), null, error -> {}, List.of("-proc:none"), null, List.of(source));
+        try {
+            unit = task.parse().iterator().next();
+        } catch (IOException e) {
+            throw new UncheckedIOException("a source in memory cannot be read", e);
+        }
+        positions = Trees.instance(task).getSourcePositions();
+        unit.getImports()
+                .forEach(one -> members.add(new Member("", span(one), false, Optional.empty(), Optional.empty())));
+        for (Tree type : unit.getTypeDecls()) {
+            if (type instanceof ClassTree declared) {
+                types.add(new Member(
+                        qualified(nameOf(declared)), span(declared), false, Optional.empty(), Optional.empty()));
+                addMembers(declared, declared.getSimpleName().toString());
+            }
+        }
+    }
+
+    private void addMembers(ClassTree type, String name) {
+        for (Tree member : type.getMembers()) {
+            Optional<MethodTree> method =
+                    Optional.of(member).filter(MethodTree.class::isInstance).map(MethodTree.class::cast);
+            members.add(new Member(
+                    qualified(name + "." + nameOf(member)),
+                    span(member),
+                    isImplicit(member, type),
+                    method.map(MethodTree::getBody).map(this::span),
+                    method.filter(SourceMembers::isTest).map(test -> name + "." + test.getName())));
+            if (member instanceof ClassTree nested) {
+                addMembers(nested, name + "." + nested.getSimpleName());
+            }
+        }
+    }
+
+    private String qualified(String name) {
+        return ClassFiles.qualified(Objects.toString(unit.getPackageName(), ""), name);
+    }
+
+    private static String nameOf(Tree member) {
+        if (member instanceof MethodTree method) {
+            return method.getName().toString();
+        } else if (member instanceof VariableTree field) {
+            return field.getName().toString();
+        }
+        return member instanceof ClassTree type ? type.getSimpleName().toString() : "<init>";
+    }
+
+    private static boolean isImplicit(Tree member, ClassTree owner) {
+        if (member instanceof MethodTree method) {
+            return method.getReturnType() == null || worksUnnamed(method.getModifiers());
+        } else if (member instanceof VariableTree field) {
+            return owner.getKind() == Tree.Kind.ENUM
+                    || owner.getKind() == Tree.Kind.RECORD
+                    || worksUnnamed(field.getModifiers());
+        }
+        return member instanceof BlockTree;
+    }
+
+    private static boolean worksUnnamed(ModifiersTree modifiers) {
+        return modifiers.getAnnotations().stream()
+                .anyMatch(one -> WORKS_UNNAMED
+                        .matcher(one.getAnnotationType().toString())
+                        .matches());
+    }
+
+    private static boolean isTest(MethodTree method) {
+        return method.getModifiers().getAnnotations().stream()
+                .anyMatch(one ->
+                        MARKS_A_TEST.matcher(one.getAnnotationType().toString()).matches());
+    }
+
+    private Span span(Tree tree) {
+        return new Span((int) positions.getStartPosition(unit, tree), (int) positions.getEndPosition(unit, tree));
+    }
+
+    /** The members around that character, the innermost last. A top-level class is none. */
+    Stream<Member> around(int position) {
+        return members.stream()
+                .filter(member -> member.span().start() >= 0 && member.span().contains(position));
+    }
+
+    /** The types or members with a name such as {@code bank.AccountTest#overdraws}. */
+    List<Member> named(String name) {
+        return Stream.concat(types.stream(), members.stream())
+                .filter(member -> member.name().equals(name.replaceAll("[#$]", ".")))
+                .toList();
+    }
+
+    /** The text without those types or members, their comments, and the imports that only they use. */
+    String without(List<String> names) {
+        BitSet cut = new BitSet();
+        names.stream()
+                .flatMap(name -> named(name).stream())
+                .map(member -> withComments(member.span()))
+                .forEach(span -> cut.set(span.start(), span.end()));
+        List<Span> imports = unit.getImports().stream().map(this::span).toList();
+        imports.forEach(span -> cut.set(span.start(), span.end()));
+        Set<String> used = JavaLexer.words(List.of(without(cut)));
+        used.add("*");
+        unit.getImports().stream()
+                .filter(one -> used.contains(
+                        ClassFiles.simpleName(one.getQualifiedIdentifier().toString())))
+                .map(this::span)
+                .forEach(span -> cut.clear(span.start(), span.end()));
+        return without(cut);
+    }
+
+    private String without(BitSet cut) {
+        StringBuilder rest = new StringBuilder();
+        IntStream.range(0, text.length())
+                .filter(i -> !cut.get(i) || text.charAt(i) == '\n')
+                .forEach(i -> rest.append(text.charAt(i)));
+        return rest.toString();
+    }
+
+    /** Widens a member to the comments before it, and to one at the end of its last line. */
+    private Span withComments(Span member) {
+        int start = 0;
+        Matcher part = COMMENT_OR_CODE.matcher(text).region(0, member.start());
+        while (part.find()) {
+            start = part.group("code") == null ? start : part.end();
+        }
+        Matcher after = TRAILING_COMMENT.matcher(text).region(Math.max(member.start(), member.end()), text.length());
+        return new Span(start, after.lookingAt() ? after.end() : after.regionStart());
+    }
+
+    /** The names of the tests that begin in that span. */
+    List<String> testsIn(Span span) {
+        return members.stream()
+                .filter(member -> span.contains(member.span().start()))
+                .flatMap(member -> member.test().stream())
+                .toList();
+    }
+}

@@ -1,0 +1,49 @@
+package gossipkit.grading.core.compiler;
+
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.linking.Simulated;
+import gossipkit.grading.remote.testrunner.Trap;
+import gossipkit.tests.purity.Gate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** What a learner's own tests may use of their lab. The defaults are those of a built-in lab. */
+public interface TestScope {
+
+    Lab lab();
+
+    /** The sources that are compiled with the tests, in place of the class under test. */
+    default Map<String, String> standIns() {
+        // No path of a learner has an empty folder name.
+        return Map.of("kit//" + lab().exercise().file(), StandIn.source(lab()));
+    }
+
+    /** Where a learner finds the methods that tests may call. */
+    default String nameOfApi() {
+        return lab().exercise().type().getSimpleName();
+    }
+
+    /** Whether a library of the lab has a type of that name. */
+    default boolean isOfLibrary(String type) {
+        return false;
+    }
+
+    /** A class of the tests, with the effects that are simulated for it. */
+    default byte[] simulated(byte[] classFile) {
+        return Simulated.CLOCK.in(classFile);
+    }
+
+    default Gate gate() {
+        List<String> types = new ArrayList<>(Simulated.CLOCK.types());
+        types.add(OwnTestsCompiler.classUnderTest(lab()));
+        return Simulated.CLOCK.allowedBy(Gate.forTests(lab().vocabulary(), types, Trap.class));
+    }
+
+    /** The lab's classes beside those tests. The gate needs them only to know what they declare and inherit. */
+    default SortedMap<String, byte[]> classesBeside(Map<String, byte[]> tests) {
+        return new TreeMap<>();
+    }
+}

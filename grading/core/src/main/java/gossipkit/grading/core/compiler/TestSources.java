@@ -1,0 +1,87 @@
+package gossipkit.grading.core.compiler;
+
+import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.compiler.CompilerMessages.Located;
+import gossipkit.grading.core.compiler.SourceMembers.Span;
+import gossipkit.grading.core.submission.Outline;
+import gossipkit.grading.core.submission.SubjectPackage;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.TestLibrary;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Decides which of a learner's test files can be graded, and words their compile errors. */
+final class TestSources {
+
+    private static final String PACKAGES = "gossipkit.exercise";
+
+    private static final int ERROR_CHARS_MAX = 200;
+
+    private static final Pattern JUNIT_4 = Pattern.compile(
+            "(?m)^[ \\t]*import\\s+(static\\s+)?(org\\.junit\\.([*A-Z]|runners?\\.|rules\\.)|junit\\.framework\\.)");
+
+    private static final Pattern NOT_VISIBLE = Pattern.compile("cannot find symbol.*|package \\S+ does not exist.*");
+
+    private final SubjectSources sources;
+    private final SourceCuts cuts;
+    private final TestScope scope;
+
+    private TestSources(SubjectSources sources) {
+        this.sources = sources;
+        LabKind kind = LabKind.of(sources.lab());
+        this.scope = kind.testScope();
+        this.cuts = SourceCuts.ofOwnTests(kind.moved(sources.files()), this::reason);
+    }
+
+    /** The tests without the files that cannot be graded, whether or not they compile. */
+    static SourceCuts of(SubjectSources sources) {
+        TestSources tests = new TestSources(sources);
+        new TreeMap<>(tests.cuts.files()).forEach((path, text) -> tests.check(new SourceText(path, text)));
+        return tests.cuts;
+    }
+
+    private void check(SourceText file) {
+        String text = file.getCharContent(true);
+        Outline outline = Outline.of(text);
+        Matcher junit4 = JUNIT_4.matcher(text);
+        Optional<String> underTest = outline.types().stream()
+                .map(ClassFiles::topLevel)
+                .filter(SubjectPackage.classesOf(sources.lab())::contains)
+                .findFirst();
+        if (junit4.find() && !TestLibrary.ofLearners(List.of(sources.lab())).contains(TestLibrary.JUNIT_4)) {
+            String reason = "this is JUnit 4, but the kit runs JUnit 5. Import org.junit.jupiter.api.Test and"
+                    + " org.junit.jupiter.api.Assertions, and write @BeforeEach for @Before.";
+            cuts.removeFile(
+                    file, 1 + new Span(0, junit4.start()).lineEndsIn(text).length(), Verdict.NOT_COMPILED, reason);
+        } else if (!isAccepted(outline.packageName())) {
+            String wanted = SubjectPackage.ofTests(sources.lab());
+            String reason = "the file is not in the package " + wanted + ". Begin it with \"package " + wanted + ";\"";
+            cuts.removeFile(file, 1, Verdict.NOT_FOUND, reason);
+        } else if (underTest.isPresent()) {
+            cuts.removeFile(
+                    file, 1, Verdict.NOT_FOUND, "the file declares " + underTest.get() + ", the class under test.");
+        } else if (outline.qualifiedTypes().stream().anyMatch(scope::isOfLibrary)) {
+            cuts.removeFile(
+                    file, 1, Verdict.NOT_FOUND, "the file declares a class with the name of a library's. Rename it.");
+        }
+    }
+
+    /** In another package, a test could replace a class of the kit that the implementation calls. */
+    private boolean isAccepted(String packageName) {
+        return (packageName + ".").startsWith(PACKAGES + ".") || SubjectPackage.isOfProject(sources.lab(), packageName);
+    }
+
+    private String reason(Located error) {
+        String text = error.text().replaceAll("\\p{Cntrl}", " ");
+        String advice = NOT_VISIBLE.matcher(text).matches()
+                ? " A graded test cannot use your other classes in src/main, methods that you have added to "
+                        + sources.lab().exercise().className() + ", or other libraries. Use the methods of "
+                        + scope.nameOfApi() + "."
+                : "";
+        return "does not compile: " + text.substring(0, Math.min(text.length(), ERROR_CHARS_MAX)) + "." + advice;
+    }
+}

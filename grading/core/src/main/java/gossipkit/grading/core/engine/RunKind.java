@@ -1,0 +1,58 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.submission.LoadedSubject;
+import java.util.Optional;
+
+/** How the ordinary tests of a lab run, and are repeated for a report. The defaults are those of a built-in lab. */
+public interface RunKind {
+
+    /** A longer run is repeated only for the first failure and for a guarantee. */
+    int SHORT_RUN_CALLS_MAX = 100;
+
+    static RunKind of(Lab lab) {
+        return lab.choose(RunKind.class, new RunKind() {});
+    }
+
+    /** Runs a test, and returns why it did not pass. */
+    default Optional<Diagnosis> run(PlainRun test, LoadedSubject subject, long seed, KillSwitch killSwitch)
+            throws TimedOut {
+        return test.inGrader(subject, seed, killSwitch);
+    }
+
+    /** Whether the calls of a run are lost with that failure. */
+    default boolean losesCalls(Diagnosis failure) {
+        return false;
+    }
+
+    /** Whether a check shares static fields with the others of its class. */
+    default boolean sharesState(CheckInfo check) {
+        return false;
+    }
+
+    /** Whether a change of the hidden checks can change the result of a visible one. */
+    default boolean dependsOnHiddenChecks() {
+        return false;
+    }
+
+    /** Whether repeating that run can show more of it. */
+    default boolean canShowMore(CheckResult result) {
+        return !result.calls().isEmpty();
+    }
+
+    /** Whether a report does repeat it. */
+    default boolean showsMore(CheckReport check, CheckResult result, boolean isFirst) {
+        boolean matters = isFirst || check.isGuarantee() && check.breaksGuarantee();
+        return check.isViolated()
+                && canShowMore(result)
+                && (matters || result.calls().size() <= SHORT_RUN_CALLS_MAX);
+    }
+
+    /** The result with its calls, if its run has not recorded them. */
+    default CheckResult withCalls(LoadedSubject subject, CheckResult shown, KillSwitch killSwitch) {
+        return shown;
+    }
+}

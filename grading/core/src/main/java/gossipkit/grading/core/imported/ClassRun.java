@@ -1,0 +1,158 @@
+package gossipkit.grading.core.imported;
+
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.sandbox.HostGone;
+import gossipkit.grading.remote.host.EndlessCall;
+import gossipkit.grading.remote.testrunner.CallLimits;
+import gossipkit.grading.remote.testrunner.CheckAnswer;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
+import gossipkit.grading.remote.testrunner.CheckProgress.SlowCall;
+import gossipkit.grading.remote.testrunner.CheckRequest;
+import gossipkit.tests.Subject;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+
+/**
+ * Answers one check of an imported lab by running its class, since tests share static fields under JUnit. The subject
+ * caches the answers of the other checks. If a test is cut off, the class runs again without it.
+ */
+public final class ClassRun {
+    private final CheckInfo check;
+    private final LinkedSubject subject;
+    private final LinkedSubject.Sandbox place;
+    private final long seed;
+    private final CallLimits limits;
+    private final Map<CheckRequest, CheckAnswer> known;
+    private CheckRequest running;
+    private boolean traced;
+
+    /** Prepares the run. The limits apply to each test of the class. */
+    public ClassRun(CheckInfo check, LinkedSubject subject, LinkedSubject.Sandbox place, long seed, CallLimits limits) {
+        this.check = check;
+        this.subject = subject;
+        this.place = place;
+        this.seed = seed;
+        this.limits = limits;
+        this.known = subject.answers(seed);
+    }
+
+    /** Whether a check runs with the others of its class. */
+    public static boolean isShared(CheckInfo check) {
+        return !check.lab().project().outline().isolateTests() && !check.isOfJqwik();
+    }
+
+    /** The answer, if it takes no run. */
+    public Optional<CheckAnswer> cached() {
+        return subject.notCompiled(check).or(() -> Optional.ofNullable(known.get(request(check, check.hidden(), 0))));
+    }
+
+    /** The answer that counts. A failing property gets so many tries to find a smaller sample. */
+    public CheckAnswer answer(int shrinkTries) {
+        if (cached().isEmpty() && isShared(check)) {
+            runClass();
+        }
+        return cached().orElseGet(() -> alone(shrinkTries));
+    }
+
+    /** Runs the check again, and records its calls. These answers are cached apart from those that count. */
+    public CheckAnswer traced(int shrinkTries) {
+        ClassRun again = new ClassRun(check, subject, place, seed, limits);
+        again.traced = true;
+        return isCutOff(cached().orElse(null)) ? again.alone(shrinkTries) : again.answer(shrinkTries);
+    }
+
+    /** The answer if no other test runs before it. */
+    public CheckAnswer alone(int shrinkTries) {
+        CheckRequest request = request(check, check.hidden(), shrinkTries);
+        return execute(List.of(request)).getOrDefault(request, CheckAnswer.of(Kind.SKIPPED, ""));
+    }
+
+    private void runClass() {
+        List<CheckRequest> left = CheckCatalogue.classOf(check).stream()
+                .filter(this::takesPart)
+                .map(one -> request(one, check.hidden(), 0))
+                .collect(Collectors.toCollection(ArrayList::new));
+        boolean again = !left.isEmpty();
+        while (again && cached().isEmpty()) {
+            Map<CheckRequest, CheckAnswer> answers = execute(List.copyOf(left));
+            boolean clean = true;
+            for (Map.Entry<CheckRequest, CheckAnswer> entry : answers.entrySet()) {
+                Kind kind = entry.getValue().ending().kind();
+                if (clean || kind == Kind.PASSED || kind.isCutOff()) {
+                    known.putIfAbsent(entry.getKey(), entry.getValue());
+                }
+                clean &= !kind.isCutOff();
+            }
+            // Some errors end the whole execution.
+            boolean endedEarly = answers.size() < left.size() && answers.containsKey(running);
+            again = left.removeIf(one -> isCutOff(answers.get(one)) || endedEarly && one == running) && !left.isEmpty();
+        }
+    }
+
+    /** A hidden test may build on a visible one, which then runs once more, and whose second answer is not shown. */
+    private boolean takesPart(CheckInfo other) {
+        return (check.hidden() || !other.hidden())
+                && subject.notCompiled(other).isEmpty()
+                && !isCutOff(known.get(request(other, other.hidden(), 0).untraced()));
+    }
+
+    private static boolean isCutOff(CheckAnswer answer) {
+        return answer != null && answer.ending().kind().isCutOff();
+    }
+
+    private Map<CheckRequest, CheckAnswer> execute(List<CheckRequest> requests) {
+        Map<CheckRequest, CheckAnswer> answers = new LinkedHashMap<>();
+        running = requests.get(0);
+        AtomicReference<Optional<SlowCall>> slow = new AtomicReference<>(Optional.empty());
+        try {
+            place.run(subject, check.hidden(), requests, progress -> {
+                slow.set(progress.slowCall());
+                if (progress.slowCall().isEmpty()) {
+                    running = requests.get(progress.index());
+                }
+                progress.answer().ifPresent(answer -> answers.put(running, answer));
+            });
+        } catch (HostGone gone) {
+            if (gone.reason() == HostGone.Reason.GIVEN_UP) {
+                throw gone;
+            }
+            answers.put(
+                    running,
+                    gone.reason() == HostGone.Reason.TIMED_OUT
+                            ? hung(gone, slow.get())
+                            : CheckAnswer.of(Kind.DIED, gone.getMessage()));
+        } catch (EndlessCall noTimeLeft) {
+            requests.forEach(one -> answers.putIfAbsent(one, CheckAnswer.of(Kind.ENDLESS, noTimeLeft.getMessage())));
+        }
+        return answers;
+    }
+
+    private static CheckAnswer hung(HostGone gone, Optional<SlowCall> slow) {
+        String where = slow.map(SlowCall::call)
+                .filter(call -> !call.isEmpty())
+                .map(". It spent the most time in "::concat)
+                .orElse("");
+        return CheckAnswer.of(CheckAnswer.Ending.of(
+                Kind.HUNG,
+                gone.getMessage() + where,
+                slow.map(SlowCall::testPlace).orElse("")));
+    }
+
+    /** It holds a hash of the grade's seed, from which no other check's seed follows. */
+    private CheckRequest request(CheckInfo one, boolean hidden, int shrinkTries) {
+        Subject.bind(null, seed);
+        return new CheckRequest(
+                one.testName(),
+                Subject.seedFor(one.id()),
+                shrinkTries,
+                limits,
+                place.resources(hidden).toString(),
+                traced);
+    }
+}

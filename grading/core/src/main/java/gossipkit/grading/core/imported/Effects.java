@@ -1,0 +1,67 @@
+package gossipkit.grading.core.imported;
+
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.linking.Simulated;
+import gossipkit.grading.remote.host.ForbiddenCall;
+import gossipkit.grading.remote.testrunner.NotCompiled;
+import gossipkit.tests.purity.Gate;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** What the submissions and the tests of an imported lab get in simulated form. */
+public record Effects(Simulated ofSubmissions, Simulated ofTests) {
+
+    /** The name of the list, in the index of a project, that has both. */
+    public static final String INDEX = "effects.txt";
+
+    private static final String FILES = "java/io/File(?!NotFound|Descriptor)|java/nio/file/|/remote/files/(?!Resource)";
+
+    /** The effects that the build has found for that lab. */
+    public static Effects of(Lab lab) {
+        List<String> names = lab.project().index(INDEX, false).orElseThrow();
+        return new Effects(Simulated.valueOf(names.get(0)), Simulated.valueOf(names.get(1)));
+    }
+
+    /**
+     * Finds out who uses files. Tests and submissions share the classes of a library, so what either reaches there counts.
+     *
+     * @param reference with the given classes
+     */
+    public static Effects find(Lab lab, Map<String, byte[]> reference, Map<String, byte[]> tests) {
+        Map<String, byte[]> all = new HashMap<>(reference);
+        all.putAll(tests);
+        all.putAll(new Libraries(lab).reachedFrom(all));
+        all.keySet().removeAll(tests.keySet());
+        if (mention(all, FILES + "|/remote/files/")) {
+            return new Effects(Simulated.FILES, Simulated.FILES);
+        }
+        // The tests of an old lab may pass the real file of a resource to any library.
+        String needsFiles = lab.project().isConverted()
+                ? "TempDir|createTemp|[tT]emporaryF(ile|older)"
+                : FILES + "|TemporaryFolder|CsvFileSource";
+        return new Effects(Simulated.INPUT, mention(tests, needsFiles) ? Simulated.FILES : Simulated.INPUT);
+    }
+
+    static boolean mention(Map<String, byte[]> classes, String names) {
+        return classes.values().stream()
+                .map(bytes -> new String(Simulated.FILES.in(bytes), StandardCharsets.ISO_8859_1))
+                .anyMatch(Pattern.compile(names).asPredicate());
+    }
+
+    /** The lines of the index. */
+    public List<String> lines() {
+        return List.of(ofSubmissions.name(), ofTests.name());
+    }
+
+    /** The gate for the submissions of that lab, and for all that they can call. */
+    public static Gate gate(Lab lab) {
+        Simulated simulated = of(lab).ofSubmissions();
+        List<String> types = new ArrayList<>(simulated.types());
+        types.add(NotCompiled.class.getName());
+        return simulated.allowedBy(Gate.forImportedLab(lab.vocabulary(), types, ForbiddenCall.class));
+    }
+}

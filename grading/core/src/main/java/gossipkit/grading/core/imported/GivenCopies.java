@@ -1,0 +1,63 @@
+package gossipkit.grading.core.imported;
+
+import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.base.JavaLexer;
+import gossipkit.grading.core.compiler.SourceMembers;
+import gossipkit.grading.core.compiler.SourceText;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.Outline;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** Finds a submission's own copies of the given types of an imported lab. The grader's copies count. */
+final class GivenCopies {
+
+    private final Relocation relocation;
+    private final Map<String, String> given = new TreeMap<>();
+
+    GivenCopies(Lab lab) {
+        relocation = Relocation.of(lab);
+        for (String text : lab.project().given().values()) {
+            Outline.of(text).qualifiedTypes().forEach(type -> given.put(type, text));
+        }
+    }
+
+    /** The simple names of the given types that a source declares with other code. */
+    List<String> changedIn(String source) {
+        String text = relocation.move(source);
+        return Outline.of(text).qualifiedTypes().stream()
+                .filter(type -> given.containsKey(type) && !code(text, type).equals(code(given.get(type), type)))
+                .map(ClassFiles::simpleName)
+                .toList();
+    }
+
+    /** The tokens of a top-level type, from its name to its last brace. */
+    private static List<String> code(String text, String type) {
+        List<String> tokens = JavaLexer.tokens(text);
+        int start = IntStream.range(0, tokens.size())
+                .filter(i -> tokens.get(i).equals(ClassFiles.simpleName(type)) && JavaLexer.declaresType(tokens, i))
+                .findFirst()
+                .orElse(0);
+        int depth = 0;
+        for (int end = start; end < tokens.size(); end++) {
+            if (tokens.get(end).equals("{")) {
+                depth++;
+            } else if (tokens.get(end).equals("}") && --depth == 0) {
+                return tokens.subList(start, end);
+            }
+        }
+        return tokens;
+    }
+
+    /** A source in the project's packages, without the given types. */
+    String removeFrom(String text) {
+        List<String> types = Outline.of(text).qualifiedTypes();
+        List<String> copies = types.stream().filter(given::containsKey).toList();
+        if (copies.isEmpty()) {
+            return text;
+        }
+        return copies.equals(types) ? "" : new SourceMembers(new SourceText("Source.java", text)).without(copies);
+    }
+}

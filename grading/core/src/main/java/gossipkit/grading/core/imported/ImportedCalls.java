@@ -1,0 +1,91 @@
+package gossipkit.grading.core.imported;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.diagram.Diagram;
+import gossipkit.grading.core.diagram.RecordedCall;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.KillSwitch;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.sandbox.HostGone;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.remote.testrunner.CheckAnswer;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Trace;
+import gossipkit.grading.remote.testrunner.CheckRequest;
+import gossipkit.grading.remote.testrunner.CheckRunner;
+import gossipkit.tests.story.Event;
+import gossipkit.tests.story.Moment;
+import gossipkit.tests.story.Story;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Repeats a test of an imported lab to see its calls. No score depends on these runs. */
+public record ImportedCalls(LoadedSubject subject, KillSwitch killSwitch) {
+
+    /** Adds the calls that a rerun of the test records. A hidden test, or one that ends differently, gets none. */
+    CheckResult addTo(CheckResult shown) {
+        if (shown.check().hidden()) {
+            return shown;
+        }
+        Trace trace = trace(shown);
+        List<Event> events = new ArrayList<>();
+        List<RecordedCall> calls = new ArrayList<>();
+        int dropped = trace.calls() - trace.lines().size();
+        for (String line : trace.lines()) {
+            int number = dropped + events.size() + 1;
+            events.add(new Event.Called(number, "your code", line, false));
+            Moment moment = new Moment(events.size(), number);
+            calls.add(new RecordedCall(
+                    number, trace.before() + number, moment, 0, "", List.of(), Optional.empty(), Optional.empty()));
+        }
+        Story story = new Story("", Diagram.CALLS, events, dropped, trace.calls(), Story.Prelude.NONE);
+        return calls.isEmpty() ? shown : shown.withRun(() -> story).withCalls(calls);
+    }
+
+    /** The calls behind a result; none if its run cannot be repeated. */
+    public Trace trace(CheckResult shown) {
+        // A result has no run if its process or thread was lost.
+        if (shown.run().isEmpty() || killSwitch.hasHadEnough()) {
+            return Trace.NONE;
+        }
+        try {
+            CheckAnswer again = repeat(shown);
+            boolean same = ImportedRun.diagnosis(again.ending())
+                    .map(found -> shown.failure()
+                            .filter(first -> text(first).startsWith(text(found.failure())))
+                            .isPresent())
+                    .orElse(shown.passed());
+            return same && again.trace().lines().size() <= Trace.LINES_MAX ? again.trace() : Trace.NONE;
+        } catch (HostGone givenUp) {
+            return Trace.NONE;
+        } catch (GraderFault fault) {
+            // The result is complete, and missing calls must not void it.
+            Grader.told(fault);
+            return Trace.NONE;
+        }
+    }
+
+    /** Repeats the run in this process, and stops a debugger in a call, counted from 1 over all cases of the test. */
+    public void debug(CheckResult shown, int call) {
+        ((LinkedSubject) subject.instances())
+                .answers(shown.token().orElseThrow().seed())
+                .keySet()
+                .removeIf(CheckRequest::traced);
+        CheckRunner.debug(shown.check().testName(), call);
+        System.out.print(new String(repeat(shown).printed(), StandardCharsets.UTF_8));
+    }
+
+    private CheckAnswer repeat(CheckResult shown) {
+        return ImportedRun.classRun(
+                        shown.check(), subject, shown.token().orElseThrow().seed(), killSwitch)
+                .traced(SuiteSettings.explaining().shrinkTriesMax());
+    }
+
+    /** Tracing renumbers the local variables, which the JVM names in a NullPointerException. */
+    private static String text(Failure failure) {
+        return failure.found().replaceAll("<local\\d+>", "");
+    }
+}

@@ -1,0 +1,164 @@
+package gossipkit.grading.core.imported;
+import gossipkit.grading.core.compiler.SubjectCompiler;
+import gossipkit.grading.core.lab.Project;
+import java.util.ArrayList;
+import gossipkit.grading.core.submission.SubjectPackage;
+import java.time.Duration;
+import gossipkit.grading.core.compiler.TestScope;
+import gossipkit.grading.remote.host.Limits;
+import gossipkit.grading.core.submission.Outline;
+import org.objectweb.asm.Opcodes;
+import gossipkit.grading.core.base.ClassFiles;
+
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.compiler.CompilerMessages;
+import gossipkit.grading.core.compiler.Javac;
+import gossipkit.grading.core.compiler.LabKind;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Part;
+import gossipkit.grading.core.linking.Simulated;
+import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.submission.Instances;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.tests.purity.Violation;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.objectweb.asm.ClassTooLargeException;
+import org.objectweb.asm.MethodTooLargeException;
+
+/** A teacher's project. Its tests are compiled against each submission, and call it directly. */
+record ImportedKind(Lab lab, Relocation relocation) implements LabKind {
+
+    /** The tests are compiled too, several times if parts of them must be cut. */
+    private static final int TIME_FACTOR = 4;
+
+    /** The service. */
+    public static final class Provider implements Factory {
+        @Override
+        public LabKind apply(Lab lab) {
+            return new ImportedKind(lab, Relocation.of(lab));
+        }
+    }
+
+    @Override
+    public boolean accepts(String packageName) {
+        return lab.project().isConverted()
+                ? LabKind.super.accepts(packageName)
+                : packageName.equals(lab.project().outline().mainPackage());
+    }
+
+    @Override
+    public SortedMap<String, String> moved(SortedMap<String, String> files) {
+        return Relocation.intoLab(lab, files);
+    }
+
+    @Override
+    public List<String> remarksOnMove(SortedMap<String, String> files) {
+        return List.of();
+    }
+
+    @Override
+    public List<String> typesOf(Outline file) {
+        return relocation.typesOf(file);
+    }
+
+    @Override
+    public boolean isNamesake(Outline file) {
+        return !typesOf(file).contains(lab.project().outline().mainClass());
+    }
+
+    @Override
+    public boolean changesGiven(String source) {
+        return !new GivenCopies(lab).changedIn(source).isEmpty();
+    }
+
+    @Override
+    public long methodsToWrite(Part part) {
+        Project project = lab.project();
+        return ClassFiles.parse(project.declarations().get(project.outline().mainClass())).methods.stream()
+                .filter(method -> !method.name.equals("<init>") && (method.access & Opcodes.ACC_SYNTHETIC) == 0)
+                .count();
+    }
+
+    @Override
+    public String standIn() {
+        return "package " + SubjectPackage.ofLearners(lab) + "; abstract class "
+                + lab.exercise().className() + " {}";
+    }
+
+    @Override
+    public Duration timeToCompile() {
+        return Limits.COMPILING.multipliedBy(TIME_FACTOR);
+    }
+
+    @Override
+    public TestScope testScope() {
+        return new ImportedScope(lab);
+    }
+
+    /** The classes keep their packages, so each implementation needs its own run of javac. */
+    @Override
+    public List<CompiledSubject> compileTrusted(Javac javac, List<SubjectSources> all) {
+        List<CompiledSubject> compiled = new ArrayList<>();
+        for (SubjectSources one : all) {
+            CompilerMessages messages = new CompilerMessages(SubjectCompiler.AVAILABLE, lab);
+            SortedMap<String, byte[]> classes =
+                    Ungradable.orFault(() -> new ProjectCompiler(javac, one).compileWhole(messages));
+            compiled.add(
+                    new CompiledSubject(one.name(), lab, lab.project().outline().mainPackage(), classes));
+        }
+        return compiled;
+    }
+
+    @Override
+    public CompiledSubject compile(Javac javac, SubjectSources sources, CompilerMessages messages) throws Ungradable {
+        SortedMap<String, byte[]> own = new ProjectCompiler(javac, sources).compile(messages);
+        FixedNames names = FixedNames.of(lab.project());
+        SortedMap<String, byte[]> classes = Linker.withFreeNames(lab, own, names::isTaken);
+        return new CompiledSubject(sources.name(), lab, lab.project().outline().mainPackage(), classes)
+                .with(new ChecksCompiler(sources.name(), lab, classes).compile(names));
+    }
+
+    @Override
+    public void compileAlone(Javac javac, SubjectSources sources, CompilerMessages messages) throws Ungradable {
+        new ProjectCompiler(javac, sources).compile(messages);
+    }
+
+    @Override
+    public List<Violation> violations(CompiledSubject compiled) {
+        return Effects.gate(lab).violations(Libraries.of(lab).with(compiled.classes()));
+    }
+
+    /** The given classes pass the gate too, since the submission can call them. */
+    @Override
+    public CompiledSubject gated(CompiledSubject compiled) throws Ungradable {
+        SortedMap<String, byte[]> classes = new TreeMap<>(compiled.classes());
+        Simulated simulated = Effects.of(lab).ofSubmissions();
+        try {
+            classes.replaceAll((name, bytes) -> simulated.in(bytes));
+        } catch (MethodTooLargeException | ClassTooLargeException e) {
+            throw new Ungradable(Verdict.NOT_COMPILED, compiled.name(), e.getMessage() + ": split it");
+        }
+        Libraries libraries = Libraries.of(lab);
+        SortedMap<String, byte[]> gated = Effects.gate(lab).rewrite(libraries.with(classes));
+        gated.keySet().removeIf(name -> libraries.has(name) && !classes.containsKey(name));
+        return compiled.with(gated);
+    }
+
+    @Override
+    public Instances load(CompiledSubject compiled) throws Ungradable {
+        Part part = lab.exercise();
+        if (!compiled.classes().containsKey(compiled.className(part))) {
+            throw new Ungradable(
+                    Verdict.NOT_FOUND, compiled.name(), part.file() + " declares no class " + part.className());
+        }
+        try {
+            return new LinkedSubject(compiled, Optional.empty());
+        } catch (MethodTooLargeException | ClassTooLargeException e) {
+            throw new Ungradable(Verdict.NOT_FOUND, compiled.name(), e.getMessage() + ": split it");
+        }
+    }
+}

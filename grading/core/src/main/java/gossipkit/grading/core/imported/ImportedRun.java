@@ -1,0 +1,177 @@
+package gossipkit.grading.core.imported;
+import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.engine.RunKind;
+import gossipkit.grading.core.engine.PlainRun;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.engine.Diagnosis;
+import gossipkit.grading.core.engine.GuardedObject;
+import gossipkit.grading.core.engine.KillSwitch;
+import gossipkit.grading.core.engine.TestFailure;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.result.Todo;
+import gossipkit.grading.core.sandbox.HostGone;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.remote.host.Coverage;
+import gossipkit.grading.remote.host.EndlessCall;
+import gossipkit.grading.remote.host.ForbiddenCall;
+import gossipkit.grading.remote.host.StarterTodo;
+import gossipkit.grading.remote.host.ThrownCopy;
+import gossipkit.grading.remote.testrunner.CallLimits;
+import gossipkit.grading.remote.testrunner.CheckAnswer;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
+import gossipkit.tests.RuleBroken;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+
+/** Runs the checks of an imported lab, in the subject's sandbox or else in this process. */
+public final class ImportedRun implements RunKind {
+    private static final String PASSES_ALONE =
+            "This test passes when it runs alone. Probably an earlier test of its class"
+                    + " leaves something behind: does your code keep it in a static field?";
+
+    @Override
+    public boolean losesCalls(Diagnosis failure) {
+        return failure.isLoss() && failure.fault().isEmpty();
+    }
+
+    @Override
+    public boolean sharesState(CheckInfo check) {
+        return ClassRun.isShared(check);
+    }
+
+    /** The hidden tests take part in linking the submission. */
+    @Override
+    public boolean dependsOnHiddenChecks() {
+        return true;
+    }
+
+    @Override
+    public boolean canShowMore(CheckResult result) {
+        return result.run().isPresent();
+    }
+
+    /** Each endless call takes all its steps again, so only the first is repeated. */
+    @Override
+    public boolean showsMore(CheckReport check, CheckResult result, boolean isFirst) {
+        return check.isViolated() || check.outcome() == Outcome.TIMED_OUT && isFirst;
+    }
+
+    @Override
+    public CheckResult withCalls(LoadedSubject subject, CheckResult shown, KillSwitch killSwitch) {
+        return new ImportedCalls(subject, killSwitch).addTo(shown);
+    }
+
+    @Override
+    public Optional<Diagnosis> run(PlainRun test, LoadedSubject loaded, long seed, KillSwitch killSwitch) {
+        CheckInfo check = test.check();
+        int shrinkTries = test.shrinkTriesMax();
+        LinkedSubject subject = (LinkedSubject) loaded.instances();
+        int factor = subject.classes().limitFactor();
+        ClassRun run = classRun(check, loaded, seed, killSwitch);
+        CheckAnswer answer;
+        try {
+            subject.observations().requireAllowed();
+            if (run.cached().isEmpty()) {
+                loaded.budget().require();
+            }
+            answer = run.answer(shrinkTries);
+        } catch (HostGone | EndlessCall | ForbiddenCall stopped) {
+            return Optional.of(Diagnosis.of(stopped));
+        }
+        loaded.budget()
+                .spendSteps(answer.usage().steps() / factor, answer.usage().stepsOfCallMax() / factor);
+        GuardedObject.addCalls(answer.usage().calls());
+        Coverage.add(BitSet.valueOf(answer.probes()));
+        // A submission could print the arguments of a hidden check into its report.
+        if (!check.hidden()) {
+            System.out.print(new String(answer.printed(), StandardCharsets.UTF_8));
+        }
+        if (answer.ending().kind() == Kind.FORBIDDEN) {
+            subject.reachedForbidden(answer.ending().message());
+        }
+        boolean explains = shrinkTries > 0 && ClassRun.isShared(check);
+        return RowCredit.addTo(diagnosis(answer.ending()), check, answer.rows())
+                .map(found -> shrinkTries > 0 || found.isLoss() ? withStatement(found, check, answer.ending()) : found)
+                .map(found -> explains && passesAlone(run, answer, found) ? found.withNote(PASSES_ALONE) : found);
+    }
+
+    private static Diagnosis withStatement(Diagnosis found, CheckInfo check, Ending ending) {
+        if (found.failure().todo().isPresent()) {
+            return found;
+        }
+        Failure quoted = found.failure().withStatement(TestStatement.of(check, ending.testPlace()));
+        return new Diagnosis(found.outcome(), quoted, found.kind(), found.fault());
+    }
+
+    private static boolean passesAlone(ClassRun run, CheckAnswer together, Diagnosis found) {
+        try {
+            return List.of(Kind.FAILED, Kind.CRASHED).contains(together.ending().kind())
+                    && found.failure().todo().isEmpty()
+                    && run.alone(0).ending().kind() == Kind.PASSED;
+        } catch (HostGone givenUp) {
+            return false;
+        }
+    }
+
+    static ClassRun classRun(CheckInfo check, LoadedSubject loaded, long seed, KillSwitch killSwitch) {
+        LinkedSubject subject = (LinkedSubject) loaded.instances();
+        LinkedSubject.Sandbox place = subject.sandbox().orElse(new LocalChecks(check.lab(), killSwitch));
+        return new ClassRun(
+                check, subject, place, seed, CallLimits.times(subject.classes().limitFactor()));
+    }
+
+    /** What an ending means for its check; empty if it has passed. */
+    public static Optional<Diagnosis> diagnosis(Ending ending) {
+        String text =
+                TestFailure.text(ending.message(), ending.testPlace().isEmpty() ? "" : "at " + ending.testPlace());
+        return switch (ending.kind()) {
+            case PASSED -> Optional.empty();
+            case SKIPPED -> Optional.of(TestFailure.SKIPPED);
+            case FORBIDDEN -> Optional.of(Diagnosis.of(new ForbiddenCall(text)));
+            case ENDLESS -> Optional.of(Diagnosis.of(new EndlessCall(text)));
+            case HUNG -> Optional.of(Diagnosis.of(new HostGone(HostGone.Reason.TIMED_OUT, text)));
+            case DIED -> Optional.of(Diagnosis.of(new HostGone(HostGone.Reason.CRASHED, text)));
+            case FAILED ->
+                Optional.of(
+                        ending.copy().map(ImportedRun::ofRule).orElseGet(() -> failed(Outcome.FAILED, text, ending)));
+            case NOT_COMPILED ->
+                Optional.of(new Diagnosis(
+                        Outcome.FAILED,
+                        Failure.of(text).notCompiled(ending.message()),
+                        ending.kind().name(),
+                        Optional.empty()));
+            case CRASHED -> Optional.of(failed(Outcome.CRASHED, text, ending));
+        };
+    }
+
+    private static Diagnosis failed(Outcome outcome, String text, Ending ending) {
+        Optional<Failure.Place> place = Optional.of(
+                        new Failure.Place(Harmless.line(ending.file(), Harmless.CHARS_MAX), ending.line()))
+                .filter(known -> known.line() > 0);
+        // A stub that has stopped a static initialiser in an earlier test comes back as the JVM's record of that.
+        Optional<Todo> todo = ending.exception()
+                .filter(type ->
+                        StarterTodo.isType(type) || type.equals(ExceptionInInitializerError.class.getSimpleName()))
+                .flatMap(type -> Todo.in(ending.message()));
+        Failure failure = Failure.thrown(text, todo, place);
+        return new Diagnosis(
+                outcome, ending.exception().map(failure::causedBy).orElse(failure), outcome.name(), Optional.empty());
+    }
+
+    private static Diagnosis ofRule(byte[] copy) {
+        try {
+            return Diagnosis.of(ThrownCopy.read(copy, RuleBroken.class));
+        } catch (IOException e) {
+            throw new GraderFault("the failure of a check cannot be read: " + e.getMessage(), e);
+        }
+    }
+}

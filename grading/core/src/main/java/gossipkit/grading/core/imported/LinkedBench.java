@@ -1,0 +1,90 @@
+package gossipkit.grading.core.imported;
+import gossipkit.grading.core.owntests.BenchKind;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import gossipkit.grading.remote.host.LocalHost;
+
+import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.linking.Instrumentation;
+import gossipkit.grading.core.linking.Simulated;
+import gossipkit.grading.core.owntests.Implementation;
+import gossipkit.grading.core.sandbox.TestProcess;
+import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.submission.CompiledTests;
+import gossipkit.grading.core.submission.TestLibrary;
+import gossipkit.grading.remote.testrunner.LinkedClasses;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.ClassNode;
+
+/** Links the implementations of an imported lab with the tests of one learner, each of them once. */
+final class LinkedBench {
+    private final Map<String, byte[]> tests;
+    private final TestProcess process;
+    private final Map<Implementation, LinkedClasses> linked = new HashMap<>();
+
+    /** Gives the process the tests, and the declarations that JUnit needs to find them. */
+    LinkedBench(Lab lab, CompiledTests tests, TestProcess process, long seed) {
+
+        SortedMap<String, byte[]> metered = new TreeMap<>(tests.classes());
+        metered.replaceAll((name, bytes) -> Instrumentation.metered(Instrumentation.untimed(bytes)));
+        if (TestLibrary.of(lab).contains(TestLibrary.JUNIT_4)) {
+            for (String name : List.of("org.junit.rules.Timeout", "org.junit.rules.Timeout$Builder")) {
+                metered.put(
+                        name,
+                        ClassFiles.edited(
+                                ClassFiles.read(getClass().getClassLoader(), name), LinkedBench::disableRule));
+            }
+        }
+        if (Effects.of(lab).ofTests() == Simulated.FILES) {
+            JunitFiles.redirectIn(metered);
+            process.useFilesOf(lab);
+        }
+        this.tests = metered;
+        this.process = process;
+        process.load(new CompiledTests(tests.name(), tests.leftOut(), metered), seed);
+        process.use(Linker.link(lab, lab.project().declarations(), metered));
+    }
+
+    /** However a test declares the rule, it must not get a thread and the real clock from it. */
+    private static void disableRule(ClassNode rule) {
+        rule.methods.stream()
+                .filter(method -> method.name.equals("createFailOnTimeoutStatement"))
+                .forEach(method -> {
+                    method.instructions.clear();
+                    method.localVariables = null;
+                    method.visitVarInsn(Opcodes.ALOAD, 1);
+                    method.visitInsn(Opcodes.ARETURN);
+                });
+    }
+
+    /** The next tests run on that implementation. */
+    void use(Implementation implementation) {
+        CompiledSubject compiled = implementation.compiled();
+        process.use(linked.computeIfAbsent(
+                implementation,
+                first -> Linker.link(
+                        compiled.lab(),
+                        Linker.withFreeNames(compiled.lab(), compiled.classes(), tests::containsKey),
+                        tests)));
+    }
+
+    /** The service. */
+    public static final class Provider implements BenchKind {
+        @Override
+        public Optional<LocalHost> host(CompiledSubject compiled, LongSupplier secret) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<Consumer<Implementation>> linker(Lab lab, CompiledTests tests, TestProcess process, long seed) {
+            return Optional.of(new LinkedBench(lab, tests, process, seed)::use);
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package gossipkit.grading.core.imported;
+import java.util.function.UnaryOperator;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.submission.CompiledChecks;
+import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.submission.Instances;
+import gossipkit.grading.remote.host.Observations;
+import gossipkit.grading.remote.testrunner.CheckAnswer;
+import gossipkit.grading.remote.testrunner.CheckProgress;
+import gossipkit.grading.remote.testrunner.CheckRequest;
+import gossipkit.grading.remote.testrunner.LinkedClasses;
+import java.lang.reflect.InvocationHandler;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The classes of a submission for an imported lab. Its tests make the objects themselves. */
+public final class LinkedSubject implements Instances {
+    private final LinkedClasses classes;
+    private final CompiledChecks checks;
+    private final Optional<Sandbox> sandbox;
+    private final Map<CheckRequest, CheckAnswer> answers = new HashMap<>();
+    private long seedOfAnswers;
+    private Observations observations = Observations.NONE;
+
+    /** A process that runs the checks of one imported lab. */
+    public interface Sandbox extends AutoCloseable {
+        /** The folder with the tests' resources, as the process sees it. */
+        Path resources(boolean hidden);
+
+        /** Runs checks of one class in one JUnit execution, with the hidden or the visible tests. */
+        void run(LinkedSubject subject, boolean hidden, List<CheckRequest> requests, Consumer<CheckProgress> listener);
+
+        @Override
+        void close();
+    }
+
+    /** Links a submission, to run in that sandbox or else in this process. */
+    public LinkedSubject(CompiledSubject compiled, Optional<Sandbox> sandbox) {
+        this.classes = Linker.link(
+                compiled.lab(), compiled.classes(), compiled.checks().of(true).files());
+        this.checks = compiled.checks();
+        this.sandbox = sandbox;
+    }
+
+    /** Its class files, ready to run. */
+    public LinkedClasses classes() {
+        return classes;
+    }
+
+    /** The class files of the tests that a hidden or a visible check runs with. */
+    public Map<String, byte[]> tests(boolean hidden) {
+        return checks.of(hidden).files();
+    }
+
+    /** The answer of a check whose method was cut because it does not compile; empty if it can run. */
+    public Optional<CheckAnswer> notCompiled(CheckInfo check) {
+        return checks.whyMissing(check).map(reason -> CheckAnswer.of(CheckAnswer.Kind.NOT_COMPILED, reason));
+    }
+
+    /** The cache for the answers of checks that have run together. It holds those of one seed. */
+    public Map<CheckRequest, CheckAnswer> answers(long seed) {
+        if (seed != seedOfAnswers) {
+            answers.clear();
+            seedOfAnswers = seed;
+        }
+        return answers;
+    }
+
+    /** Empty if it runs in this process. */
+    public Optional<Sandbox> sandbox() {
+        return sandbox;
+    }
+
+    /** Remembers that a check has led it to forbidden code. */
+    public void reachedForbidden(String message) {
+        observations = observations.withForbiddenCall(message);
+    }
+
+    @Override
+    public Observations observations() {
+        return observations;
+    }
+
+    @Override
+    public InvocationHandler make(Object... arguments) {
+        throw new GraderFault("only its tests can call the classes of an imported lab");
+    }
+
+    @Override
+    public void close() {
+        sandbox.ifPresent(Sandbox::close);
+    }
+
+    /** Its tests call it directly, so a wrapper would see nothing. */
+    @Override
+    public Instances wrapped(UnaryOperator<Instances> wrapper) {
+        return this;
+    }
+}

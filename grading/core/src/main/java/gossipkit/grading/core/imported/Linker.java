@@ -1,0 +1,51 @@
+package gossipkit.grading.core.imported;
+
+import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.ProjectOutline;
+import gossipkit.grading.core.linking.Instrumentation;
+import gossipkit.grading.core.linking.Simulated;
+import gossipkit.grading.remote.testrunner.LinkedClasses;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Prepares the classes of a submission for an imported lab to share a class loader with tests. */
+public final class Linker {
+
+    private Linker() {}
+
+    /** Makes classes that have passed the gate, or are trusted, count their steps. Adds what they or the tests use of libraries. */
+    public static LinkedClasses link(Lab lab, Map<String, byte[]> own, Map<String, byte[]> tests) {
+        SortedMap<String, byte[]> classes = Libraries.of(lab).linkedFor(own);
+        classes.putAll(Libraries.of(lab).linkedFor(tests));
+        Simulated simulated = Effects.of(lab).ofSubmissions();
+        own.forEach((name, bytes) -> classes.put(name, Instrumentation.counted(simulated.in(bytes))));
+        ProjectOutline outline = lab.project().outline();
+        int limitFactor = lab.limitFactor();
+        return new LinkedClasses(classes, outline.required(), outline.given(), outline.assertions(), limitFactor);
+    }
+
+    /** Gives another name to each top-level class whose name is taken, unless the lab asks for that class. */
+    public static SortedMap<String, byte[]> withFreeNames(
+            Lab lab, SortedMap<String, byte[]> classes, Predicate<String> isTaken) {
+        Set<String> declared =
+                classes.keySet().stream().map(ClassFiles::topLevel).collect(Collectors.toCollection(TreeSet::new));
+        Map<String, String> names = new HashMap<>();
+        for (String name : List.copyOf(declared)) {
+            if (!lab.project().outline().types().contains(name) && isTaken.test(name)) {
+                String free = name;
+                while (isTaken.test(free) || !declared.add(free)) {
+                    free += "_";
+                }
+                names.put(name, free);
+            }
+        }
+        return names.isEmpty() ? classes : ClassFiles.renamed(classes, name -> names.getOrDefault(name, name));
+    }
+}

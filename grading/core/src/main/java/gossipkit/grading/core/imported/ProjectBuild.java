@@ -1,0 +1,127 @@
+package gossipkit.grading.core.imported;
+import gossipkit.grading.core.lab.Project;
+
+import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.CardNode;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.LabCard;
+import gossipkit.grading.core.lab.ProjectJar;
+import gossipkit.grading.core.lab.ProjectJar.Folder;
+import gossipkit.grading.core.linking.Simulated;
+import gossipkit.grading.core.submission.TestLibrary;
+import gossipkit.tests.Checks;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.objectweb.asm.Type;
+
+/** Compiles an imported lab with its reference, and records what grading must know without the reference. */
+public final class ProjectBuild {
+
+    private final ProjectSources sources;
+    private final CardNode card;
+    private final SortedMap<String, byte[]> entries;
+    private final Lab lab;
+
+    private ProjectBuild(ProjectSources sources, JavaRelease release) {
+        this.sources = sources;
+        this.card = CardNode.read(sources.cardFile().toString(), sources.card());
+        this.entries = new TreeMap<>(sources.entries());
+        this.lab = LabCard.read(card, ProjectJar.of(entries)).with(release);
+    }
+
+    /**
+     * Builds a lab that needs no course on the class path.
+     *
+     * @throws UsageError with the file and the line of the first mistake
+     */
+    public static Lab lab(ProjectSources sources, JavaRelease release) {
+        return new ProjectBuild(sources, release).build();
+    }
+
+    private Lab build() {
+        ReferenceCompiler compiler = new ReferenceCompiler(lab, sources::origin);
+        SortedMap<String, byte[]> reference = compiler.reference(sources.reference());
+        // All tests first: then an error in the visible ones means that they need something private.
+        ReferenceCompiler.Tests all = compiler.tests(reference, true);
+        if (lab.project().hasHiddenTests()) {
+            add(all, true);
+            add(compiler.tests(reference, false), false);
+        } else {
+            add(all, false);
+        }
+        card.get("exercise").get("items").entries().forEach(this::markClassesOf);
+        Set<String> libraries = new LinkedHashSet<>(TestLibrary.usedBy(withLibraries(all.classes())));
+        Effects effects = Effects.find(lab, reference, all.classes());
+        if (effects.ofTests() == Simulated.FILES) {
+            libraries.add(TestLibrary.JIMFS.name());
+        }
+        addIndex(Effects.INDEX, false, effects.lines());
+        addIndex(Project.TEST_LIBRARIES, false, libraries);
+        entries.put("lab.yaml", sources.card().getBytes(StandardCharsets.UTF_8));
+        return lab;
+    }
+
+    private void add(ReferenceCompiler.Tests tests, boolean hidden) {
+        tests.classes().forEach((name, bytes) -> entries.put(Folder.CLASSES.path(hidden) + name, bytes));
+        tests.declarations().forEach((name, bytes) -> entries.put(Folder.DECLARATIONS.path(hidden) + name, bytes));
+        addIndex(FixedNames.INDEX, hidden, tests.fixedNames());
+    }
+
+    private void addIndex(String name, boolean hidden, Collection<String> lines) {
+        entries.put(Folder.INDEX.path(hidden) + name, String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The catalogue finds the classes of a task by their annotation, in every kind of lab. */
+    private void markClassesOf(String task, CardNode item) {
+        for (String name : item.texts("class")) {
+            List<String> paths = Stream.of(false, true)
+                    .map(hidden -> Folder.CLASSES.path(hidden) + name)
+                    .filter(entries::containsKey)
+                    .toList();
+            if (paths.isEmpty()) {
+                throw item.get("class")
+                        .wrong("names " + name + ", which no file under tests or private declares: give the full name");
+            }
+            paths.forEach(path -> entries.put(path, marked(entries.get(path), task)));
+        }
+    }
+
+    private static byte[] marked(byte[] classFile, String task) {
+        String checks = Type.getDescriptor(Checks.class);
+        return ClassFiles.edited(classFile, type -> {
+            if (type.visibleAnnotations != null) {
+                type.visibleAnnotations.removeIf(annotation -> annotation.desc.equals(checks));
+            }
+            type.visitAnnotation(checks, true).visit("value", task);
+        });
+    }
+
+    private List<byte[]> withLibraries(Map<String, byte[]> tests) {
+        List<byte[]> classes = new ArrayList<>(tests.values());
+        // An unused import needs its library too.
+        lab.project().tests(true).values().forEach(text -> classes.add(text.getBytes(StandardCharsets.UTF_8)));
+        for (Path jar : lab.project().allLibraries()) {
+            try {
+                classes.addAll(CodeSources.contents(jar, path -> path.endsWith(".class"))
+                        .values());
+            } catch (IOException e) {
+                throw new UsageError(
+                        "the library " + jar.getFileName() + " of the lab " + lab + " is damaged: replace it", e);
+            }
+        }
+        return classes;
+    }
+}

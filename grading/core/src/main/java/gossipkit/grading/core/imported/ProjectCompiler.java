@@ -1,0 +1,145 @@
+package gossipkit.grading.core.imported;
+
+import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.compiler.CompilerMessages;
+import gossipkit.grading.core.compiler.Javac;
+import gossipkit.grading.core.compiler.MemoryFiles;
+import gossipkit.grading.core.compiler.SourceCuts;
+import gossipkit.grading.core.compiler.SubjectCompiler;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.Outline;
+import gossipkit.grading.core.submission.SubjectPackage;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.remote.host.SubmissionLoader;
+import gossipkit.grading.remote.testrunner.NotCompiled;
+import gossipkit.net.Bytes;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** Compiles a submission for an imported lab together with the given files. It sees no test and no test library. */
+final class ProjectCompiler {
+
+    /** Stands before the name of each given file. No package has a space in its name. */
+    static final String GIVEN = "given files/";
+
+    /** Editors add such imports by mistake, and a project with one class path compiles with them. */
+    private static final Pattern TEST_IMPORT = Pattern.compile(
+            "(?m)^\\h*import\\h+(static\\h+)?(junit|org\\.(junit|assertj|hamcrest|mockito)|net\\.jqwik)\\.[\\w.*]+;");
+
+    private final Javac javac;
+    private final SubjectSources sources;
+    private final Lab lab;
+    private final GivenCopies copies;
+
+    ProjectCompiler(Javac javac, SubjectSources sources) {
+        this.javac = javac;
+        this.sources = sources;
+        this.lab = sources.lab();
+        this.copies = new GivenCopies(lab);
+    }
+
+    /**
+     * The class files of both. Given code that needs what the submission lacks is cut, so that the rest can be graded.
+     *
+     * @param messages gets the errors of the first attempt, which has all files whole
+     */
+    SortedMap<String, byte[]> compile(CompilerMessages messages) throws Ungradable {
+        SortedMap<String, String> own = ownFiles();
+        MissingCode missing = new MissingCode(lab, List.of());
+        SourceCuts given = SourceCuts.ofChecks(givenFiles(), error -> missing.explain(error, "a given file"));
+        CompilerMessages latest = messages;
+        while (true) {
+            try {
+                return requireOwnPackages(compile(own, given.files(), latest));
+            } catch (Ungradable why) {
+                boolean inOwn = latest.located().stream()
+                        .anyMatch(error -> own.containsKey(error.source().fileName()));
+                boolean mended = inOwn ? removeTestImports(own) : given.cut(latest.located());
+                if (!mended) {
+                    sources.files().values().stream()
+                            .flatMap(text -> copies.changedIn(text).stream())
+                            .forEach(
+                                    type -> messages.addCause(
+                                            "you have changed " + type
+                                                    + ", but the grader uses the given one: undo your changes to it, and compile again"));
+                    throw why;
+                }
+            }
+            latest = new CompilerMessages(SubjectCompiler.AVAILABLE, lab);
+        }
+    }
+
+    /** Returns whether there was any. */
+    private static boolean removeTestImports(Map<String, String> files) {
+        boolean found = files.values().stream().anyMatch(TEST_IMPORT.asPredicate());
+        files.replaceAll((name, text) -> TEST_IMPORT.matcher(text).replaceAll(""));
+        return found;
+    }
+
+    /** The search skips such files, but only javac knows the package of one that is written with Unicode escapes. */
+    private SortedMap<String, byte[]> requireOwnPackages(SortedMap<String, byte[]> classes) throws Ungradable {
+        for (String name : classes.keySet()) {
+            if (SubjectPackage.isProvided(ClassFiles.packageName(name))
+                    && !lab.project().outline().given().contains(ClassFiles.topLevel(name))) {
+                throw new Ungradable(
+                        Verdict.NOT_FOUND, sources.name(), name + " is in a package of the grader: move it");
+            }
+        }
+        return classes;
+    }
+
+    /** Compiles the reference or one of its mutants, which must fit all given files. */
+    SortedMap<String, byte[]> compileWhole(CompilerMessages messages) throws Ungradable {
+        return compile(ownFiles(), givenFiles(), messages);
+    }
+
+    private SortedMap<String, String> givenFiles() {
+        SortedMap<String, String> files = new TreeMap<>();
+        lab.project().given().forEach((name, text) -> files.put(GIVEN + name, text));
+        return files;
+    }
+
+    private SortedMap<String, String> ownFiles() throws Ungradable {
+        SortedMap<String, String> files = Relocation.intoLab(lab, sources.files());
+        files.replaceAll((name, text) -> copies.removeFrom(text));
+        String file = lab.exercise().file();
+        Outline main = Outline.of(files.getOrDefault(file, ""));
+        String expected = lab.project().outline().mainPackage();
+        if (!main.types().isEmpty() && !main.packageName().equals(expected)) {
+            String advice =
+                    expected.isEmpty() ? "but the tests are in none: delete the package line" : "not " + expected;
+            throw new Ungradable(
+                    Verdict.NOT_FOUND, sources.name(), file + " is in package " + main.packageName() + ", " + advice);
+        }
+        // The main class need not be the public class of its file.
+        if (main.types().contains(lab.exercise().className())) {
+            files.put(main.fileName(file), files.remove(file));
+        }
+        return files;
+    }
+
+    private SortedMap<String, byte[]> compile(
+            Map<String, String> own, Map<String, String> given, CompilerMessages messages) throws Ungradable {
+        SortedMap<String, String> files = new TreeMap<>(own);
+        files.putAll(given);
+        List<Path> classPath = new ArrayList<>(lab.project().libraries());
+        classPath.add(CodeSources.of(Bytes.class));
+        return javac.compile(
+                new SubjectSources(sources.name(), lab, files),
+                standard -> new MemoryFiles(
+                                standard,
+                                classPath,
+                                name -> !name.startsWith("gossipkit") || name.equals(SubmissionLoader.SHARED))
+                        .providing(NotCompiled.class),
+                units -> {},
+                messages);
+    }
+}

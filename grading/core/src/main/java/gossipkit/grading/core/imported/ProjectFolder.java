@@ -1,0 +1,229 @@
+package gossipkit.grading.core.imported;
+
+import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.base.JavaLexer;
+import gossipkit.grading.core.base.PathOrder;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.compiler.SourceCuts;
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.lab.CardNode;
+import gossipkit.grading.core.lab.ProjectJar.Folder;
+import gossipkit.grading.core.lab.ProjectOutline;
+import gossipkit.grading.core.submission.Outline;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The folder of an imported lab: the teacher's project, and a card that gives each file a role. */
+public final class ProjectFolder {
+
+    private final Path root;
+    private final CardNode card;
+    private final CardNode imported;
+    private final SortedMap<String, Role> roles = new TreeMap<>();
+
+    /** @throws UsageError if the card names a file that is not there, or a Java file has no role */
+    public ProjectFolder(Path root) {
+        this.root = root;
+        this.card = CardNode.read(cardFile().toString(), TextFile.read(cardFile()));
+        this.imported = card.get("exercise").get("imported");
+        Map<Path, Role> listed = listedRoles();
+        for (Path file : CourseFolder.files(project())) {
+            Optional<Role> role = Stream.iterate(file.normalize(), Objects::nonNull, Path::getParent)
+                    .map(listed::get)
+                    .filter(Objects::nonNull)
+                    .findFirst();
+            String path = PathOrder.nameIn(project(), file);
+            if (role.isEmpty() && isSource(path)) {
+                throw imported.get("files")
+                        .wrong("has no role for " + path + ": list it under learner, given, tests, private or unused");
+            }
+            roles.put(path, role.orElse(Role.UNUSED));
+        }
+    }
+
+    private Map<Path, Role> listedRoles() {
+        Map<Path, Role> listed = new HashMap<>();
+        CardNode files = imported.get("files");
+        files.entriesAmong(Stream.of(Role.values()).map(Role::key).toList(), "role");
+        for (Role role : Role.values()) {
+            for (String path : files.texts(role.key())) {
+                Path file = role == Role.UNUSED ? resolve(path) : existing(path, files.get(role.key()));
+                if (listed.computeIfAbsent(file, first -> role) != role) {
+                    throw files.get(role.key()).wrong("lists " + path + ", which has another role too: keep one");
+                }
+            }
+        }
+        return listed;
+    }
+
+    private Path resolve(String path) {
+        return project().resolve(path.replace('\\', '/')).normalize();
+    }
+
+    private Path existing(String path, CardNode key) {
+        Path file = resolve(path);
+        if (!file.startsWith(project().normalize()) || !Files.exists(file)) {
+            throw key.wrong("names " + path + ", which is not in " + project() + ": correct or remove it");
+        }
+        return file;
+    }
+
+    private static boolean isSource(String path) {
+        return path.endsWith(".java") && !path.endsWith("-info.java");
+    }
+
+    private Path cardFile() {
+        return root.resolve("lab.yaml");
+    }
+
+    /** The folder with the teacher's files. */
+    public Path project() {
+        return root.resolve("project");
+    }
+
+    /** The role of each file, by its path in the project. */
+    public SortedMap<String, Role> roles() {
+        return Collections.unmodifiableSortedMap(roles);
+    }
+
+    /** The text of a visible test without its hidden members. Lines keep their numbers. */
+    public String visibleText(String path) {
+        String text = ProjectSources.text(resolve(path));
+        List<String> types = Outline.of(text).qualifiedTypes();
+        List<String> hidden = imported.texts("hidden").stream()
+                .filter(member -> types.stream().anyMatch(type -> isIn(member, type)))
+                .toList();
+        return SourceCuts.without(text, hidden, this::noSuchMember);
+    }
+
+    private static boolean isIn(String member, String type) {
+        return member.matches(Pattern.quote(type) + "[#$.].+");
+    }
+
+    /** A hidden test that was renamed must not become a visible one. */
+    private UsageError noSuchMember(String member) {
+        return imported.get("hidden")
+                .wrong("names " + member + ", which no test class has: write it as package.Class#method, or remove it");
+    }
+
+    /**
+     * Reads the files that grading needs.
+     *
+     * @throws UsageError if they do not fit the card
+     */
+    public ProjectSources sources() {
+        List<String> tests = types(Role.TESTS, Role.PRIVATE);
+        for (String member : imported.texts("hidden")) {
+            if (tests.stream().noneMatch(type -> isIn(member, type))) {
+                throw noSuchMember(member);
+            }
+        }
+        ProjectOutline outline = outline();
+        ProjectSources sources = new ProjectSources(cardFile(), outline);
+        texts(Role.LEARNER).forEach((path, text) -> sources.addReference(nameOf(path, text, outline), resolve(path)));
+        texts(Role.GIVEN).forEach((path, text) -> sources.addSource(Folder.GIVEN, false, resolve(path), text));
+        texts(Role.TESTS).forEach((path, text) -> {
+            String visible = visibleText(path);
+            sources.addSource(Folder.TESTS, false, resolve(path), visible);
+            if (!visible.equals(text)) {
+                sources.addSource(Folder.TESTS, true, resolve(path), text);
+            }
+        });
+        texts(Role.PRIVATE).forEach((path, text) -> sources.addSource(Folder.TESTS, true, resolve(path), text));
+        imported.texts("resources")
+                .forEach(folder -> addFiles(sources, Folder.RESOURCES, existing(folder, imported.get("resources"))));
+        Optional<CardNode> working = imported.find("workingDirectory");
+        addFiles(
+                sources,
+                Folder.DATA,
+                working.map(key -> existing(key.text(), key)).orElse(resolve("")));
+        addLibraries(sources);
+        return sources;
+    }
+
+    /** The name that the search gives the same file in a submission. */
+    private String nameOf(String path, String text, ProjectOutline project) {
+        Outline file = Outline.of(text);
+        return file.qualifiedTypes().contains(project.mainClass())
+                ? ClassFiles.simpleName(project.mainClass()) + ".java"
+                : file.folderFrom(project.mainPackage())
+                        + file.fileName(resolve(path).getFileName().toString());
+    }
+
+    private ProjectOutline outline() {
+        Set<String> words =
+                JavaLexer.words(texts(Role.GIVEN, Role.TESTS, Role.PRIVATE).values());
+        CardNode name = card.get("exercise").get("class");
+        List<String> own = types(Role.LEARNER);
+        String main = own.stream()
+                .filter(type -> ClassFiles.simpleName(type).equals(name.text()))
+                .findFirst()
+                .orElseThrow(() -> name.wrong("must be declared in one of the files under learner"));
+        return new ProjectOutline(
+                main,
+                own.stream()
+                        .filter(type -> type.equals(main) || words.contains(ClassFiles.simpleName(type)))
+                        .toList(),
+                types(Role.GIVEN),
+                imported.texts("packages"),
+                false,
+                true,
+                imported.find("includeDisabled").map(CardNode::yesOrNo).orElse(false),
+                imported.find("isolateTests").map(CardNode::yesOrNo).orElse(false));
+    }
+
+    private List<String> types(Role... wanted) {
+        return texts(wanted).values().stream()
+                .flatMap(text -> Outline.of(text).qualifiedTypes().stream())
+                .toList();
+    }
+
+    private SortedMap<String, String> texts(Role... wanted) {
+        SortedMap<String, String> texts = new TreeMap<>();
+        roles.forEach((path, role) -> {
+            if (isSource(path) && List.of(wanted).contains(role)) {
+                texts.put(path, ProjectSources.text(resolve(path)));
+            }
+        });
+        return texts;
+    }
+
+    private void addFiles(ProjectSources sources, Folder folder, Path top) {
+        roles.forEach((path, role) -> {
+            boolean isUsed = role != Role.LEARNER && role != Role.UNUSED;
+            if (isUsed
+                    && !path.matches("(?s).*\\.(java|class|jar)")
+                    && resolve(path).startsWith(top)) {
+                sources.addFile(folder, role == Role.PRIVATE, PathOrder.nameIn(top, resolve(path)), resolve(path));
+            }
+        });
+    }
+
+    private void addLibraries(ProjectSources sources) {
+        Set<String> ofLearners = new TreeSet<>(imported.texts("libraries"));
+        for (Path jar : CourseFolder.withoutNotes(root.resolve("lib"))) {
+            String name = jar.getFileName().toString();
+            if (!name.endsWith(".jar")) {
+                throw new UsageError(jar + ": the kit would not use this. This folder may hold only jars");
+            }
+            sources.addFile(ofLearners.remove(name) ? Folder.LIBRARIES : Folder.TEST_LIBRARIES, false, name, jar);
+        }
+        if (!ofLearners.isEmpty()) {
+            throw imported.get("libraries")
+                    .wrong("names " + String.join(" and ", ofLearners) + ": put that into " + root.resolve("lib"));
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package gossipkit.grading.core.imported;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.base.SourceCode;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.BundledLab;
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Project;
+import gossipkit.grading.core.lab.ProjectJar.Folder;
+import gossipkit.grading.core.lab.ProjectOutline;
+import gossipkit.grading.core.submission.Outline;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** Collects the files of an imported lab for its build. */
+public final class ProjectSources implements BundledLab {
+
+    private final Path cardFile;
+    private final String card;
+    private final SortedMap<String, String> reference = new TreeMap<>();
+    private final SortedMap<String, byte[]> entries = new TreeMap<>();
+    private final Map<String, Path> origins = new HashMap<>();
+    private final Map<String, Path> declared = new HashMap<>();
+    private final ProjectOutline outline;
+
+    /** Starts with the card and the outline alone. */
+    public ProjectSources(Path cardFile, ProjectOutline outline) {
+        this.cardFile = cardFile;
+        this.card = text(cardFile);
+        this.outline = outline;
+        String json = new ObjectMapper().valueToTree(outline).toString();
+        entries.put(Folder.INDEX.path(false) + Project.OUTLINE, json.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The text of a source in any usual encoding, with the line ends of Unix. */
+    public static String text(Path file) {
+        return TextFile.read(file).replace("\r\n", "\n").replace('\r', '\n');
+    }
+
+    /** Adds a file of the reference, under the name that mutants use. */
+    public void addReference(String name, Path file) {
+        reference.put(name, text(file));
+        origins.put(name, file);
+        declare(file, reference.get(name));
+    }
+
+    /** Adds a given file or a test with that text. Errors name the file. */
+    public void addSource(Folder folder, boolean hidden, Path file, String text) {
+        Outline source = Outline.of(text);
+        String name = source.qualified("").replace('.', '/')
+                + source.publicType()
+                        .map(type -> type + ".java")
+                        .orElse(file.getFileName().toString());
+        while (!origins.getOrDefault(name, file).equals(file)) {
+            name = "other/" + name;
+        }
+        origins.put(name, file);
+        declare(file, text);
+        entries.put(folder.path(hidden) + name, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void declare(Path file, String text) {
+        for (String type : Outline.of(text).qualifiedTypes()) {
+            Path other = declared.computeIfAbsent(type, first -> file);
+            if (!other.equals(file)) {
+                throw new UsageError(file + " declares " + type + ", and so does " + other
+                        + ": rename one, or list it as unused in " + cardFile);
+            }
+        }
+    }
+
+    /** Adds a resource, a data file or a library. */
+    public void addFile(Folder folder, boolean hidden, String name, Path file) {
+        try {
+            entries.put(
+                    folder.path(hidden) + name,
+                    folder == Folder.TEST_LIBRARIES ? TmcLibrary.adapted(file) : Files.readAllBytes(file));
+        } catch (IOException e) {
+            throw new UsageError(file + " cannot be read: " + FileErrors.reason(e), e);
+        }
+    }
+
+    /**
+     * Adds the hidden checks that a course has for the lab; call this last. Those in the kit's package for hidden
+     * checks move to the main class, so they see the project's types without an import. They may be named like a test.
+     */
+    public ProjectSources withHiddenChecks(String lab, List<Path> files) {
+        Map<Path, String> texts = new LinkedHashMap<>();
+        files.stream().filter(file -> file.toString().endsWith(".java")).forEach(file -> texts.put(file, text(file)));
+        List<String> own = texts.values().stream()
+                .flatMap(text -> Outline.of(text).types().stream())
+                .toList();
+        for (String type : own) {
+            if (declared.containsKey(ClassFiles.qualified(outline.mainPackage(), type))) {
+                Pattern name = Pattern.compile("(?<![\\w.\"])" + Pattern.quote(type) + "\\b");
+                texts.replaceAll((file, text) -> name.matcher(text).replaceAll(CourseFolder.NAMESAKE + "$0"));
+            }
+        }
+        Relocation relocation = Relocation.ofChecks(lab, outline);
+        texts.forEach((file, text) -> addSource(Folder.TESTS, true, file, relocation.move(text)));
+        return this;
+    }
+
+    @Override
+    public String card() {
+        return card;
+    }
+
+    @Override
+    public SortedMap<String, String> reference() {
+        return Collections.unmodifiableSortedMap(reference);
+    }
+
+    @Override
+    public String hash(boolean withHiddenChecks) {
+        Sha256 hash = new Sha256();
+        reference.forEach((name, text) -> hash.addPart(name).addPart(SourceCode.ofJava(text)));
+        entries.forEach((path, content) -> {
+            if (withHiddenChecks || !path.startsWith("hidden/")) {
+                hash.addPart(path).addPart(content);
+            }
+        });
+        return hash.hex();
+    }
+
+    @Override
+    public SortedMap<String, byte[]> build(JavaRelease release) {
+        Lab lab = ProjectBuild.lab(this, release);
+        lab.weights().requireFit(lab);
+        return lab.project().entries();
+    }
+
+    Path cardFile() {
+        return cardFile;
+    }
+
+    SortedMap<String, byte[]> entries() {
+        return entries;
+    }
+
+    /** The teacher's file that javac knows by that name. */
+    Path origin(String name) {
+        return origins.getOrDefault(name, Path.of(name));
+    }
+}

@@ -1,0 +1,99 @@
+package gossipkit.grading.core.imported;
+
+import gossipkit.grading.core.base.JavaLexer;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.compiler.CompilerMessages;
+import gossipkit.grading.core.compiler.Javac;
+import gossipkit.grading.core.compiler.SubjectCompiler;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Project;
+import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.function.Function;
+import javax.tools.ToolProvider;
+
+/** Compiles an imported lab with its reference. Each error is one for the teacher. */
+public final class ReferenceCompiler {
+
+    private static final String NAME = "the reference";
+
+    private final Lab lab;
+    private final Function<String, Path> origins;
+
+    /**
+     * The tests as they compile with the reference.
+     *
+     * @param declarations what they need of the reference and of the given types
+     * @param fixedNames the lines of {@link FixedNames}
+     */
+    public record Tests(
+            SortedMap<String, byte[]> classes, SortedMap<String, byte[]> declarations, SortedSet<String> fixedNames) {}
+
+    /** @param origins gives the teacher's file for the name of a source */
+    public ReferenceCompiler(Lab lab, Function<String, Path> origins) {
+        this.lab = lab;
+        this.origins = origins;
+    }
+
+    /**
+     * The class files of the reference and of the given types.
+     *
+     * @throws UsageError if they do not compile
+     */
+    public SortedMap<String, byte[]> reference(SortedMap<String, String> files) {
+        CompilerMessages messages = new CompilerMessages(SubjectCompiler.AVAILABLE, lab);
+        try {
+            Javac javac = new Javac(ToolProvider.getSystemJavaCompiler());
+            return new ProjectCompiler(javac, new SubjectSources(NAME, lab, files)).compileWhole(messages);
+        } catch (Ungradable why) {
+            throw refusal(why, messages, "");
+        }
+    }
+
+    /**
+     * Compiles the visible tests, or all.
+     *
+     * @throws UsageError if they do not compile
+     */
+    public Tests tests(SortedMap<String, byte[]> reference, boolean hidden) {
+        CompilerMessages messages = new CompilerMessages(SubjectCompiler.AVAILABLE, lab);
+        Project project = lab.project();
+        FixedNames names = new FixedNames(project, List.of());
+        try {
+            SortedMap<String, byte[]> classes = new ChecksCompiler(NAME, lab, reference)
+                    .compileOnce(project.tests(hidden), names.recorder(reference.keySet()), messages);
+            Set<String> words = JavaLexer.words(project.tests(hidden).values());
+            words.addAll(JavaLexer.words(project.given().values()));
+            words.addAll(JavaLexer.words(project.outline().required()));
+            return new Tests(classes, Declarations.ofReference(reference, words), names.lines());
+        } catch (Ungradable why) {
+            throw refusal(
+                    why,
+                    messages,
+                    hidden ? "" : "\nA visible test cannot use what is private: make this test hidden too.");
+        }
+    }
+
+    /** Compiles tests that are not part of the lab against its reference, ready to run. */
+    public static SortedMap<String, byte[]> furtherTests(CompiledSubject reference, SortedMap<String, String> tests) {
+        return Ungradable.orFault(
+                () -> new ChecksCompiler(NAME, reference.lab(), reference.classes()).compileFurther(tests));
+    }
+
+    private UsageError refusal(Ungradable why, CompilerMessages messages, String advice) {
+        List<CompilerMessages.Located> errors = messages.located();
+        if (errors.isEmpty()) {
+            return new UsageError("the lab " + lab + " does not compile: " + why.reason());
+        }
+        CompilerMessages.Located first = errors.get(0);
+        return new UsageError(origins.apply(first.source().fileName().replace(ProjectCompiler.GIVEN, ""))
+                + ", line " + first.line() + ": does not compile: " + first.text()
+                + (errors.size() > 1 ? " (the first of " + errors.size() + " errors)" : "") + advice);
+    }
+}

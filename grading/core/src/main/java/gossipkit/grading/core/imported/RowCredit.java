@@ -1,0 +1,36 @@
+package gossipkit.grading.core.imported;
+
+import gossipkit.grading.core.engine.Diagnosis;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Rows;
+import java.util.Optional;
+
+/**
+ * Gives partial credit to a check whose rows count singly. Rows may come from the submission, as the constants of an
+ * enum do, so the card says how many there must be.
+ */
+final class RowCredit {
+
+    private RowCredit() {}
+
+    /** Returns why the check did not pass, with the rows that earn points all the same. */
+    static Optional<Diagnosis> addTo(Optional<Diagnosis> found, CheckInfo check, Rows rows) {
+        Optional<Integer> listed = check.lab().weights().rows(check.id());
+        if (listed.isEmpty() || found.isEmpty() && rows.ended() == listed.get()) {
+            return found;
+        }
+        int expected = listed.get();
+        Diagnosis why = found.orElseGet(() -> new Diagnosis(
+                Outcome.FAILED, Failure.of("the test has the wrong number of rows"), "rows", Optional.empty()));
+        // If all rows have passed, the code around them has failed.
+        int earning = rows.ended() > expected || rows.passed() == expected ? 0 : rows.passed();
+        String note = "rows that count: " + earning + " of " + expected
+                + (rows.ended() == expected
+                        ? ""
+                        : " (" + rows.ended() + " ran, but byRow in lab.yaml expects " + expected + ")");
+        return Optional.of(
+                new Diagnosis(why.outcome(), why.failure().withNote(note).withRows(earning), why.kind(), why.fault()));
+    }
+}

@@ -1,0 +1,134 @@
+package gossipkit.grading.core.imported;
+
+import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.base.ThisJava;
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.process.ChildEnvironment;
+import gossipkit.grading.core.sandbox.Box;
+import gossipkit.grading.core.sandbox.HostArchive;
+import gossipkit.grading.core.sandbox.Jvm;
+import gossipkit.grading.core.sandbox.MockitoAgent;
+import gossipkit.grading.core.sandbox.TestHostJars;
+import java.io.File;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.zip.ZipFile;
+
+/**
+ * The archive of loaded classes for the process of an imported lab's checks. It has the JDK and the jars, and nothing of
+ * any test or subject. Labs with the same jars share one, in the user's cache. Without it, a grade only takes longer.
+ */
+final class TestHostArchive {
+    /** An archive knows each jar by its size and its time. */
+    private static final FileTime TIME_OF_JARS = FileTime.from(Instant.parse("2026-01-01T00:00:00Z"));
+
+    /** Each takes about 20 MB. */
+    private static final int CACHED_MAX = 8;
+
+    private final Path jars;
+    private final Path file;
+    private final Path cached;
+
+    /** Puts the cached archive beside a folder of jars, if there is one. */
+    TestHostArchive(Path jars, Path cache) throws IOException {
+        this.jars = jars;
+        this.file = jars.resolveSibling(HostArchive.FILE);
+        Sha256 hash = new Sha256().addPart(ThisJava.home() + " " + Runtime.version());
+
+        for (Path jar : TestHostJars.in(jars)) {
+            Files.setLastModifiedTime(jar, TIME_OF_JARS);
+            hash.addPart(jar.getFileName() + " " + Files.size(jar));
+            try (ZipFile zip = new ZipFile(jar.toFile())) {
+                zip.stream().forEach(entry -> hash.addPart(Long.toString(entry.getCrc())));
+            }
+        }
+        this.cached = cache.resolve(hash.hex() + ".jsa");
+        install();
+    }
+
+    private boolean install() throws IOException {
+        if (Files.isReadable(cached)) {
+            Files.copy(cached, file);
+            allow(file, "r--r--r--");
+        }
+        return Files.exists(file);
+    }
+
+    /** Another name for each Java and each set of jars. */
+    String name() {
+        return cached.getFileName().toString();
+    }
+
+    /**
+     * Writes it if it is missing and the box can show it.
+     *
+     * @param training runs trusted code in the process that this command starts
+     */
+    void write(Box box, Consumer<List<String>> training) throws IOException {
+        // With such an archive, the process has died on Java 17 in a test with Mockito's spies.
+        if (!box.showsArchive()
+                || Files.exists(file)
+                || !MockitoAgent.options(jars).isEmpty()) {
+            return;
+        }
+        // All workers of a batch come here at once.
+        try (FileChannel turn =
+                FileChannel.open(cached.resolveSibling("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            turn.lock();
+            if (!install()) {
+                dump(box, training);
+            }
+        }
+    }
+
+    private void dump(Box box, Consumer<List<String>> training) throws IOException {
+        Path loaded = jars.resolveSibling("loaded.txt");
+        Files.writeString(loaded, "");
+        allow(loaded, "rw-rw-rw-");
+        training.accept(Jvm.checkHost(box.writing(loaded), jars, "-XX:DumpLoadedClassList=" + loaded));
+        // Others could write to that file. The copy can only name classes of the JDK and of the jars.
+        Path list = Files.write(
+                jars.resolveSibling("classes.txt"),
+                Files.readAllLines(loaded, StandardCharsets.ISO_8859_1).stream()
+                        .filter(line -> !line.contains("source:"))
+                        .toList());
+        List<String> command = ThisJava.commandInEmptyEnvironment();
+        command.addAll(List.of("-cp", Jvm.classPath(jars, jars.getFileName())));
+        command.addAll(List.of(
+                "-Xmx256m", "-Xshare:dump", "-XX:SharedClassListFile=" + list, "-XX:SharedArchiveFile=" + file));
+        if (ChildEnvironment.program(command).in(jars.getParent()).run().succeeded()) {
+            allow(file, "r--r--r--");
+            keep();
+        } else {
+            Files.deleteIfExists(file);
+        }
+    }
+
+    private void keep() throws IOException {
+        Path unfinished = Files.createTempFile(cached.getParent(), "archive", ".unfinished");
+        Files.copy(file, unfinished, StandardCopyOption.REPLACE_EXISTING);
+        Files.move(unfinished, cached, StandardCopyOption.ATOMIC_MOVE);
+        CourseFolder.entries(cached.getParent()).stream()
+                .map(Path::toFile)
+                .filter(one -> one.getName().matches(".*\\.(jsa|unfinished)"))
+                .sorted(Comparator.comparingLong(File::lastModified).reversed())
+                .skip(CACHED_MAX)
+                .forEach(File::delete);
+    }
+
+    /** A box runs its process as another user. */
+    private static void allow(Path path, String access) throws IOException {
+        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(access));
+    }
+}

@@ -1,0 +1,84 @@
+package gossipkit.grading.core.search;
+import gossipkit.grading.core.compiler.LabKind;
+
+import gossipkit.grading.core.base.FileSelection;
+import gossipkit.grading.core.base.FileSelection.PassedOver;
+import gossipkit.grading.core.lab.Project;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.Outline;
+import gossipkit.grading.core.submission.References;
+import gossipkit.grading.core.submission.SubjectPackage;
+import gossipkit.grading.remote.host.SubmissionLoader;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Says why each Java file and archive of a submission was not compiled.
+ *
+ * @param main the file that is graded
+ */
+record LeftOutFiles(Inventory inventory, WantedClass wanted, SourceFile main) {
+
+    /** @param copies why other copies of the used files were passed over, by their paths */
+    FileSelection selection(UsedFiles used, Map<String, String> copies, List<String> remarks) {
+        Map<String, String> reasons = new LinkedHashMap<>(copies);
+        inventory.problems().forEach((path, why) -> reasons.put(path, why.reason()));
+        LabKind kind = LabKind.of(wanted.lab());
+        Set<String> mentioned = new HashSet<>();
+        used.texts().values().forEach(text -> mentioned.addAll(new References(text).simple()));
+        Set<String> handedOut = handedOutWithProject();
+        inventory.sources().stream()
+                .filter(file -> !cameWithTheKit(file))
+                .filter(file -> Collections.disjoint(file.outline().qualifiedTypes(), handedOut))
+                .forEach(file -> reasons.putIfAbsent(file.path(), reason(file, mentioned, kind)));
+        inventory.closed().forEach(path -> reasons.put(path, "not opened, since the class was found outside of it"));
+        used.paths().forEach(reasons::remove);
+        List<String> helpers =
+                used.paths().stream().filter(path -> !path.equals(main.path())).toList();
+        List<PassedOver> passedOver = reasons.entrySet().stream()
+                .map(file -> new PassedOver(file.getKey(), file.getValue()))
+                .toList();
+        return new FileSelection(main.path(), helpers, passedOver, 0, used.notUtf8(), remarks);
+    }
+
+    /** Nobody expects these to be graded, and in a whole kit they would hide the files that matter. */
+    private boolean cameWithTheKit(SourceFile file) {
+        String path = "/" + file.path();
+        return file.name().equals("package-info.java")
+                || path.contains("/exercise/src/") && !path.contains("/" + KitFolder.placeOf(wanted.lab()) + "/");
+    }
+
+    /** The given types and the visible tests. A changed copy of a given type gets a remark instead. */
+    private Set<String> handedOutWithProject() {
+        Project project = wanted.lab().project().handedOut();
+        Set<String> types = new HashSet<>(project.outline().given());
+        project.tests(false)
+                .values()
+                .forEach(text -> types.addAll(Outline.of(text).qualifiedTypes()));
+        return types;
+    }
+
+    private String reason(SourceFile file, Set<String> mentioned, LabKind kind) {
+        String own = file.outline().packageName();
+        String named = main.outline().packageName();
+        String expected = named.isEmpty() ? SubjectPackage.ofLearners(wanted.lab()) : named;
+        if (own.equals(wanted.lab().vocabulary()) || own.equals(SubmissionLoader.SHARED)) {
+            return "the grader has its own " + own;
+        }
+        if (kind.isGiven(file.outline())) {
+            return "the grader has its own copy";
+        }
+        if (SubjectPackage.isProvided(own)) {
+            return "it is not in the package " + expected + " or below it";
+        }
+        if (!own.equals(named) && file.outline().types().stream().anyMatch(mentioned::contains)) {
+            return "to be used, it must begin with \"package " + expected + ";\""
+                    + (own.isEmpty() ? "" : " or be imported");
+        }
+        return wanted.name() + " does not use it";
+    }
+}

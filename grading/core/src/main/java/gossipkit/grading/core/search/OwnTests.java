@@ -1,0 +1,58 @@
+package gossipkit.grading.core.search;
+
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the sources of somebody's own tests in a folder, archive or .java file. */
+public final class OwnTests {
+
+    private OwnTests() {}
+
+    /**
+     * The sources at that path.
+     *
+     * @param lab empty if their package is to tell it
+     * @return each file by its path below the folder, or in the zip
+     * @throws UsageError if there is no such path, or nothing there that could hold sources
+     * @throws Ungradable if there are no sources, too many, or none that can be read
+     */
+    public static SubjectSources find(String argument, Optional<Lab> lab) throws Ungradable {
+        Path path = path(argument);
+        String name = SubjectFinder.nameOf(path);
+        try {
+            TestSearch search = new TestSearch(new Inventory(name, Map.of(name, path)));
+            return search.find(lab.isPresent() ? lab.get() : labOf(search.labs(), name));
+        } catch (IOException e) {
+            throw SourceSearch.unreadable(name, e);
+        }
+    }
+
+    private static Path path(String argument) {
+        try {
+            Path path = Path.of(argument);
+            if (!argument.isBlank() && Files.exists(path)) {
+                return path;
+            }
+        } catch (InvalidPathException e) {
+            // No file can have that name, so there is none.
+        }
+        throw new UsageError("no file or folder \"" + argument + "\": name the folder, zip or .java file of the tests");
+    }
+
+    private static Lab labOf(List<Lab> found, String name) {
+        if (found.size() > 1 && !found.contains(Labs.flagship())) {
+            throw new UsageError(name + " has tests of the labs " + found + ": choose one with --lab");
+        }
+        return found.size() == 1 ? found.get(0) : Labs.flagship();
+    }
+}

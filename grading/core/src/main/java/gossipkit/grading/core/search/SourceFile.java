@@ -1,0 +1,30 @@
+package gossipkit.grading.core.search;
+
+import gossipkit.grading.core.submission.Outline;
+
+/**
+ * A Java file in a submission. Its text is read when it is needed: most files of a large project never are.
+ *
+ * @param path where it is in the submission; an archive on the way counts as a folder
+ * @param tree what holds it under that path
+ * @param depth how many archives inside the submission are around it
+ */
+record SourceFile(String path, SourceTree tree, int depth, Outline outline) {
+
+    String name() {
+        return path.substring(folder().length());
+    }
+
+    /** The folder of the file: empty, or ending with a slash. */
+    String folder() {
+        return path.substring(0, path.lastIndexOf('/') + 1);
+    }
+
+    boolean declares(String type) {
+        return outline.types().contains(type);
+    }
+
+    String codeHash() {
+        return outline.codeHash();
+    }
+}

@@ -1,0 +1,116 @@
+package gossipkit.grading.core.search;
+
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** What a command works on. {@link Subjects#parse} makes one of the SUBJECT of a command line. */
+public sealed interface Subject {
+
+    /** How a command line names it. */
+    String argument();
+
+    /** The lab that it belongs to. */
+    Lab lab();
+
+    /**
+     * Its sources.
+     *
+     * @throws gossipkit.grading.core.base.UsageError if this kit lacks its folder
+     * @throws Ungradable if there is no class of a lab in it, or more than one, or none that can be read
+     */
+    SubjectSources sources() throws Ungradable;
+
+    /** Whether it comes with the kit, or is the user's own class. A path may hold anybody's code. */
+    default boolean isOfKit() {
+        return !(this instanceof AtPath);
+    }
+
+    /** What its author types for it at home, where a submission lies in the exercise folder. */
+    default String atHome() {
+        return isOfKit() ? argument() : Starter.argumentFor(lab());
+    }
+
+    /** The class in the exercise folder: the starter, or what the learner has made of it. */
+    record Starter(String argument, Lab lab, Path folder, KitFolder kit) implements Subject {
+
+        static final String OF_FLAGSHIP = "exercise";
+
+        /** How a command line names the learner's class of that lab. */
+        public static String argumentFor(Lab lab) {
+            return lab.equals(Labs.flagship()) ? OF_FLAGSHIP : lab.id();
+        }
+
+        /** Where its sources are looked for. With misplaced code that is the whole handout, as in a batch. */
+        public Path searched() {
+            return new MisplacedCode(kit, lab).exists() ? kit.root() : folder;
+        }
+
+        @Override
+        public SubjectSources sources() throws Ungradable {
+            return SubjectFinder.inKit(argument, lab, searched());
+        }
+    }
+
+    /** The reference of a lab. */
+    record Reference(String argument, Lab lab, Path folder) implements Subject {
+
+        static final String OF_FLAGSHIP = "solution";
+        static final String PREFIX = "solution:";
+
+        /** How a command line names the reference of that lab. */
+        public static String argumentFor(Lab lab) {
+            return lab.equals(Labs.flagship()) ? OF_FLAGSHIP : PREFIX + lab;
+        }
+
+        @Override
+        public SubjectSources sources() throws Ungradable {
+            return SubjectFinder.inKit(argument, lab, folder);
+        }
+    }
+
+    /** The reference with a known mistake in it, and with a bonus only if the mistake is there. */
+    record Mutant(KnownMutant mutant, KnownMutants catalogue) implements Subject {
+
+        @Override
+        public String argument() {
+            return mutant.argument();
+        }
+
+        @Override
+        public Lab lab() {
+            return mutant.lab();
+        }
+
+        @Override
+        public SubjectSources sources() throws Ungradable {
+            SubjectSources sources = catalogue.sources(mutant);
+            return mutant.bonus() ? sources : sources.base();
+        }
+    }
+
+    /**
+     * A folder, an archive or a file. Only its content tells the lab, so it is read when the argument is parsed.
+     *
+     * @param found what was there at that time
+     * @param problem otherwise, why it cannot be graded; the lab is the flagship then
+     */
+    record AtPath(String argument, Optional<SubjectSources> found, Optional<Ungradable> problem) implements Subject {
+
+        @Override
+        public Lab lab() {
+            return found.map(SubjectSources::lab).orElseGet(Labs::flagship);
+        }
+
+        @Override
+        public SubjectSources sources() throws Ungradable {
+            return found.orElseThrow(problem::orElseThrow);
+        }
+    }
+}

@@ -1,0 +1,209 @@
+package gossipkit.grading.core.search;
+import gossipkit.grading.core.compiler.LabKind;
+
+import gossipkit.grading.core.archive.FileKinds;
+import gossipkit.grading.core.base.JavaLexer;
+import gossipkit.grading.core.base.SourceCode;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.Outline;
+import gossipkit.grading.core.submission.SubjectPackage;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.TypeIndex;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.remote.host.Limits;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Finds a learner's own tests and their helpers in what was handed in. That may be a whole kit, with the learner's
+ * class, other labs and old copies in it.
+ */
+final class TestSearch {
+
+    private static final Pattern USES_TEST_LIBRARY =
+            Pattern.compile("\\b(org\\.junit|junit\\.framework|net\\.jqwik)\\.");
+
+    private static final Pattern INHERITS = Pattern.compile("\\b(extends|implements)\\b");
+
+    /** The test classes of the tasks, which come with the kit, call this package. */
+    private static final String OF_TASKS = "gossipkit.grading.junit.";
+
+    private final String name;
+    private final Inventory inventory;
+
+    TestSearch(Inventory inventory) throws IOException, Ungradable {
+        this.name = inventory.name();
+        this.inventory = inventory;
+        inventory.openArchives(file -> false);
+    }
+
+    /** The labs in whose packages there could be tests, or else those whose class a file names in no package, or in a teacher's. */
+    List<Lab> labs() throws IOException, Ungradable {
+        List<Lab> byPackage = Labs.all().stream()
+                .filter(lab -> candidates(lab).stream().anyMatch(file -> isIn(file, lab)))
+                .toList();
+        if (!byPackage.isEmpty()) {
+            return byPackage;
+        }
+        Set<Lab> named = new HashSet<>();
+        SourceReader reader = new SourceReader(name);
+        for (SourceFile file : inventory.sources()) {
+            String own = file.outline().packageName();
+            List<Lab> possible = Labs.all().stream()
+                    .filter(lab -> own.isEmpty() || SubjectPackage.isOfProject(lab, own))
+                    .toList();
+            if (!possible.isEmpty()) {
+                List<String> words = JavaLexer.tokens(TextFile.decode(reader.bytes(file.tree(), file.path())));
+                possible.stream()
+                        .filter(lab -> !Collections.disjoint(words, SubjectPackage.classesOf(lab)))
+                        .forEach(named::add);
+            }
+        }
+        return Labs.all().stream().filter(named::contains).toList();
+    }
+
+    /** @throws Ungradable if there are none or too many, or it is not clear which copy of a class is meant */
+    SubjectSources find(Lab lab) throws IOException, Ungradable {
+        List<SourceFile> candidates = candidates(lab);
+        requireSome(candidates, lab);
+        SourceReader reader = new SourceReader(name);
+        SortedMap<String, String> texts = new TreeMap<>();
+        for (SourceFile file : withoutCopies(candidates)) {
+            texts.put(pathOf(file), TextFile.decode(reader.bytes(file.tree(), file.path())));
+        }
+        texts.values().removeIf(text -> text.contains(OF_TASKS));
+        return new SubjectSources(name, lab, testsAndHelpers(texts, lab));
+    }
+
+    private List<SourceFile> candidates(Lab lab) {
+        List<Lab> others = Labs.all().stream().filter(one -> !one.equals(lab)).toList();
+        LabKind kind = LabKind.of(lab);
+        return inventory.sources().stream()
+                .filter(file -> !("/" + file.path()).contains("/src/main/"))
+                .filter(file -> !kind.isGiven(file.outline()))
+                .filter(file -> !SubjectPackage.isProvided(file.outline().packageName()))
+                .filter(file -> lab.parts().stream().noneMatch(part -> file.declares(part.className())))
+                .filter(file -> SubjectPackage.classesOf(lab).stream().noneMatch(file::declares))
+                .filter(file -> others.stream().noneMatch(other -> isIn(file, other)))
+                .toList();
+    }
+
+    private static boolean isIn(SourceFile file, Lab lab) {
+        return (file.outline().packageName() + ".").startsWith(SubjectPackage.ofLearners(lab) + ".");
+    }
+
+    private void requireSome(List<SourceFile> files, Lab lab) throws Ungradable {
+        // The tests may be in what cannot be opened.
+        Optional<Ungradable> problem = inventory.problems().entrySet().stream()
+                .filter(one -> files.isEmpty() || FileKinds.isJava(one.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst();
+        if (problem.isPresent()) {
+            throw problem.get();
+        }
+        if (files.isEmpty()) {
+            throw notFound(
+                    inventory.sources().isEmpty()
+                            ? "no Java file in " + name
+                            : "no tests of the lab " + lab + " in " + name + ": they belong to the package "
+                                    + SubjectPackage.ofTests(lab));
+        }
+        if (files.size() > Limits.SOURCE_FILES) {
+            throw notFound(files.size() + " Java files in " + name + ": at most " + Limits.SOURCE_FILES + " are read");
+        }
+    }
+
+    private Ungradable notFound(String reason) {
+        return new Ungradable(Verdict.NOT_FOUND, name, reason);
+    }
+
+    private List<SourceFile> withoutCopies(List<SourceFile> files) throws IOException, Ungradable {
+        SortedMap<String, List<SourceFile>> byClass = new TreeMap<>();
+        files.forEach(file -> byClass.computeIfAbsent(file.outline().qualified(typeOf(file)), key -> new ArrayList<>())
+                .add(file));
+        List<SourceFile> chosen = new ArrayList<>();
+        for (List<SourceFile> copies : byClass.values()) {
+            chosen.add(new Copies(name, typeOf(copies.get(0)), copies)
+                    .preferNoBackup()
+                    .preferLatest(inventory.order())
+                    .preferPlain()
+                    .choose());
+        }
+        return chosen;
+    }
+
+    private static String typeOf(SourceFile file) {
+        return file.outline()
+                .publicType()
+                .or(() -> file.outline().types().stream().findFirst())
+                .orElse(file.path());
+    }
+
+    /** Platforms rename uploads, and javac wants a public class in a file of its name. */
+    private static String pathOf(SourceFile file) {
+        return file.outline()
+                .publicType()
+                .map(type -> file.folder() + type + ".java")
+                .orElse(FileKinds.isJava(file.path()) ? file.path() : file.path() + ".java");
+    }
+
+    /** The files that use a library for tests, and those that may inherit tests from one of these. */
+    private static Set<String> tests(SortedMap<String, String> texts, TypeIndex<String> types) {
+        Set<String> tests = new TreeSet<>(texts.keySet());
+        tests.removeIf(path -> !USES_TEST_LIBRARY.matcher(texts.get(path)).find());
+        Map<String, List<String>> parents = new TreeMap<>();
+        texts.forEach((path, text) -> {
+            if (!tests.contains(path) && INHERITS.matcher(text).find()) {
+                parents.put(path, types.filesUsedBy(text));
+            }
+        });
+        boolean grown = true;
+        while (grown) {
+            grown = tests.addAll(parents.keySet().stream()
+                    .filter(path -> !Collections.disjoint(parents.get(path), tests))
+                    .toList());
+        }
+        return tests;
+    }
+
+    /** If no file uses a library for tests, all are kept: the compiler or the search for tests will say why. */
+    private static SortedMap<String, String> testsAndHelpers(SortedMap<String, String> texts, Lab lab) {
+        TypeIndex<String> types = new TypeIndex<>(lab);
+        SortedMap<String, String> given = lab.project().handedOut().tests(false);
+        SortedMap<String, String> all =
+                new TreeMap<>(given.isEmpty() ? texts : LabKind.of(lab).moved(texts));
+        all.forEach((path, text) -> types.add(path, Outline.of(text)));
+        // The teacher's tests may have helpers and base classes that the learner has not handed in.
+        given.forEach((path, text) -> {
+            Outline outline = Outline.of(text);
+            if (outline.qualifiedTypes().stream()
+                            .allMatch(type -> types.declaring(type).isEmpty())
+                    && all.putIfAbsent(path, text) == null) {
+                types.add(path, outline);
+            }
+        });
+        Set<String> tests = tests(all, types);
+        tests.retainAll(texts.keySet());
+        // Copies of the given tests earn nothing, and would use up the limit on the number of tests.
+        Set<String> copies = given.values().stream().map(SourceCode::ofJava).collect(Collectors.toSet());
+        List<String> own = tests.stream()
+                .filter(path -> !copies.contains(SourceCode.ofJava(texts.get(path))))
+                .toList();
+        all.keySet().retainAll(types.reachedFrom(own.isEmpty() ? tests : own, all));
+        return all.isEmpty() ? texts : all;
+    }
+}

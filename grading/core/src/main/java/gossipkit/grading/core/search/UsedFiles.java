@@ -1,0 +1,177 @@
+package gossipkit.grading.core.search;
+
+import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.submission.References;
+import gossipkit.grading.core.submission.SubjectPackage;
+import gossipkit.grading.core.submission.TypeIndex;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.remote.host.Limits;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The file of a class and all files that it refers to, directly or not, under the names that javac expects. */
+final class UsedFiles {
+
+    /** Each imported package costs a look into all jars. */
+    private static final int IMPORTS_MAX = 30;
+
+    private final String subject;
+    private final TypeIndex<SourceFile> helpers;
+    private final UploadOrder order;
+    private final SourceFile main;
+    private final SourceReader reader;
+    private final SortedMap<String, String> texts = new TreeMap<>();
+    private final SortedMap<String, SourceFile> files = new TreeMap<>();
+    private final Map<String, String> passedOver = new LinkedHashMap<>();
+    private final List<String> notUtf8 = new ArrayList<>();
+    private final Set<String> declared = new HashSet<>();
+
+    /**
+     * Starts with no file in use.
+     *
+     * @param helpers the files that may be used
+     * @param main the file of the lab's class: packages and folders are relative to it
+     */
+    UsedFiles(Inventory inventory, TypeIndex<SourceFile> helpers, SourceFile main) {
+        this.subject = inventory.name();
+        this.helpers = helpers;
+        this.order = inventory.order();
+        this.main = main;
+        this.reader = new SourceReader(subject);
+    }
+
+    /**
+     * Adds a file, and those that it needs.
+     *
+     * @param name what javac is to call it
+     * @throws Ungradable if they are too many or too large, or it is not clear which copy of a helper is meant
+     */
+    UsedFiles add(String name, SourceFile file) throws IOException, Ungradable {
+        Deque<String> needed = new ArrayDeque<>(read(name, file));
+        while (!needed.isEmpty()) {
+            String type = needed.remove();
+            if (!declared.contains(type)) {
+                SourceFile helper = choose(type);
+                needed.addAll(read(nameOf(helper), helper));
+            }
+        }
+        return this;
+    }
+
+    /** The text of each file, by the name that javac gets. */
+    SortedMap<String, String> texts() {
+        return texts;
+    }
+
+    /** Where each file is in the submission. */
+    List<String> paths() {
+        return files.values().stream().map(SourceFile::path).toList();
+    }
+
+    /** Why other copies of these files are not used, by their paths. */
+    Map<String, String> passedOver() {
+        return passedOver;
+    }
+
+    /** The names of the files that are in an old encoding. */
+    List<String> notUtf8() {
+        return notUtf8;
+    }
+
+    /** A hash of the names and the code of all these files. */
+    String codeHash() {
+        Sha256 hash = new Sha256();
+        files.forEach((name, file) -> hash.addPart(name).addPart(file.codeHash()));
+        return hash.hex();
+    }
+
+    /** Returns the types that the file needs. */
+    private Set<String> read(String name, SourceFile file) throws IOException, Ungradable {
+        declared.addAll(file.outline().qualifiedTypes());
+        if (files.putIfAbsent(name, file) != null) {
+            return Set.of();
+        }
+        if (files.size() > Limits.SOURCE_FILES) {
+            throw new Ungradable(
+                    Verdict.NOT_FOUND,
+                    subject,
+                    main.name() + " needs more than " + Limits.SOURCE_FILES + " Java files: use fewer");
+        }
+        byte[] bytes = reader.bytes(file.tree(), file.path());
+        if (!TextFile.isUnicode(bytes)) {
+            notUtf8.add(name);
+        }
+        texts.put(name, TextFile.decode(bytes));
+        References references = new References(texts.get(name));
+        Set<String> needed = helpers.usedBy(file.outline().packageName(), references);
+        needed.removeIf(type -> !declared.contains(type) && isNamesake(type, references));
+        return needed;
+    }
+
+    /**
+     * A class {@code Clock} among the tests, or in an old folder, was never compiled with a file that imports
+     * {@code java.time.*}, and must not hide what that file means.
+     */
+    private boolean isNamesake(String type, References references) {
+        String file = "/" + type.substring(type.lastIndexOf('.') + 1) + ".class";
+        return !references.qualified().contains(type)
+                && helpers.declaring(type).stream().noneMatch(helper -> isInPlace(helper, main))
+                && Stream.concat(
+                                Stream.of("java.lang"),
+                                references.importedPackages().stream().limit(IMPORTS_MAX))
+                        .filter(SubjectPackage::isProvided)
+                        .anyMatch(provided ->
+                                UsedFiles.class.getClassLoader().getResource(provided.replace('.', '/') + file)
+                                        != null);
+    }
+
+    private static boolean isInPlace(SourceFile file, SourceFile main) {
+        return file.folder().equals(main.folder() + subfolder(file, main));
+    }
+
+    private SourceFile choose(String type) throws IOException, Ungradable {
+        Copies copies = new Copies(subject, type.substring(type.lastIndexOf('.') + 1), helpers.declaring(type));
+        SourceFile chosen = preferNear(copies, main)
+                .preferNoBackup()
+                .preferLatest(order)
+                .preferPlain()
+                .choose();
+        passedOver.putAll(copies.passedOver());
+        return chosen;
+    }
+
+    /** Of several versions of a project, the files of the version that is graded. */
+    static Copies preferNear(Copies copies, SourceFile main) {
+        String reason = "the copy near " + main.path() + " counts";
+        return copies.prefer(file -> isInPlace(file, main), reason)
+                .preferLeast(file -> -commonFolders(file, main), reason);
+    }
+
+    private static int commonFolders(SourceFile one, SourceFile other) {
+        String[] folders = one.folder().split("/");
+        int different = Arrays.mismatch(folders, other.folder().split("/"));
+        return different < 0 ? folders.length : different;
+    }
+
+    /** The package of a file as a folder, relative to the package of the main file if it is below that. */
+    private static String subfolder(SourceFile file, SourceFile main) {
+        return file.outline().folderFrom(main.outline().packageName());
+    }
+
+    String nameOf(SourceFile helper) {
+        return subfolder(helper, main) + helper.outline().fileName(helper.name());
+    }
+}

@@ -1,0 +1,51 @@
+package gossipkit.grading.core.search;
+import gossipkit.grading.core.compiler.LabKind;
+
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Part;
+import gossipkit.grading.core.submission.Outline;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * A class that a submission is searched for.
+ *
+ * @param name its simple name
+ * @param isStarter whether a file is the class as it was handed out
+ */
+record WantedClass(Lab lab, String name, Predicate<SourceFile> isStarter) {
+
+    /**
+     * The class of a part of a lab. A file is its starter while it has a stub for each method of the interface. The
+     * kit's own copy cannot tell: learners edit it, and their handout may be older.
+     */
+    static WantedClass of(Lab lab, Part part) {
+        long methods = LabKind.of(lab).methodsToWrite(part);
+        return new WantedClass(lab, part.className(), file -> file.outline().stubs() >= Math.max(1, methods));
+    }
+
+    /** The class of each of those labs, without their bonuses. */
+    static List<WantedClass> ofEach(List<Lab> labs) {
+        return labs.stream().map(lab -> of(lab, lab.exercise())).toList();
+    }
+
+    /** This class, for learners who were also given that text as a starter. */
+    WantedClass withStarter(String text) {
+        String code = Outline.of(text).codeHash();
+        return new WantedClass(lab, name, isStarter.or(file -> file.codeHash().equals(code)));
+    }
+
+    String file() {
+        return name + ".java";
+    }
+
+    /** Whether the file declares the class, or by its name was meant to. */
+    boolean mayBeIn(SourceFile file) {
+        return file.declares(name) || UploadOrder.isNamedAfter(file.name(), name);
+    }
+
+    /** Whether the file declares the class, and somebody has worked on it. */
+    boolean isWrittenIn(SourceFile file) {
+        return file.declares(name) && !isStarter.test(file);
+    }
+}
