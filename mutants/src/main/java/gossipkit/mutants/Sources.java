@@ -1,6 +1,6 @@
 package gossipkit.mutants;
 
-import gossipkit.grading.core.base.PathOrder;
+import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import java.io.IOException;
@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The Java files of a folder. */
+/** The Java files of a folder and its subfolders. */
 final class Sources {
 
     private Sources() {}
 
     /**
-     * The text of each, by its name, with {@code \n} as line end.
+     * The text of each, by its path from the folder, with {@code \n} as line end.
      *
      * @throws UsageError if there is no such folder
      */
@@ -25,9 +25,11 @@ final class Sources {
         if (!Files.isDirectory(folder)) {
             throw new UsageError("no folder " + folder + " with the reference's sources");
         }
+        SortedMap<String, Path> files = CodeSources.filesIn(folder.toRealPath());
+        files.keySet().removeIf(path -> !path.endsWith(".java"));
         TreeMap<String, String> sources = new TreeMap<>();
-        for (Path file : PathOrder.list(folder, entry -> entry.toString().endsWith(".java"))) {
-            sources.put(file.getFileName().toString(), TextFile.contentOf(file).replace("\r\n", "\n"));
+        for (Map.Entry<String, Path> file : files.entrySet()) {
+            sources.put(file.getKey(), TextFile.contentOf(file.getValue()).replace("\r\n", "\n"));
         }
         return sources;
     }
@@ -36,6 +38,7 @@ final class Sources {
     static void write(Map<String, String> sources, Path folder) throws IOException {
         Files.createDirectories(folder);
         for (Map.Entry<String, String> file : sources.entrySet()) {
+            Files.createDirectories(folder.resolve(file.getKey()).getParent());
             Files.writeString(folder.resolve(file.getKey()), file.getValue());
         }
     }

@@ -70,12 +70,15 @@ record Workshop(Path solution, Path diffs, Path drafts) {
      */
     void close(String id) throws IOException {
         SortedMap<String, String> edited = Sources.read(folder(id));
+        SortedMap<String, String> reference = Sources.read(solution);
+        // Other files in subfolders are the user's own, such as an editor's backups.
+        edited.keySet().removeIf(path -> path.contains("/") && !reference.containsKey(path));
         try {
             List<String> header = TextFile.contentOf(folder(id).resolve(HEADER))
                     .stripTrailing()
                     .lines()
                     .toList();
-            Sources.replace(diff(id), DiffText.of(id, header, Sources.read(solution), edited));
+            Sources.replace(diff(id), DiffText.of(id, header, reference, edited));
         } catch (BrokenMutant e) {
             throw new UsageError(folder(id) + ": " + e.getMessage());
         }

@@ -69,6 +69,26 @@ public record CompiledSubject(
         return ClassFiles.qualified(packageName, part.className());
     }
 
+    /** The name in {@link SubjectSources#files()} for one of its classes. A class file names no folder. */
+    public String fileOf(String className) {
+        String path = sourcePath(className);
+        String main = className(lab.exercise());
+        // The main class need not be the public class of its file, but gives the file its name.
+        if (classes.containsKey(main) && path.equals(sourcePath(main))) {
+            return lab.exercise().file();
+        }
+        String top = folderOf(main);
+        return path.startsWith(top) ? path.substring(top.length()) : path;
+    }
+
+    private String sourcePath(String className) {
+        return folderOf(className) + ClassFiles.parse(classes.get(className)).sourceFile;
+    }
+
+    private static String folderOf(String className) {
+        return className.substring(0, className.lastIndexOf('.') + 1).replace('.', '/');
+    }
+
     /** The binary names of its classes, without those that an imported lab gives to learners. */
     public List<String> writtenClasses() {
         List<String> given = lab.isImported() ? lab.project().outline().given() : List.of();

@@ -32,8 +32,7 @@ public record Probes(CompiledSubject subject, List<Place> places, Map<Place, Str
         List<Place> places = new ArrayList<>();
         Map<Place, String> methods = new HashMap<>();
         try {
-            CompiledSubject probed =
-                    compiled.rewritten(type -> insert(type, compiled.packageName(), files, places, methods));
+            CompiledSubject probed = compiled.rewritten(type -> insert(type, compiled, files, places, methods));
             return places.size() > Coverage.PROBES_MAX
                     ? Optional.empty()
                     : Optional.of(new Probes(probed, List.copyOf(places), methods));
@@ -43,9 +42,13 @@ public record Probes(CompiledSubject subject, List<Place> places, Map<Place, Str
     }
 
     private static void insert(
-            ClassNode type, String topPackage, Set<String> files, List<Place> places, Map<Place, String> methods) {
+            ClassNode type,
+            CompiledSubject subject,
+            Set<String> files,
+            List<Place> places,
+            Map<Place, String> methods) {
         String folder = type.name.substring(0, type.name.lastIndexOf('/') + 1);
-        String file = folder.substring(Math.min(folder.length(), topPackage.length() + 1)) + type.sourceFile;
+        String file = subject.fileOf(type.name.replace('/', '.'));
         if (!files.contains(file) || places.size() > Coverage.PROBES_MAX) {
             return;
         }

@@ -95,7 +95,8 @@ final class SourceMutations {
                         .thenComparingInt(MutationDetails::getLineNumber)
                         .thenComparing(MutationDetails::getMutator))
                 .forEach(details -> {
-                    List<Mutation> edits = files.get(details.getFilename()).asEdits(details);
+                    String file = compiled.fileOf(details.getClassName().asJavaName());
+List<Mutation> edits = files.get(file).asEdits(details);
                     // PIT also replaces "return true" with itself.
                     List<Mutation> real = edits.stream()
                             .filter(one -> !one.text().equals(sources.files().get(one.file())))

@@ -111,6 +111,10 @@ final class PitMutants {
         return details;
     }
 
+    String fileOf(MutationDetails mutation) {
+        return original.fileOf(mutation.getClassName().asJavaName());
+    }
+
     /** The classes with that one mutation. */
     CompiledSubject mutant(int number) {
         MutationDetails mutation = details.get(number);

@@ -42,7 +42,7 @@ public record PitMutation(
 
     private static final List<String> UNNOTICED = List.of("SURVIVED", NO_COVERAGE);
 
-    /** One that is not tried yet, in those sources. */
+    /** One from PIT's own report, which comes without class files. */
     static PitMutation of(MutationDetails details, SortedMap<String, String> sources) {
         // PIT's name lacks the folder of a sub-package.
         String path = details.getClassName().getPackage().asInternalName() + "/" + details.getFilename();
@@ -50,6 +50,11 @@ public record PitMutation(
                 .filter(name -> path.endsWith("/" + name))
                 .max(Comparator.comparingInt(String::length))
                 .orElse(details.getFilename());
+        return of(details, file, sources);
+    }
+
+    /** One that is not tried yet, in that file of the sources. */
+    static PitMutation of(MutationDetails details, String file, SortedMap<String, String> sources) {
         int line = details.getLineNumber();
         String mutator = details.getMutator();
         String source = line < 1

@@ -37,7 +37,7 @@ final class PitRun {
     /** All mutations, none of them tried. */
     List<PitMutation> mutations() {
         return mutants.details().stream()
-                .map(details -> PitMutation.of(details, sources.files()))
+                .map(details -> PitMutation.of(details, mutants.fileOf(details), sources.files()))
                 .toList();
     }
 
