@@ -1,6 +1,7 @@
-package gossipkit.grading.core.linking;
+package gossipkit.grading.core.compat;
 
 import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.linking.Declarations;
 import gossipkit.grading.remote.testrunner.LinkedClasses;
 import gossipkit.grading.remote.testrunner.TestLoader;
 import java.lang.invoke.MethodType;
@@ -10,6 +11,7 @@ import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +19,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.GeneratorAdapter;
@@ -32,24 +36,41 @@ final class Bridges {
     private static final List<Class<?>> NUMBERS =
             List.of(byte.class, short.class, int.class, long.class, float.class, double.class);
 
-    private final Map<String, byte[]> classes;
     private final ClassLoader loader;
 
-    private Bridges(Map<String, byte[]> classes) {
-        this.classes = classes;
-        this.loader = new TestLoader(Map.copyOf(classes), LinkedClasses.NONE, Optional.empty());
+    Bridges(Map<String, byte[]> classes) {
+        // The grader loads none of the submission's code, only its declarations.
+        Map<String, byte[]> declarations = new HashMap<>(classes);
+        declarations.replaceAll((name, bytes) -> withoutCode(bytes));
+        this.loader = new TestLoader(declarations, LinkedClasses.NONE, Optional.empty());
     }
 
-    /** Changes the classes of the submission. Nothing of them runs. */
-    static void addTo(Map<String, byte[]> classes, Map<String, byte[]> stubs, Collection<byte[]> tests) {
-        Bridges bridges = new Bridges(classes);
-        stubs.forEach((name, bytes) -> {
-            ClassNode stub = ClassFiles.parse(bytes);
-            Set<String> declared = signatures(ClassFiles.parse(classes.getOrDefault(name, bytes)));
-            stub.methods.stream()
-                    .filter(wanted -> !declared.contains(wanted.name + wanted.desc) && isCalled(wanted, tests))
-                    .forEach(wanted -> bridges.add(name, wanted, signatures(stub)));
-        });
+    /** Removes the methods that the submission has nothing for. A test must not take a linkage error for its answer. */
+    void removeMissing(ClassNode stub) {
+        stub.methods = stub.methods.stream()
+                .filter(wanted -> target(stub, wanted).isPresent())
+                .toList();
+    }
+
+    /** Returns the submission's class for that stub, with a bridge for each method that the tests call and it lacks. */
+    byte[] addTo(byte[] classFile, ClassNode stub, Collection<byte[]> tests) {
+        return ClassFiles.edited(
+                classFile,
+                owner -> stub.methods.stream()
+                        .filter(wanted ->
+                                !signatures(owner).contains(wanted.name + wanted.desc) && isCalled(wanted, tests))
+                        .forEach(wanted -> target(stub, wanted)
+                                .filter(target -> !target.getDescriptor().equals(wanted.desc))
+                                .ifPresent(target -> write(owner, wanted, target))));
+    }
+
+    private static byte[] withoutCode(byte[] classFile) {
+        ClassNode type = new ClassNode();
+        new ClassReader(classFile).accept(type, ClassReader.SKIP_CODE);
+        type.methods.forEach(Declarations::addEmptyBody);
+        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+        type.accept(writer);
+        return writer.toByteArray();
     }
 
     private static Set<String> signatures(ClassNode type) {
@@ -63,26 +84,25 @@ final class Bridges {
                 .anyMatch(test -> test.contains(method.name) && test.contains(method.desc));
     }
 
-    private void add(String className, MethodNode wanted, Set<String> ofStub) {
+    /** The submission's method with the same types, or else with types that convert. */
+    private Optional<Method> target(ClassNode stub, MethodNode wanted) {
         try {
             MethodType type = MethodType.fromMethodDescriptorString(wanted.desc, loader);
-            List<Executable> named = members(loader.loadClass(className))
+            List<Executable> named = members(loader.loadClass(stub.name.replace('/', '.')))
                     .filter(one -> describe(one).getName().equals(wanted.name))
+                    .filter(one -> Modifier.isStatic(one.getModifiers()) == Modifier.isStatic(wanted.access))
+                    .filter(one -> !Modifier.isPrivate(one.getModifiers()))
+                    .sorted(Comparator.comparing(Executable::toString))
                     .toList();
-            if (named.stream()
-                    .noneMatch(inherited -> describe(inherited).getDescriptor().equals(wanted.desc))) {
-                named.stream()
-                        .filter(one -> Modifier.isStatic(one.getModifiers()) == Modifier.isStatic(wanted.access))
-                        .filter(one -> !Modifier.isPrivate(one.getModifiers())
-                                && fits(type, one, ofStub.contains(describe(one).toString())))
-                        .min(Comparator.comparing(Executable::toString))
-                        .ifPresent(target -> classes.put(
-                                className,
-                                ClassFiles.edited(
-                                        classes.get(className), owner -> write(owner, wanted, describe(target)))));
-            }
+            Stream<Executable> same =
+                    named.stream().filter(one -> describe(one).getDescriptor().equals(wanted.desc));
+            Stream<Executable> converting = named.stream()
+                    .filter(one -> fits(
+                            type, one, signatures(stub).contains(describe(one).toString())));
+            return Stream.concat(same, converting).findFirst().map(Bridges::describe);
         } catch (ClassNotFoundException | TypeNotPresentException | LinkageError missingClass) {
             // No bridge can help. The tests that need the class fail, and name it.
+            return Optional.empty();
         }
     }
 

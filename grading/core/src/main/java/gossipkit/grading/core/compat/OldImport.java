@@ -11,6 +11,7 @@ import gossipkit.grading.core.lab.ProjectJar.Folder;
 import gossipkit.grading.core.lab.ProjectOutline;
 import gossipkit.grading.core.project.ProjectFolder;
 import gossipkit.grading.core.project.ProjectSources;
+import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.Outline;
 import gossipkit.grading.core.submission.Relocation;
 import java.nio.file.Path;
@@ -62,6 +63,11 @@ public final class OldImport {
                         .map(exercise -> new OldImport(course, lab, exercise).sources());
         return sources.map(found ->
                 found.withHiddenChecks(lab, CourseFolder.entries(course.checks().resolve(lab))));
+    }
+
+    /** Whether {@code mutation-report.json} lists a mutant that an import has generated, as 1.3.0 did for its labs. */
+    public static boolean staysInReport(KnownMutant generated) {
+        return generated.lab().project().isConverted();
     }
 
     private ProjectSources sources() {

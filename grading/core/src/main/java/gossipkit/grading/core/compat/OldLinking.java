@@ -10,13 +10,17 @@ import gossipkit.grading.remote.testrunner.CheckAnswer;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.objectweb.asm.ClassTooLargeException;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldNode;
@@ -54,24 +58,28 @@ public final class OldLinking {
     /** Empty if a second run would be the same as the first, or is not possible. */
     private static Optional<CompiledSubject> againstReference(CompiledSubject subject) {
         SortedMap<String, byte[]> stubs = subject.lab().project().allDeclarations();
-        if (stubs.values().stream().map(ClassFiles::parse).allMatch(stub -> isSame(stub, namesake(stub, subject)))) {
+        stubs.keySet().retainAll(subject.classes().keySet());
+        if (stubs.values().stream().map(ClassFiles::parse).allMatch(stub -> isSame(stub, parse(stub.name, subject)))) {
             return Optional.empty();
         }
-        stubs.replaceAll((name, bytes) -> ClassFiles.edited(bytes, stub -> copyConstants(namesake(stub, subject), stub)));
+        Bridges bridges = new Bridges(subject.classes());
+        stubs.replaceAll((name, bytes) -> ClassFiles.edited(bytes, stub -> {
+            bridges.removeMissing(stub);
+            copyFields(subject, stub);
+        }));
         try {
-            return Optional.of(Bridges.addTo(ReferenceCompiler.against(stubs, subject), stubs));
+            CompiledSubject compiled = ReferenceCompiler.against(stubs, subject);
+            Collection<byte[]> tests = compiled.checks().of(true).files().values();
+            SortedMap<String, byte[]> classes = new TreeMap<>(compiled.classes());
+            stubs.forEach(
+                    (name, stub) -> classes.put(name, bridges.addTo(classes.get(name), ClassFiles.parse(stub), tests)));
+            return Optional.of(compiled.with(classes));
         } catch (Ungradable why) {
             why.requireSubjectAtFault();
             return Optional.empty();
         } catch (ClassTooLargeException noRoomForBridges) {
             return Optional.empty();
         }
-    }
-
-    /** A class without members if the subject lacks it. */
-    private static ClassNode namesake(ClassNode stub, CompiledSubject subject) {
-        byte[] classFile = subject.classes().get(stub.name.replace('/', '.'));
-        return classFile == null ? new ClassNode() : ClassFiles.parse(classFile);
     }
 
     /** A further overload counts as a difference, since it can make a call ambiguous. */
@@ -94,14 +102,34 @@ public final class OldLinking {
     }
 
     /** javac copies a constant into the test, which must not check the reference's value. */
-    private static void copyConstants(ClassNode own, ClassNode stub) {
-        for (FieldNode field : stub.fields) {
-            field.value = own.fields.stream()
-                    .filter(other -> other.name.equals(field.name) && other.desc.equals(field.desc))
-                    .filter(other -> !Modifier.isPrivate(other.access))
+    private static void copyFields(CompiledSubject subject, ClassNode stub) {
+        List<FieldNode> own = fields(stub.name, subject, new HashSet<>()).toList();
+        List<FieldNode> kept = new ArrayList<>();
+        for (FieldNode wanted : stub.fields) {
+            own.stream()
+                    .filter(field -> field.name.equals(wanted.name))
                     .findFirst()
-                    .map(other -> other.value)
-                    .orElse(null);
+                    .ifPresent(field -> {
+                        if (field.desc.equals(wanted.desc)) {
+                            field.signature = wanted.signature;
+                        }
+                        kept.add(field);
+                    });
         }
+        stub.fields = kept;
+    }
+
+    /** The fields that a class declares, and then those that it inherits from the subject's other classes. */
+    private static Stream<FieldNode> fields(String internalName, CompiledSubject subject, Set<String> seen) {
+        ClassNode type = parse(internalName, subject);
+        Stream<String> parents = Stream.concat(type.interfaces.stream(), Stream.ofNullable(type.superName));
+        return Stream.concat(
+                type.fields.stream(), parents.filter(seen::add).flatMap(parent -> fields(parent, subject, seen)));
+    }
+
+    /** A class without members if it is not the subject's. */
+    private static ClassNode parse(String internalName, CompiledSubject subject) {
+        byte[] classFile = subject.classes().get(internalName.replace('/', '.'));
+        return classFile == null ? new ClassNode() : ClassFiles.parse(classFile);
     }
 }

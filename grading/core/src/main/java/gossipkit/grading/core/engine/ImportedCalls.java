@@ -1,6 +1,7 @@
 package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.compat.OldLinking;
 import gossipkit.grading.core.diagram.Diagram;
 import gossipkit.grading.core.diagram.RecordedCall;
 import gossipkit.grading.core.result.CheckResult;
@@ -77,9 +78,12 @@ public record ImportedCalls(LoadedSubject subject, KillSwitch killSwitch) {
     }
 
     private CheckAnswer repeat(CheckResult shown) {
-        return ImportedRun.classRun(
-                        shown.check(), subject, shown.token().orElseThrow().seed(), killSwitch)
-                .traced(SuiteSettings.explaining().shrinkTriesMax());
+        long seed = shown.token().orElseThrow().seed();
+        return OldLinking.answer(
+                shown.check().lab(),
+                (LinkedSubject) subject.instances(),
+                linked -> ImportedRun.classRun(shown.check(), linked, seed, killSwitch)
+                        .traced(SuiteSettings.explaining().shrinkTriesMax()));
     }
 
     /** Tracing renumbers the local variables, which the JVM names in a NullPointerException. */

@@ -2,6 +2,7 @@ package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.compat.OldLinking;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.Outcome;
@@ -41,14 +42,17 @@ public final class ImportedRun {
             CheckInfo check, LoadedSubject loaded, long seed, int shrinkTries, KillSwitch killSwitch) {
         LinkedSubject subject = (LinkedSubject) loaded.instances();
         int factor = subject.classes().limitFactor();
-        ClassRun run = classRun(check, loaded, seed, killSwitch);
+        ClassRun run = classRun(check, subject, seed, killSwitch);
         CheckAnswer answer;
         try {
             subject.observations().requireAllowed();
             if (run.cached().isEmpty()) {
                 loaded.budget().require();
             }
-            answer = run.answer(shrinkTries);
+            answer = OldLinking.answer(
+                    check.lab(),
+                    subject,
+                    linked -> classRun(check, linked, seed, killSwitch).answer(shrinkTries));
         } catch (HostGone | EndlessCall | ForbiddenCall stopped) {
             return Optional.of(Diagnosis.of(stopped));
         }
@@ -88,8 +92,7 @@ public final class ImportedRun {
         }
     }
 
-    static ClassRun classRun(CheckInfo check, LoadedSubject loaded, long seed, KillSwitch killSwitch) {
-        LinkedSubject subject = (LinkedSubject) loaded.instances();
+    static ClassRun classRun(CheckInfo check, LinkedSubject subject, long seed, KillSwitch killSwitch) {
         LinkedSubject.Sandbox place = subject.sandbox().orElse(new LocalChecks(check.lab(), killSwitch));
         return new ClassRun(
                 check, subject, place, seed, CallLimits.times(subject.classes().limitFactor()));

@@ -97,6 +97,11 @@ public final class Project {
         return read(Folder.DECLARATIONS, false);
     }
 
+    /** The {@link #declarations} with those that only hidden tests need. */
+    public SortedMap<String, byte[]> allDeclarations() {
+        return read(Folder.DECLARATIONS, true);
+    }
+
     /** The jars that submissions may call. */
     public List<Path> libraries() {
         return jarsIn(Folder.LIBRARIES);

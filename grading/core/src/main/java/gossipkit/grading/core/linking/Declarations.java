@@ -76,14 +76,17 @@ public final class Declarations {
         type.fields.removeIf(field -> !words.contains(field.name) && (field.access & Opcodes.ACC_ENUM) == 0
                 || secret && Modifier.isPrivate(field.access));
         type.methods.removeIf(method -> !keeps(method));
-        for (MethodNode method : type.methods) {
-            if ((method.access & (Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE)) == 0) {
-                method.visitInsn(Opcodes.ACONST_NULL);
-                method.visitInsn(Opcodes.ATHROW);
-            }
-        }
+        type.methods.forEach(Declarations::addEmptyBody);
         reachTypesIn(type);
         return type;
+    }
+
+    /** Gives a method that was read without its code the shortest body that the JVM accepts. */
+    public static void addEmptyBody(MethodNode method) {
+        if ((method.access & (Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE)) == 0) {
+            method.visitInsn(Opcodes.ACONST_NULL);
+            method.visitInsn(Opcodes.ATHROW);
+        }
     }
 
     private boolean keeps(MethodNode method) {

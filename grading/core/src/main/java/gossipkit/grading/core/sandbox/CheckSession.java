@@ -9,7 +9,9 @@ import gossipkit.grading.remote.testrunner.CheckRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.WeakHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -25,10 +27,9 @@ final class CheckSession implements LinkedSubject.Sandbox {
     private final Supplier<TestProcess> starter;
     private final Path jars;
     private final Budget budget;
+    private final Map<LinkedSubject, Integer> hangsBySubject = new WeakHashMap<>();
     private TestProcess forVisible;
     private TestProcess forHidden;
-    private LinkedSubject last;
-    private int hangs;
 
     CheckSession(Supplier<TestProcess> starter, Path jars, Budget budget) {
         this.starter = starter;
@@ -44,8 +45,7 @@ final class CheckSession implements LinkedSubject.Sandbox {
     @Override
     public void run(
             LinkedSubject subject, boolean hidden, List<CheckRequest> requests, Consumer<CheckProgress> listener) {
-        hangs = subject == last ? hangs : 0;
-        last = subject;
+        int hangs = hangsBySubject.getOrDefault(subject, 0);
         if (hangs >= HANGS_MAX) {
             throw new HostGone(
                     HostGone.Reason.GIVEN_UP,
@@ -68,7 +68,9 @@ final class CheckSession implements LinkedSubject.Sandbox {
                 listener.accept(progress);
             });
         } catch (HostGone gone) {
-            hangs += gone.reason() == HostGone.Reason.TIMED_OUT ? 1 : 0;
+            if (gone.reason() == HostGone.Reason.TIMED_OUT) {
+                hangsBySubject.put(subject, hangs + 1);
+            }
             throw gone;
         } finally {
             budget.spendComputing(spent.getAsLong());

@@ -91,7 +91,7 @@ final class ChecksCompiler {
         return classes;
     }
 
-    private SortedMap<String, byte[]> compileWithCuts(SourceCuts cuts, FixedNames names) throws Ungradable {
+    SortedMap<String, byte[]> compileWithCuts(SourceCuts cuts, FixedNames names) throws Ungradable {
         while (true) {
             CompilerMessages messages = new CompilerMessages(SubjectCompiler.AVAILABLE, lab);
             try {

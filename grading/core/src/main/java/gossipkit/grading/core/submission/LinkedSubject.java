@@ -15,13 +15,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The classes of a submission for an imported lab. Its tests make the objects themselves. */
 public final class LinkedSubject implements Instances {
     private final LinkedClasses classes;
-    private final CompiledChecks checks;
+    private final CompiledSubject compiled;
     private final Optional<Sandbox> sandbox;
     private final Map<CheckRequest, CheckAnswer> answers = new HashMap<>();
+    private LinkedSubject relinked;
     private long seedOfAnswers;
     private Observations observations = Observations.NONE;
 
@@ -41,8 +43,18 @@ public final class LinkedSubject implements Instances {
     public LinkedSubject(CompiledSubject compiled, Optional<Sandbox> sandbox) {
         this.classes = Linker.link(
                 compiled.lab(), compiled.classes(), compiled.checks().of(true).files());
-        this.checks = compiled.checks();
+        this.compiled = compiled;
         this.sandbox = sandbox;
+    }
+
+    /** A changed copy in the same sandbox, or this subject if the change is empty. Only the first call computes it. */
+    public LinkedSubject relinked(Function<CompiledSubject, Optional<CompiledSubject>> change) {
+        if (relinked == null) {
+            relinked = change.apply(compiled)
+                    .map(other -> new LinkedSubject(other, sandbox))
+                    .orElse(this);
+        }
+        return relinked;
     }
 
     /** Its class files, ready to run. */
@@ -52,12 +64,12 @@ public final class LinkedSubject implements Instances {
 
     /** The class files of the tests that a hidden or a visible check runs with. */
     public Map<String, byte[]> tests(boolean hidden) {
-        return checks.of(hidden).files();
+        return compiled.checks().of(hidden).files();
     }
 
     /** The answer of a check whose method was cut because it does not compile; empty if it can run. */
     public Optional<CheckAnswer> notCompiled(CheckInfo check) {
-        return checks.whyMissing(check).map(reason -> CheckAnswer.of(CheckAnswer.Kind.NOT_COMPILED, reason));
+        return compiled.checks().whyMissing(check).map(reason -> CheckAnswer.of(CheckAnswer.Kind.NOT_COMPILED, reason));
     }
 
     /** The cache for the answers of checks that have run together. It holds those of one seed. */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.function.Function;
 import javax.tools.ToolProvider;
 
@@ -79,6 +80,23 @@ public final class ReferenceCompiler {
     public static SortedMap<String, byte[]> furtherTests(CompiledSubject reference, SortedMap<String, String> tests) {
         return Ungradable.orFault(
                 () -> new ChecksCompiler(NAME, reference.lab(), reference.classes()).compileFurther(tests));
+    }
+
+    /** A subject whose tests and given classes are compiled against those declarations, in place of its own. */
+    public static CompiledSubject against(SortedMap<String, byte[]> declarations, CompiledSubject subject)
+            throws Ungradable {
+        Lab lab = subject.lab();
+        ChecksCompiler compiler = new ChecksCompiler(NAME, lab, declarations);
+        SortedMap<String, byte[]> given = compiler.compileWithCuts(
+                SourceCuts.ofChecks(lab.project().given(), CompilerMessages.Located::text),
+                new FixedNames(lab.project(), List.of()));
+        SortedMap<String, byte[]> classes = new TreeMap<>(subject.classes());
+        classes.putAll(given);
+        // The subject's own classes have passed the gate already.
+        SortedMap<String, byte[]> gated =
+                new ImportedKind(lab).gated(subject.with(classes)).classes();
+        given.keySet().forEach(name -> classes.put(name, gated.get(name)));
+        return subject.with(classes).with(compiler.compile(FixedNames.of(lab.project())));
     }
 
     private UsageError refusal(Ungradable why, CompilerMessages messages, String advice) {

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.mutation;
 
+import gossipkit.grading.core.compat.OldImport;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -47,7 +48,8 @@ public final class SchemaJson {
     private void addReferenceFile(ObjectNode files, String name, String text) {
         ArrayNode mutants = addFile(files, name, text);
         List<String> lines = text.lines().toList();
-        report.matrix().written().stream()
+        report.matrix().mutants().stream()
+.filter(result -> !result.mutant().isGenerated() || OldImport.staysInReport(result.mutant()))
                 .filter(result -> difference(result).file().equals(name))
                 .forEach(result -> add(mutants, result, lines));
         addMutations(mutants, report.pit().reference(), name, name);
