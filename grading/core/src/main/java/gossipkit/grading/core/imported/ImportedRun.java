@@ -10,6 +10,7 @@ import gossipkit.grading.core.engine.Diagnosis;
 import gossipkit.grading.core.engine.GuardedObject;
 import gossipkit.grading.core.engine.KillSwitch;
 import gossipkit.grading.core.engine.TestFailure;
+import gossipkit.grading.core.compat.OldLinking;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.Outcome;
@@ -76,14 +77,17 @@ public final class ImportedRun implements RunKind {
         int shrinkTries = test.shrinkTriesMax();
         LinkedSubject subject = (LinkedSubject) loaded.instances();
         int factor = subject.classes().limitFactor();
-        ClassRun run = classRun(check, loaded, seed, killSwitch);
+        ClassRun run = classRun(check, subject, seed, killSwitch);
         CheckAnswer answer;
         try {
             subject.observations().requireAllowed();
             if (run.cached().isEmpty()) {
                 loaded.budget().require();
             }
-            answer = run.answer(shrinkTries);
+            answer = OldLinking.answer(
+                    check.lab(),
+                    subject,
+                    linked -> classRun(check, linked, seed, killSwitch).answer(shrinkTries));
         } catch (HostGone | EndlessCall | ForbiddenCall stopped) {
             return Optional.of(Diagnosis.of(stopped));
         }
@@ -122,8 +126,7 @@ public final class ImportedRun implements RunKind {
         }
     }
 
-    static ClassRun classRun(CheckInfo check, LoadedSubject loaded, long seed, KillSwitch killSwitch) {
-        LinkedSubject subject = (LinkedSubject) loaded.instances();
+    static ClassRun classRun(CheckInfo check, LinkedSubject subject, long seed, KillSwitch killSwitch) {
         LinkedSubject.Sandbox place = subject.sandbox().orElse(new LocalChecks(check.lab(), killSwitch));
         return new ClassRun(
                 check, subject, place, seed, CallLimits.times(subject.classes().limitFactor()));
