@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The mutants of an imported lab reach its mutation report, whatever its layout. */
 @Tag("exhaustive")
 class ImportedMutantsTest {
-    private static final String FEE = "package %s;\npublic class Fee {\npublic static boolean due(int n) { return n > %d; }\n}\n";
+    private static final String FEE =
+            "package %s;\npublic class Fee {\npublic static boolean due(int n) { return n > %d; }\n}\n";
 
     @TempDir
     private Path folder;
@@ -47,14 +48,19 @@ class ImportedMutantsTest {
 
         assertThat(textIn("course/labs/post/mutants")).contains("n <= 100", "n <= 200", "n <= 300");
         assertThat(textIn("report/suggested")).contains("due(100)", "due(200)", "due(300)");
-        assertThat(reportedFiles()).hasSize(3).allSatisfy(file -> assertThat(file.findValuesAsText("id")).isNotEmpty().allMatch(id -> id.startsWith("pit-")));
+        assertThat(reportedFiles())
+                .hasSize(3)
+                .allSatisfy(file ->
+                        assertThat(file.findValuesAsText("id")).isNotEmpty().allMatch(id -> id.startsWith("pit-")));
     }
 
     @Test
     void theReportOfALabInTheOldLayoutListsItsGeneratedMutants() throws Exception {
         String lab = "course/labs/post/";
         write("course/course.yaml", "");
-        write(lab + "solution/src/main/java/gossipkit/solution/post/Fee.java", FEE.formatted("gossipkit.solution.post", 9));
+        write(
+                lab + "solution/src/main/java/gossipkit/solution/post/Fee.java",
+                FEE.formatted("gossipkit.solution.post", 9));
         write(lab + "tests/src/main/java/gossipkit/tests/post/FeeTest.java", """
                 package gossipkit.tests.post;
                 import org.junit.jupiter.api.*;
@@ -88,11 +94,17 @@ class ImportedMutantsTest {
     }
 
     private JsonNode reportedFiles() throws IOException {
-        return new ObjectMapper().readTree(folder.resolve("report/mutation-report.json").toFile()).get("files");
+        return new ObjectMapper()
+                .readTree(folder.resolve("report/mutation-report.json").toFile())
+                .get("files");
     }
 
     private String textIn(String path) {
-        return String.join("\n", CourseFolder.files(folder.resolve(path)).stream().map(TextFile::read).toList());
+        return String.join(
+                "\n",
+                CourseFolder.files(folder.resolve(path)).stream()
+                        .map(TextFile::read)
+                        .toList());
     }
 
     private void write(String path, String text) {

@@ -96,7 +96,7 @@ final class SourceMutations {
                         .thenComparing(MutationDetails::getMutator))
                 .forEach(details -> {
                     String file = compiled.fileOf(details.getClassName().asJavaName());
-List<Mutation> edits = files.get(file).asEdits(details);
+                    List<Mutation> edits = files.get(file).asEdits(details);
                     // PIT also replaces "return true" with itself.
                     List<Mutation> real = edits.stream()
                             .filter(one -> !one.text().equals(sources.files().get(one.file())))

@@ -1,10 +1,10 @@
 package gossipkit.grading.instructor.mutation;
 
-import gossipkit.grading.core.compat.OldImport;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.JsonText;
+import gossipkit.grading.core.compat.OldImport;
 import java.util.List;
 import java.util.Optional;
 
@@ -49,7 +49,7 @@ public final class SchemaJson {
         ArrayNode mutants = addFile(files, name, text);
         List<String> lines = text.lines().toList();
         report.matrix().mutants().stream()
-.filter(result -> !result.mutant().isGenerated() || OldImport.staysInReport(result.mutant()))
+                .filter(result -> !result.mutant().isGenerated() || OldImport.staysInReport(result.mutant()))
                 .filter(result -> difference(result).file().equals(name))
                 .forEach(result -> add(mutants, result, lines));
         addMutations(mutants, report.pit().reference(), name, name);

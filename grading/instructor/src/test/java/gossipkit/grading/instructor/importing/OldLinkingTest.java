@@ -3,9 +3,9 @@ package gossipkit.grading.instructor.importing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.sandbox.CheckSandbox;
+import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.LinkedSubject;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.core.submission.Budget;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -70,10 +70,14 @@ class OldLinkingTest {
     static void writeTheLab(@TempDir Path folder) throws IOException {
         String tests = "course/labs/own/tests/src/main/java/gossipkit/tests/own/";
         exercise = new SampleExercise(folder)
-                .with("course/labs/own/solution/src/main/java/gossipkit/solution/own/Jar.java", "package gossipkit.solution.own; import java.util.*; " + JAR)
+                .with(
+                        "course/labs/own/solution/src/main/java/gossipkit/solution/own/Jar.java",
+                        "package gossipkit.solution.own; import java.util.*; " + JAR)
                 .with("course/labs/own/tests/src/main/resources/gossipkit/tests/own/lab.yaml", CARD)
                 .with("course/checks/own/SecretTest.java", HIDDEN)
-                .with(tests + "Guest.java", "package gossipkit.tests.own; class Guest { static void tip(Jar jar) { jar.add(1); } }")
+                .with(
+                        tests + "Guest.java",
+                        "package gossipkit.tests.own; class Guest { static void tip(Jar jar) { jar.add(1); } }")
                 .with(tests + "JarTest.java", TESTS);
         exercise.load();
         sandbox = new CheckSandbox(exercise.lab());
@@ -109,7 +113,8 @@ class OldLinkingTest {
     void eachTestPassesByTheRuleThatSuitsItInTheSandboxToo() throws Ungradable {
         String code = WITH_THROWS.replace("int size", "long size").replace("ArrayList<String>", "List<String>");
 
-        assertThat(SampleExercise.failures(exercise.grade(code, Optional.of(process)))).isEmpty();
+        assertThat(SampleExercise.failures(exercise.grade(code, Optional.of(process))))
+                .isEmpty();
     }
 
     @ParameterizedTest
