@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.mutation.report;
 
-import gossipkit.grading.core.compat.OldImport;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,6 +10,7 @@ import gossipkit.grading.instructor.mutation.PitMutation;
 import gossipkit.grading.instructor.mutation.PitOutcome;
 import gossipkit.grading.instructor.mutation.PitTarget;
 import gossipkit.grading.instructor.mutation.Survivor;
+import gossipkit.grading.core.compat.OldImport;
 import java.util.List;
 import java.util.Optional;
 
@@ -55,7 +55,7 @@ public final class SchemaJson {
         ArrayNode mutants = addFile(files, name, text);
         List<String> lines = text.lines().toList();
         report.matrix().mutants().stream()
-.filter(result -> !result.mutant().isGenerated() || OldImport.staysInReport(result.mutant()))
+                .filter(result -> !result.mutant().isGenerated() || OldImport.staysInReport(result.mutant()))
                 .filter(result -> difference(result).file().equals(name))
                 .forEach(result -> add(mutants, result, lines));
         addMutations(mutants, report.pit().reference(), name, name);
