@@ -23,6 +23,7 @@
     <module>grading/report</module>
     <module>grading/cluster</module>
     <module>grading/learners</module>
+    <module>grading/importer</module>
     <module>grading/instructor</module>
     <!-- /not in the handout -->
     <module>grading</module>
@@ -159,6 +160,11 @@
       </dependency>
       <dependency>
         <groupId>gossipkit</groupId>
+        <artifactId>gossipkit-importer</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>gossipkit</groupId>
         <artifactId>gossipkit-instructor</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -184,6 +190,12 @@
       <dependency>
         <groupId>gossipkit</groupId>
         <artifactId>gossipkit-learners</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>gossipkit</groupId>
+        <artifactId>gossipkit-importer</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>

@@ -64,6 +64,12 @@
     </dependency>
     <dependency>
       <groupId>gossipkit</groupId>
+      <artifactId>gossipkit-importer</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>gossipkit</groupId>
       <artifactId>gossipkit-instructor</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

@@ -23,6 +23,10 @@
       <groupId>gossipkit</groupId>
       <artifactId>gossipkit-learners</artifactId>
     </dependency>
+    <dependency>
+      <groupId>gossipkit</groupId>
+      <artifactId>gossipkit-importer</artifactId>
+    </dependency>
     <!-- Learners' own tests are compiled and run with these. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -130,6 +134,12 @@
     <dependency>
       <groupId>gossipkit</groupId>
       <artifactId>gossipkit-learners</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>gossipkit</groupId>
+      <artifactId>gossipkit-importer</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

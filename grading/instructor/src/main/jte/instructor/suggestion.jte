@@ -1,6 +1,6 @@
 @import gossipkit.grading.core.base.Legible
 @import gossipkit.grading.instructor.mutation.SuggestedTests
-@import gossipkit.grading.instructor.suggest.Suggestion
+@import gossipkit.grading.importer.suggest.Suggestion
 
 @param SuggestedTests suggested
 @param Suggestion test

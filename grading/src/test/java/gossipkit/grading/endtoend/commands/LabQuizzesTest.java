@@ -6,7 +6,7 @@ import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.instructor.fixtures.Schemas;
+import gossipkit.grading.report.Schemas;
 import gossipkit.grading.quiz.AnswerKey;
 import gossipkit.grading.quiz.Quiz;
 import gossipkit.grading.quiz.QuizPage;

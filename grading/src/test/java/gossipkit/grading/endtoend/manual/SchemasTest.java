@@ -9,7 +9,7 @@ import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.instructor.fixtures.Schemas;
+import gossipkit.grading.report.Schemas;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.TextFile;
-import gossipkit.grading.instructor.fixtures.Schemas;
+import gossipkit.grading.report.Schemas;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.compat;
 
+import gossipkit.grading.core.imported.Rerun;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.CompiledSubject;
@@ -30,13 +31,10 @@ import org.objectweb.asm.tree.MethodNode;
  * Gives a failed test of an {@link OldImport} a second run. Release 1.3.0 compiled tests against the reference's
  * declarations, and 1.4.0 against the submission. Each accepts correct code that the other refuses, so either counts.
  */
-public final class OldLinking {
+public final class OldLinking implements Rerun {
     private static final Set<Kind> RETRIED = Set.of(Kind.NOT_COMPILED, Kind.FAILED, Kind.CRASHED);
 
-    private OldLinking() {}
-
-    /** The answer that counts, in any imported lab. The function runs one test. */
-    public static CheckAnswer answer(Lab lab, LinkedSubject subject, Function<LinkedSubject, CheckAnswer> run) {
+    @Override public CheckAnswer answer(Lab lab, LinkedSubject subject, Function<LinkedSubject, CheckAnswer> run) {
         CheckAnswer first = run.apply(subject);
         if (!lab.project().isConverted() || !RETRIED.contains(first.ending().kind())) {
             return first;

@@ -81,7 +81,7 @@ public record ImportedCalls(LoadedSubject subject, KillSwitch killSwitch) {
 
     private CheckAnswer repeat(CheckResult shown) {
         long seed = shown.token().orElseThrow().seed();
-        return OldLinking.answer(
+        return Rerun.of(subject.lab()).answer(
                 shown.check().lab(),
                 (LinkedSubject) subject.instances(),
                 linked -> ImportedRun.classRun(shown.check(), linked, seed, killSwitch)

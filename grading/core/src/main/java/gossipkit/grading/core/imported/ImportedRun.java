@@ -84,7 +84,7 @@ public final class ImportedRun implements RunKind {
             if (run.cached().isEmpty()) {
                 loaded.budget().require();
             }
-            answer = OldLinking.answer(
+            answer = Rerun.of(check.lab()).answer(
                     check.lab(),
                     subject,
                     linked -> classRun(check, linked, seed, killSwitch).answer(shrinkTries));

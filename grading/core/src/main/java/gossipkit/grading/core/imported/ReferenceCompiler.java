@@ -99,7 +99,7 @@ public final class ReferenceCompiler {
         classes.putAll(given);
         // The subject's own classes have passed the gate already.
         SortedMap<String, byte[]> gated =
-                new ImportedKind(lab).gated(subject.with(classes)).classes();
+                LabKind.of(lab).gated(subject.with(classes)).classes();
         given.keySet().forEach(name -> classes.put(name, gated.get(name)));
         return subject.with(classes).with(compiler.compile(FixedNames.of(lab.project())));
     }

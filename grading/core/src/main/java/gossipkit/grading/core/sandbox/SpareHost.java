@@ -28,7 +28,7 @@ public final class SpareHost implements Hosts, Hosting {
         this.hosts = hosts;
     }
 
-    /** One will be needed soon. */
+    
     @Override
     public synchronized void prepare() {
         if (spare == null) {

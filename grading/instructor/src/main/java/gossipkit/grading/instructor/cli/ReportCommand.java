@@ -18,7 +18,7 @@ import gossipkit.grading.instructor.mutation.report.InstructorReport;
 import gossipkit.grading.instructor.mutation.report.LabReports;
 import gossipkit.grading.instructor.mutation.report.MinimumScore;
 import gossipkit.grading.instructor.mutation.report.Reruns;
-import gossipkit.grading.instructor.suggest.Cohort;
+import gossipkit.grading.importer.suggest.Cohort;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -11,7 +11,7 @@ import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.batch.Unpacked;
 import gossipkit.grading.instructor.classroom.SubmittedLab;
 import gossipkit.grading.instructor.mutation.SuggestedTests;
-import gossipkit.grading.instructor.suggest.Cohort;
+import gossipkit.grading.importer.suggest.Cohort;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

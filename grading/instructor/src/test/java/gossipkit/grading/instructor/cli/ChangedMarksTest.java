@@ -2,7 +2,7 @@ package gossipkit.grading.instructor.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.instructor.fixtures.Schemas;
+import gossipkit.grading.report.Schemas;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -15,7 +15,7 @@ import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.LeftOut;
 import gossipkit.grading.instructor.exam.OwnTestsReport.MutantScore;
-import gossipkit.grading.instructor.fixtures.Schemas;
+import gossipkit.grading.report.Schemas;
 import gossipkit.grading.report.text.Paint;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,8 +3,8 @@ package gossipkit.grading.instructor.mutation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.instructor.suggest.Suggestion;
-import gossipkit.grading.instructor.suggest.Suggestions;
+import gossipkit.grading.importer.suggest.Suggestion;
+import gossipkit.grading.importer.suggest.Suggestions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

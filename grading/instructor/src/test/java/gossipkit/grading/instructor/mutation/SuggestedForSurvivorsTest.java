@@ -2,7 +2,7 @@ package gossipkit.grading.instructor.mutation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.instructor.suggest.Suggestions;
+import gossipkit.grading.importer.suggest.Suggestions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

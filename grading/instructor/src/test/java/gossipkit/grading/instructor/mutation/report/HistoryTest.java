@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.fixtures.Checkout;
-import gossipkit.grading.instructor.fixtures.Schemas;
+import gossipkit.grading.report.Schemas;
 import gossipkit.grading.instructor.mutation.MutantResult.Status;
 import gossipkit.grading.instructor.mutation.SmallReport;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.analysis.Witness;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.result.Mismatch;
-import gossipkit.grading.instructor.fixtures.Schemas;
+import gossipkit.grading.report.Schemas;
 import gossipkit.grading.instructor.mutation.Exclusion;
 import gossipkit.grading.instructor.mutation.MutantResult.Status;
 import gossipkit.grading.instructor.mutation.PitFindings;

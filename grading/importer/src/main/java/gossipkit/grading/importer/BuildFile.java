@@ -1,0 +1,90 @@
+package gossipkit.grading.importer;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.SearchPath;
+import gossipkit.grading.core.base.TemporaryFolder;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.process.Program;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A {@code pom.xml} or Gradle file, whose dependencies Maven fetches. No phase of the build is run. */
+record BuildFile(Path file) {
+    static final Pattern NAME = Pattern.compile("(.*/)?(pom\\.xml|build\\.gradle(\\.kts)?)");
+    private static final String GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
+    private static final int MESSAGE_CHARS_MAX = 500;
+
+    /** Both {@code 'a:b:1'} and {@code group: 'a', name: 'b', version: '1'}. */
+    private static final Pattern COORDINATES = Pattern.compile(
+            "(?im)^\\s*(?:test)?(?:implementation|api|compile|runtime)(?:Only)?[\\s(]+(?:group\\W+|['\"])"
+                    + "([\\w.-]+)(?::|\\W+name\\W+)([\\w.-]+)(?::|\\W+version\\W+)([\\w.-]+)['\"]");
+
+    /**
+     * The jars that it depends on, directly or not.
+     *
+     * @throws UsageError if Maven is missing or fails
+     */
+    List<Path> dependencies() throws IOException {
+        Path maven = SearchPath.ofThisProcess()
+                .find("mvn")
+                .orElseThrow(
+                        () -> new UsageError(
+                                "Maven is not installed, so the dependencies of " + file
+                                        + " were not fetched. Install Maven. Or, as in the kit's container, fetch"
+                                        + " the jars elsewhere, for example with mvn dependency:copy-dependencies, and name each with --library."));
+        try (TemporaryFolder work = TemporaryFolder.create("maven")) {
+            Path pom = file.endsWith("pom.xml")
+                    ? file
+                    : Files.writeString(work.path().resolve("pom.xml"), asPom());
+            Path list = work.path().resolve("jars.txt");
+            Program.Result run = new Program(List.of(
+                            maven.toString(),
+                            "-B",
+                            "-q",
+                            "-N",
+                            "-f",
+                            pom.toString(),
+                            GOAL,
+                            "-Dmdep.outputFile=" + list))
+                    .mergingErrors()
+                    .run();
+            if (!run.succeeded() || !Files.exists(list)) {
+                String reason = run.output()
+                        .replaceAll("(?s)\\e\\[\\d*m|\\[ERROR]|-> \\[Help.*", "")
+                        .replaceAll("\\s+", " ");
+                throw new UsageError("Maven could not fetch the dependencies of " + file + ": "
+                        + Harmless.line(reason.strip(), MESSAGE_CHARS_MAX));
+            }
+            return Stream.of(TextFile.read(list).strip().split(File.pathSeparator))
+                    .filter(jar -> jar.endsWith(".jar"))
+                    .map(Path::of)
+                    .toList();
+        }
+    }
+
+    /** A pom with the dependencies that a Gradle file spells out. Those with a variable are left out. */
+    String asPom() {
+        return COORDINATES
+                .matcher(TextFile.read(file))
+                .results()
+                .map(found ->
+                        "<dependency>" + coordinates(found.group(1), found.group(2), found.group(3)) + "</dependency>")
+                .collect(Collectors.joining(
+                        "\n",
+                        "<project><modelVersion>4.0.0</modelVersion>" + coordinates("course", "exercise", "1")
+                                + "<dependencies>",
+                        "</dependencies></project>"));
+    }
+
+    private static String coordinates(String group, String artifact, String version) {
+        return "<groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version>"
+                .formatted(group, artifact, version);
+    }
+}

@@ -1,0 +1,107 @@
+package gossipkit.grading.importer;
+
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.imported.Role;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The lab that an import proposes, before any test has run. */
+final class Draft {
+    private final SourceRoles roles;
+    private final OtherFiles others;
+    private final LabYaml yaml;
+    private final List<Task> tasks;
+    private final Starter starter;
+    private final EarlierLab earlier;
+    private final Optional<Starter> keptStarter;
+
+    Draft(String lab, Exercise exercise, ImportOptions options, EarlierLab earlier) throws IOException {
+        this.earlier = earlier;
+        roles = new SourceRoles(exercise, options, earlier);
+        exercise.libraries().requireNoClassOf(roles.with(Role.LEARNER, Role.PRIVATE));
+        others = new OtherFiles(roles, options, earlier);
+        yaml = new LabYaml(lab, roles, others, earlier);
+        List<Task> found = Task.of(roles);
+        tasks = earlier.exists()
+                ? earlier.tasks().stream()
+                        .map(id -> Task.kept(id, found, earlier))
+                        .toList()
+                : found;
+        starter = Starter.of(roles, tasks);
+        keptStarter = earlier.starterInsteadOf(starter);
+        if (keptStarter.isEmpty()) {
+            yaml.imported().put("starterHash", starter.hash());
+        }
+        if (options.includeDisabled()) {
+            yaml.imported().put("includeDisabled", true);
+        }
+    }
+
+    /** Writes all but the generated mutants. */
+    void writeTo(Path folder) throws IOException {
+        CodeSources.write(earlier.ownFiles(), folder);
+        CodeSources.write(keptStarter.orElse(starter).files(), folder.resolve("starter"));
+        for (String path : Stream.concat(yaml.roles().keySet().stream(), withoutRole().stream())
+                .toList()) {
+            copy(roles.exercise().folder().files().get(path), folder.resolve("project/" + path));
+        }
+        for (Path jar : roles.exercise().libraries().jars()) {
+            copy(jar, folder.resolve("lib/" + jar.getFileName()));
+        }
+        writeCard(folder);
+    }
+
+    /** The card has no weights yet, since only the compiled lab knows its checks. */
+    void writeCard(Path folder) throws IOException {
+        CardEditor card = CardEditor.of(yaml.card().text());
+        card.in("exercise").remove("items");
+        CardEditor items = card.in("exercise").in("items");
+        tasks.forEach(task -> task.addTo(items, 1));
+        Files.writeString(folder.resolve("lab.yaml"), card.text());
+    }
+
+    private static void copy(Path file, Path target) throws IOException {
+        Files.createDirectories(target.getParent());
+        Files.copy(file, target);
+    }
+
+    /** The files that the lab stores, but does not use. It stores no jar that it does not need. */
+    List<String> withoutRole() {
+        return roles.exercise().folder().files().keySet().stream()
+                .filter(path -> !yaml.roles().containsKey(path) && !path.endsWith(".jar"))
+                .toList();
+    }
+
+    SourceRoles roles() {
+        return roles;
+    }
+
+    List<String> instructions() {
+        return others.instructions();
+    }
+
+    LabYaml yaml() {
+        return yaml;
+    }
+
+    List<Task> tasks() {
+        return tasks;
+    }
+
+    boolean hasStarterFor(Source source) {
+        return keptStarter.orElse(starter).files().keySet().stream()
+                .anyMatch(path -> ("/" + path).endsWith("/" + source.file().getFileName()));
+    }
+
+    /** Where the starter comes from, for the summary. */
+    String starterOrigin() {
+        if (keptStarter.isPresent()) {
+            return "kept as it was, since you wrote or edited it. To replace it, remove its folder and update again";
+        }
+        return starter.isGenerated() ? "generated from the reference's declarations and Javadoc" : "your own";
+    }
+}

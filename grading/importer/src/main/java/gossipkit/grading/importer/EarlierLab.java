@@ -1,0 +1,183 @@
+package gossipkit.grading.importer;
+
+import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.compat.OldImport;
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.imported.ProjectBuild;
+import gossipkit.grading.core.imported.ProjectSources;
+import gossipkit.grading.core.imported.Role;
+import gossipkit.grading.core.lab.CardNode;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.ProjectOutline;
+import gossipkit.tests.Checks;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** What an update keeps of a lab. For a new lab, that is nothing. It need not compile: an update may be its repair. */
+final class EarlierLab {
+    private final String lab;
+    private final Path root;
+    private final String card;
+    private final CardEditor imported;
+    private final CardEditor items;
+    private final SortedMap<String, Role> roles = new TreeMap<>();
+    private final SortedSet<String> checks = new TreeSet<>();
+    private final Optional<Lab> ofOldRelease;
+
+    /** @throws UsageError if the lab was not imported, or its card is no YAML */
+    EarlierLab(CourseFolder course, String lab, JavaRelease release) {
+        this.lab = lab;
+        root = course.labs().resolve(lab);
+        card = exists() ? TextFile.read(course.card(lab)) : LabYaml.EMPTY;
+        if (CardNode.read(course.card(lab).toString(), card)
+                .get("exercise")
+                .find("imported")
+                .isEmpty()) {
+            throw new UsageError(lab + " is not an imported lab, so it cannot be updated");
+        }
+        Path hidden = root.resolve("tests/src/main/java/gossipkit/tests/" + lab + "/hidden");
+        if (!CourseFolder.files(hidden).isEmpty()) {
+            throw new UsageError("the updated lab has no place for the checks in " + hidden + ": move them to "
+                    + course.checks().resolve(lab));
+        }
+        imported = card().in("exercise").in("imported");
+        for (Role role : Role.values()) {
+            imported.in("files").texts(role.key()).forEach(path -> roles.put(path, role));
+        }
+        ofOldRelease = exists() && !course.isProject(lab)
+                ? OldImport.orCurrent(course, lab).map(sources -> ProjectBuild.lab((ProjectSources) sources, release))
+                : Optional.empty();
+        ofOldRelease.ifPresent(old -> CheckCatalogue.of(old).checks().forEach(check -> checks.add(check.id())));
+        items = card().in("exercise").in("items");
+        items.keys()
+                .forEach(task -> items.in(task).in("weights").keys().forEach(name -> checks.add(task + "." + name)));
+    }
+
+    boolean exists() {
+        return Files.exists(root);
+    }
+
+    /** Whether release 1.2.0 or 1.3.0 has imported it. Such a lab has four modules, and no copy of the project. */
+    boolean isOld() {
+        return ofOldRelease.isPresent();
+    }
+
+    /** A new copy of its card. */
+    CardEditor card() {
+        return CardEditor.of(card);
+    }
+
+    /** The files and folders that its card lists. */
+    SortedMap<String, Role> listed() {
+        return roles;
+    }
+
+    Optional<Role> roleOf(String path) {
+        return LabYaml.roleIn(roles, path);
+    }
+
+    /** The role that a file keeps, also if it has moved. An unused one keeps none, since a test may need it now. */
+    Optional<Role> roleOf(Source source) {
+        if (isOld()) {
+            ProjectOutline outline = ofOldRelease.orElseThrow().project().outline();
+            Predicate<String> isDeclared = type -> source.types().contains(ClassFiles.simpleName(type));
+            return outline.types().stream()
+                    .filter(isDeclared)
+                    .findFirst()
+                    .map(type -> outline.given().contains(type) ? Role.GIVEN : Role.LEARNER);
+        }
+
+        return roleOf(source.path())
+                .or(() -> roles.keySet().stream()
+                        .filter(path -> ("/" + path).endsWith("/" + source.inPackage()))
+                        .map(roles::get)
+                        .min(Role::compareTo))
+                .filter(role -> role != Role.UNUSED);
+    }
+
+    boolean leavesUnused(Source source) {
+        return roleOf(source.path()).equals(Optional.of(Role.UNUSED));
+    }
+
+    List<String> hiddenMembers() {
+        return imported.texts("hidden").stream()
+                .map(name -> name.replaceAll("(\\b\\p{Lu}\\w*)\\.", "$1\\$"))
+                .toList();
+    }
+
+    /** The ids of the checks that it had after its last import. */
+    SortedSet<String> checks() {
+        return checks;
+    }
+
+    boolean hasTest(Source file, String method) {
+
+        return items.keys().stream()
+                .filter(task ->
+                        classesOf(task).stream().map(ClassFiles::simpleName).anyMatch(file.types()::contains))
+                .anyMatch(task -> checks.contains(task + "." + CheckInfo.kebab(method)));
+    }
+
+    List<String> tasks() {
+        return items.keys();
+    }
+
+    /** The full names of the test classes of a task. */
+    List<String> classesOf(String task) {
+        Stream<String> annotated = ofOldRelease.stream()
+                .flatMap(old -> CheckCatalogue.shownClasses(old).stream())
+                .filter(type -> type.getAnnotation(Checks.class).value().equals(task))
+                .map(Class::getName);
+        return Stream.concat(annotated, items.in(task).texts("class").stream()).toList();
+    }
+
+    List<Path> libraries() {
+        return CourseFolder.withoutNotes(root.resolve("lib"));
+    }
+
+    /** The files below one of its folders. */
+    SortedMap<String, byte[]> files(String folder) throws IOException {
+        return Files.isDirectory(root.resolve(folder))
+                ? CodeSources.contents(root.resolve(folder), path -> !path.matches("(.*/)?\\..*"))
+                : new TreeMap<>();
+    }
+
+    /** Its starter, if the teacher has written or edited that and the new one would lose this work. */
+    Optional<Starter> starterInsteadOf(Starter proposed) throws IOException {
+        Starter present = new Starter(files("starter"), true);
+        List<String> written = imported.texts("starterHash");
+        boolean stays = proposed.isGenerated() ? !written.contains(present.hash()) : written.contains(proposed.hash());
+        return Optional.of(present).filter(one -> stays && !one.files().isEmpty());
+    }
+
+    /** The teacher's own mutants, variants, exclusions and notes, by their paths in the updated lab. */
+    SortedMap<String, byte[]> ownFiles() throws IOException {
+        SortedMap<String, byte[]> own = new TreeMap<>();
+        files("").forEach((path, content) -> {
+            String now = path.replace("src/main/resources/gossipkit/mutants/" + lab + "/", "")
+                    .replaceFirst("^solution/(?=[^/]*$)", "mutants/");
+            boolean isGenerated = path.startsWith("mutants/failures/")
+                    || path.endsWith(".diff")
+                            && TextFile.decode(content).lines().anyMatch("origin: pit"::equals);
+            if (now.matches("mutants/.*|(?i)(README|LICENSE)[^/]*") && !isGenerated) {
+                own.put(now, content);
+            }
+        });
+        return own;
+    }
+}

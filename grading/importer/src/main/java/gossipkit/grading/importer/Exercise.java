@@ -1,0 +1,162 @@
+package gossipkit.grading.importer;
+
+import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.base.NearestNames;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.imported.Role;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.lang.model.element.Element;
+
+/** The tests of an exercise and all that they use, compiled with their libraries. */
+final class Exercise {
+    private final ExerciseFolder folder;
+    private final List<Source> used;
+    private final ExerciseJars libraries = new ExerciseJars();
+    private final Map<Source, JavaText> trees;
+
+    /** @throws UsageError if there is no test, or something does not compile */
+    Exercise(ExerciseFolder folder, ImportOptions options, EarlierLab earlier, JavaRelease release) throws IOException {
+        this.folder = folder;
+        List<Source> start = new ArrayList<>(named(options.classes()));
+        start.addAll(testClasses(options, earlier));
+        start.addAll(named(options.given()));
+        folder.sources().stream()
+                .filter(one -> earlier.roleOf(one).equals(Optional.of(Role.GIVEN)))
+                .forEach(start::add);
+        used = folder.reachedFrom(start);
+        requireDistinctNames();
+        findLibraries(options, earlier);
+        trees = compile(release);
+    }
+
+    /**
+     * The Java files that the values of an option name.
+     *
+     * @throws UsageError if a value is neither a class nor a path
+     */
+    List<Source> named(List<String> names) {
+        List<Source> named = new ArrayList<>();
+        for (String name : names) {
+            named.addAll(
+                    folder.sources().stream().filter(one -> one.isNamed(name)).toList());
+            if (!folder.has(name)) {
+                List<String> known = folder.sources().stream().map(Source::name).toList();
+                throw new UsageError("there is no class or file " + name + " in " + folder.root()
+                        + NearestNames.orAll(name, known, "its classes are"));
+            }
+        }
+        return named;
+    }
+
+    private List<Source> testClasses(ImportOptions options, EarlierLab earlier) {
+        List<Source> named = named(options.classes());
+        List<Source> tests = folder.sources().stream()
+                .filter(test -> folder.hasTests(test) && !earlier.leavesUnused(test))
+                .filter(test -> named.isEmpty() || !Collections.disjoint(folder.reachedFrom(List.of(test)), named))
+                .toList();
+        if (tests.isEmpty()) {
+            throw new UsageError("there is no test of JUnit or jqwik in " + folder.root()
+                    + (named.isEmpty() ? "" : " that uses " + named.get(0).name())
+                    + ": name a folder that has both the reference and its tests");
+        }
+        return tests;
+    }
+
+    private void requireDistinctNames() {
+        Map<String, Source> byName = new HashMap<>();
+        for (Source source : used) {
+            Source other = byName.put(source.qualifiedName(), source);
+            if (other != null) {
+                throw source.refusal("is also declared in " + other.file()
+                        + ".\nName the folder of one with --solution, --starter or --exclude.");
+            }
+        }
+    }
+
+    private void findLibraries(ImportOptions options, EarlierLab earlier) {
+        libraries.require(options.libraries().stream()
+                .filter(path -> !Files.isDirectory(path))
+                .toList());
+        Stream<Path> inProject = folder.files().keySet().stream()
+                .filter(path -> options.excluded().stream().noneMatch(name -> ExerciseFolder.liesIn(path, name)))
+                .map(folder.files()::get);
+        libraries.addUsed(
+                Stream.concat(
+                                options.libraries().stream().flatMap(path -> CourseFolder.files(path).stream()),
+                                inProject)
+                        .filter(file -> file.toString().endsWith(".jar"))
+                        .toList(),
+                used);
+        libraries.require(earlier.libraries());
+    }
+
+    /** Maven is asked only if something is missing: most build files name nothing but JUnit. */
+    private Map<Source, JavaText> compile(JavaRelease release) throws IOException {
+        for (Source source : used) {
+            if (source.words().contains("lombok")) {
+                throw source.refusal(
+                        "uses Lombok. The kit runs no annotation processors, so the generated members would be"
+                                + " missing.\nWrite them out, for example with Lombok's delombok.");
+            }
+        }
+        try {
+            return JavaText.analyze(used, libraries.jars(), release);
+        } catch (UsageError notCompiled) {
+            BuildFile build = buildFile().orElseThrow(() -> notCompiled);
+            try {
+                libraries.require(build.dependencies());
+            } catch (UsageError notFetched) {
+                throw new UsageError(notCompiled.getMessage() + "\n" + notFetched.getMessage(), notFetched);
+            }
+            return JavaText.analyze(used, libraries.jars(), release);
+        }
+    }
+
+    /** The innermost one above the tests. */
+    private Optional<BuildFile> buildFile() {
+        return folder.files().keySet().stream()
+                .filter(BuildFile.NAME.asMatchPredicate())
+                .map(folder.files()::get)
+                .filter(file -> used.stream()
+                        .anyMatch(one -> folder.hasTests(one) && one.file().startsWith(file.getParent())))
+                .max(Comparator.comparing(Path::getNameCount).thenComparing(file -> file.endsWith("pom.xml")))
+                .map(BuildFile::new);
+    }
+
+    ExerciseFolder folder() {
+        return folder;
+    }
+
+    /** The files that are compiled, in the order of their paths. */
+    List<Source> used() {
+        return used;
+    }
+
+    ExerciseJars libraries() {
+        return libraries;
+    }
+
+    JavaText tree(Source source) {
+        return trees.get(source);
+    }
+
+    /** The top-level types of a file. */
+    Stream<Element> types(Source source) {
+        return tree(source).types().stream().map(tree(source)::symbolOf);
+    }
+
+    boolean hasLogic(Source source) {
+        return Logic.isIn(tree(source));
+    }
+}

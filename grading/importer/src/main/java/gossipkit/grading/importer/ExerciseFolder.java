@@ -1,0 +1,225 @@
+package gossipkit.grading.importer;
+
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.CourseFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The files of an exercise as their author wrote them. It tells the starter from the reference where both lie side by side. */
+final class ExerciseFolder {
+    /** Where an exercise of Exercism has its reference. */
+    private static final String EXERCISM = ".meta/src/reference/";
+
+    /** A path that leads to what learners must not get. */
+    static final Pattern SOLUTION = Pattern.compile(
+            "(?i)solution|solved|answer|l(oe|ö)sung|corrig|(?<![a-z])(soln?|ref|reference|staff|teacher|instructor)(?![a-z])");
+
+    private static final Pattern STARTER = Pattern.compile("(?i)start|template|skel|stub|student|handout|scaffold");
+    private static final Pattern IGNORED = Pattern.compile(
+            "(target|build|out|bin|dist)/.*|(.*/)?(\\..*|(target|build)/(\\w*-?classes|resources|generated).*|(module|package)-info\\.java|.*\\.class)");
+    private static final Pattern REFLECTION = Pattern.compile("forName|loadClass|findClass|MethodSource|\\bRefle");
+    private static final Pattern TEST_WORD = Pattern.compile(
+            "assert.+|fail|(Before|After)(Each|All|Class)?|mock|Arbitrary|Arguments|.*(Matcher|Extension|Callback|Rule|Watcher|Provider|Runner|Listener)");
+
+    private final Path root;
+    private final SortedMap<String, Path> files;
+    private final List<Source> javaFiles;
+    private final List<Source> sources = new ArrayList<>();
+    private final List<Source> starter = new ArrayList<>();
+    private final Map<Source, List<Source>> usedBy = new HashMap<>();
+    private final boolean findsByName;
+
+    ExerciseFolder(Path root, ImportOptions options, EarlierLab earlier) throws IOException {
+        this.root = realFolder(root);
+        files = filesIn(this.root);
+        Optional<Path> solution = options.solution().map(ExerciseFolder::realFolder);
+        if (solution.isPresent() && !solution.get().startsWith(this.root)) {
+            filesIn(solution.get()).forEach((path, file) -> files.put("solution/" + path, file));
+        }
+        javaFiles = sourcesIn(files);
+        List<Source> all = javaFiles.stream()
+                .filter(one -> options.excluded().stream().noneMatch(one::isNamed))
+                .toList();
+        if (all.isEmpty()) {
+            throw new UsageError("there is no Java class in " + root + ": name the folder that has the sources");
+        }
+        if (options.starter().isPresent()) {
+            readStarter(realFolder(options.starter().get()), all);
+        }
+        chooseAmongCopies(
+                all,
+                Comparator.comparing((Source one) -> !starter.contains(one))
+                        .thenComparing(
+                                one -> solution.filter(one.file()::startsWith).isPresent())
+                        .thenComparing(one -> SOLUTION.matcher(one.sourceRoot()).find())
+                        .thenComparing(one -> !STARTER.matcher(one.sourceRoot()).find())
+                        .thenComparing(one -> !earlier.leavesUnused(one)));
+        findsByName = sources.stream().map(Source::text).anyMatch(REFLECTION.asPredicate());
+    }
+
+    private static Path realFolder(Path folder) {
+        if (!Files.isDirectory(folder)) {
+            throw new UsageError(folder + " is no folder: name the folder that has the sources");
+        }
+        try {
+            return folder.toRealPath();
+        } catch (IOException e) {
+            throw new UsageError(folder + " cannot be read: " + FileErrors.reason(e), e);
+        }
+    }
+
+    /** A course may lie in the exercise's own repository, and is no part of it. */
+    private static SortedMap<String, Path> filesIn(Path folder) throws IOException {
+        SortedMap<String, Path> files = CodeSources.filesIn(folder);
+        List<Path> courses = files.values().stream()
+                .filter(file -> file.endsWith(CourseFolder.SETTINGS)
+                        && !file.getParent().equals(folder))
+                .map(Path::getParent)
+                .toList();
+        files.values().removeIf(file -> courses.stream().anyMatch(file::startsWith));
+        if (Files.isDirectory(folder.resolve(EXERCISM))) {
+            // The reference takes the place of Exercism's starter, which may be empty or pass all tests.
+            files.keySet().removeIf(path -> path.startsWith("src/main/java/"));
+            new TreeMap<>(files)
+                    .forEach((path, file) ->
+                            files.put(path.replace(EXERCISM, "src/main/").replace(".docs/", "docs/"), file));
+        }
+        files.keySet().removeIf(IGNORED.asMatchPredicate());
+        return files;
+    }
+
+    private static List<Source> sourcesIn(SortedMap<String, Path> files) {
+        return files.keySet().stream()
+                .filter(path -> path.endsWith(".java"))
+                .map(path -> Source.read(path, files.get(path)))
+                .toList();
+    }
+
+    private void readStarter(Path folder, List<Source> all) throws IOException {
+        sourcesIn(filesIn(folder)).stream()
+                .filter(one -> folder.startsWith(root) || !all.contains(one))
+                .forEach(starter::add);
+        if (starter.isEmpty()) {
+            throw new UsageError(
+                    "there is no Java class in the starter, " + folder + ": name the folder that has its sources");
+        }
+    }
+
+    /**
+     * Of the files that declare one class, the last in that order is the reference's. The folder of the first is the
+     * starter, unless the user has named one.
+     */
+    private void chooseAmongCopies(List<Source> all, Comparator<Source> order) {
+        Set<String> starterRoots = new HashSet<>();
+        Map<String, List<Source>> byName = all.stream()
+                .sorted(order)
+                .collect(Collectors.groupingBy(Source::qualifiedName, TreeMap::new, Collectors.toList()));
+        for (List<Source> copies : byName.values()) {
+            Source first = copies.get(0);
+            Source last = copies.get(copies.size() - 1);
+            sources.add(last);
+            // Copies that nothing tells apart are refused if a test uses them.
+            copies.stream()
+                    .filter(one -> one != last && order.compare(one, last) == 0 && !one.hasSameCode(last))
+                    .forEach(sources::add);
+            if (order.compare(first, last) < 0) {
+                starterRoots.add(first.sourceRoot());
+            }
+        }
+        sources.sort(Comparator.comparing(Source::path));
+        if (starter.isEmpty()) {
+            all.stream().filter(one -> starterRoots.contains(one.sourceRoot())).forEach(starter::add);
+        }
+    }
+
+    /** Whether the path is that file, or lies in that folder. */
+    static boolean liesIn(String path, String place) {
+        return place.equals(".")
+                || (path + "/").startsWith(place.replace('\\', '/').replaceAll("^\\./|/$", "") + "/");
+    }
+
+    /** Whether it has a class, file or folder of that name. */
+    boolean has(String name) {
+        return javaFiles.stream().anyMatch(one -> one.isNamed(name))
+                || files.keySet().stream().anyMatch(path -> liesIn(path, name));
+    }
+
+    Path root() {
+        return root;
+    }
+
+    /** All files, by their paths in the lab's project. */
+    SortedMap<String, Path> files() {
+        return files;
+    }
+
+    /** The reference and the tests, in the order of their paths. */
+    List<Source> sources() {
+        return sources;
+    }
+
+    /** The files of the teacher's starter, with its tests. None if there is no starter. */
+    List<Source> starter() {
+        return starter;
+    }
+
+    /** The starter's version of that file. */
+    Optional<Source> inStarter(Source source) {
+        return starter.stream()
+                .filter(one -> one.qualifiedName().equals(source.qualifiedName()))
+                .findFirst();
+    }
+
+    boolean isOfTests(Source source) {
+        return source.path().matches("(.*/)?tests?/.*")
+                || isOfGrader(source)
+                || source.usesTestLibrary() && source.words().stream().anyMatch(TEST_WORD.asMatchPredicate())
+                || hasTests(source);
+    }
+
+    /** Courses copy the sources of their grader in beside the reference. */
+    private static boolean isOfGrader(Source source) {
+        return source.packageName().matches(".*\\b(jh61b|jgrade2?|jacquard|prairielearn|javagrading)\\b.*");
+    }
+
+    /** Whether it declares tests, or may inherit some. */
+    boolean hasTests(Source source) {
+        return source.declaresTests()
+                || source.name().contains("Test")
+                        && !Collections.disjoint(source.words(), Set.of("extends", "implements"))
+                        && reachedFrom(List.of(source)).stream().anyMatch(Source::declaresTests);
+    }
+
+    /** The files whose types one file names. */
+    List<Source> usedBy(Source source) {
+        return usedBy.computeIfAbsent(
+                source,
+                user -> sources.stream()
+                        .filter(other -> user.uses(other) || findsByName && user.quotes(other))
+                        .toList());
+    }
+
+    /** Those files and all that they use, directly or not. */
+    List<Source> reachedFrom(Collection<Source> start) {
+        return sources.stream()
+                .filter(Reachable.from(start, this::usedBy)::contains)
+                .toList();
+    }
+}

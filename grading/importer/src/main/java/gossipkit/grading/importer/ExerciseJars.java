@@ -1,0 +1,127 @@
+package gossipkit.grading.importer;
+
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.UsageError;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/** The jars that an exercise needs beside the kit's own test libraries. */
+final class ExerciseJars {
+    /** The packages of the kit's own test libraries, and what is packed with JUnit's console. */
+    private static final Pattern OF_KIT = Pattern.compile(
+            "(junit|org/(junit|hamcrest|opentest4j|apiguardian|assertj/core)|net/jqwik/(api|engine)|com/google/common/truth)/.*");
+
+    private static final Pattern CLASS_NAME = Pattern.compile("[a-z][\\w$]*+(?:/[\\w$]++)++");
+
+    /** The classes of each jar, with names such as {@code org/mockito/Mock}. */
+    private final Map<Path, Set<String>> classes = new LinkedHashMap<>();
+
+    private final Set<Path> kept = new LinkedHashSet<>();
+
+    /** Adds jars that the lab keeps, whether or not a source names them. */
+    void require(Collection<Path> jars) {
+        offer(jars);
+        jars.stream().filter(classes::containsKey).forEach(kept::add);
+    }
+
+    /** Adds the jars of the exercise's folder. The lab keeps those that the sources use, so no tool of the build. */
+    void addUsed(Collection<Path> jars, List<Source> sources) {
+        offer(jars);
+        kept.addAll(usedBy(sources));
+    }
+
+    private void offer(Collection<Path> jars) {
+        for (Path jar : jars) {
+            Set<String> names = classesIn(jar);
+            boolean isKnown = classes.keySet().stream()
+                    .anyMatch(other -> other.getFileName().equals(jar.getFileName())
+                            || classes.get(other).containsAll(names));
+            if (!names.isEmpty() && !isKnown) {
+                classes.put(jar, names);
+            }
+        }
+    }
+
+    private static Set<String> classesIn(Path jar) {
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            return zip.stream()
+                    .map(ZipEntry::getName)
+                    .filter(name -> name.endsWith(".class")
+                            && !name.contains("-")
+                            && !OF_KIT.matcher(name).matches())
+                    .map(name -> name.replace(".class", ""))
+                    .collect(Collectors.toSet());
+        } catch (IOException e) {
+            throw new UsageError(
+                    jar + " cannot be read as a jar: " + FileErrors.reason(e) + ". Replace it, or leave it out", e);
+        }
+    }
+
+    /** @throws UsageError if a jar has one of those classes: learners get the jars */
+    void requireNoClassOf(List<Source> secret) {
+        for (Path jar : kept) {
+            for (Source source : secret) {
+                if (classes.get(jar).contains(source.qualifiedName().replace('.', '/'))) {
+                    throw source.refusal(
+                            "is also in " + jar + ", which learners would get. Remove the class from that jar");
+                }
+            }
+        }
+    }
+
+    List<Path> jars() {
+        return List.copyOf(kept);
+    }
+
+    /** The jars that those sources name, and those that these need. A class that has a source needs no jar. */
+    Set<Path> usedBy(List<Source> sources) {
+        Set<String> declared =
+                sources.stream().flatMap(one -> one.qualifiedNames().stream()).collect(Collectors.toSet());
+        List<Path> named = classes.keySet().stream()
+                .filter(jar -> classes.get(jar).stream()
+                        .map(type -> type.replace('/', '.'))
+                        .anyMatch(type ->
+                                !declared.contains(type) && sources.stream().anyMatch(one -> names(one, type))))
+                .toList();
+        return Reachable.from(named, this::neededBy);
+    }
+
+    private static boolean names(Source source, String type) {
+        int dot = type.lastIndexOf('.');
+        String packageName = type.substring(0, Math.max(0, dot));
+        return source.words().contains(type.substring(dot + 1))
+                && (source.packageName().equals(packageName)
+                        || dot > 0 && source.text().contains(packageName + "."));
+    }
+
+    private List<Path> neededBy(Path jar) {
+        try {
+            Set<String> named = CodeSources.contents(jar, name -> name.endsWith(".class")).values().stream()
+                    .flatMap(bytes -> CLASS_NAME
+                            .matcher(new String(bytes, StandardCharsets.ISO_8859_1))
+                            .results())
+                    .map(MatchResult::group)
+                    .filter(name -> !classes.get(jar).contains(name))
+                    .collect(Collectors.toSet());
+            return classes.keySet().stream()
+                    .filter(other -> !Collections.disjoint(classes.get(other), named))
+                    .toList();
+        } catch (IOException e) {
+            throw new UsageError(jar + " cannot be read: " + FileErrors.reason(e), e);
+        }
+    }
+}

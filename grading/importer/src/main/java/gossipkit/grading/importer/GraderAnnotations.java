@@ -1,0 +1,185 @@
+package gossipkit.grading.importer;
+
+import com.sun.source.util.JavacTask;
+import gossipkit.grading.core.lab.CheckInfo;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.util.ElementFilter;
+
+/**
+ * Reads the points and the visibility that tests have for another grader. It goes by simple names, because courses copy
+ * these annotations into their own packages, and by javac's symbols, because not all copies are retained.
+ */
+final class GraderAnnotations {
+
+    /** The graders of these give nothing for a test without one. */
+    private static final String REQUIRED = "GradedTest|Grade";
+
+    private static final String POINTS = REQUIRED + "|AutograderInfo|ScoringWeight|TestPointValue|Points|Score|Weight";
+    private static final String TOTAL = "GradeClass|Grade|ScoringWeight";
+    private static final String LIKE_POINTS =
+            "(?i).*((?<!data|end)point|score|scoring|weight|credit|marks|grade(d|$)).*";
+
+    private final Map<CheckInfo, List<Annotation>> onMethod = new LinkedHashMap<>();
+    private final Map<Class<?>, List<Annotation>> onClass = new LinkedHashMap<>();
+
+    /** @param javac has analysed the tests, as {@link JavaText#task} has */
+    GraderAnnotations(JavacTask javac, Collection<CheckInfo> checks) {
+        for (CheckInfo check : checks) {
+            onMethod.put(
+                    check,
+                    symbol(javac, check.method().getDeclaringClass())
+                            .flatMap(type -> ElementFilter.methodsIn(type.getEnclosedElements()).stream())
+                            .filter(method -> declares(javac, method, check))
+                            .flatMap(Annotation::on)
+                            .toList());
+            onClass.computeIfAbsent(
+                    check.type(),
+                    type -> Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                            .flatMap(one -> symbol(javac, one))
+                            .flatMap(Annotation::on)
+                            .toList());
+        }
+    }
+
+    private static Stream<TypeElement> symbol(JavacTask javac, Class<?> type) {
+        return Stream.ofNullable(javac.getElements().getTypeElement(type.getCanonicalName()));
+    }
+
+    private static boolean declares(JavacTask javac, ExecutableElement method, CheckInfo check) {
+        List<String> parameters = method.getParameters().stream()
+                .map(one -> javac.getTypes().erasure(one.asType()).toString().replace("...", "[]"))
+                .toList();
+        return method.getSimpleName().contentEquals(check.method().getName())
+                && parameters.equals(Stream.of(check.method().getParameterTypes())
+                        .map(Class::getCanonicalName)
+                        .toList());
+    }
+
+    /** Whether the nearest annotation that states a visibility hides that test or class; empty if none states one. */
+    static Optional<Boolean> hides(Element test) {
+        return Stream.iterate(test, Objects::nonNull, Element::getEnclosingElement)
+                .flatMap(Annotation::on)
+                .flatMap(annotation -> hides(annotation).stream())
+                .findFirst();
+    }
+
+    private static Optional<Boolean> hides(Annotation annotation) {
+        if (annotation.is("(Hidden|Public)(Test)?")) {
+            return Optional.of(annotation.is("Hidden.*"));
+        }
+        // Tests that learners see after the due date cannot be handed out either.
+        return annotation
+                .values("visibility")
+                .map(value -> !value.toString().matches("(?i)visible|public"))
+                .filter(hidden -> hidden || annotation.states("visibility"))
+                .findFirst();
+    }
+
+    /**
+     * The teacher's points for each check, by its id; none if no test has any.
+     *
+     * @param rows how many cases a check has. These graders give a method's points for each
+     */
+    SortedMap<String, BigDecimal> weights(ToIntFunction<CheckInfo> rows) {
+        SortedMap<String, BigDecimal> weights = new TreeMap<>();
+        if (all(onMethod).allMatch(one -> points(one).isEmpty()) && all(onClass).noneMatch(one -> one.is(TOTAL))) {
+            return weights;
+        }
+        onMethod.keySet().stream()
+                .collect(Collectors.groupingBy(CheckInfo::type))
+                .forEach((type, checks) -> {
+                    Map<String, BigDecimal> ofClass = checks.stream()
+                            .collect(Collectors.toMap(
+                                    CheckInfo::id,
+                                    check -> points(check).multiply(BigDecimal.valueOf(rows.applyAsInt(check)))));
+                    BigDecimal sum = ofClass.values().stream().reduce(BigDecimal.ZERO, BigDecimal::add);
+                    ofClass(type, "totalValue|value")
+                            .filter(total -> sum.signum() > 0)
+                            .ifPresent(total -> ofClass.replaceAll(
+                                    (id, weight) -> weight.multiply(total).divide(sum, MathContext.DECIMAL32)));
+                    ofClass.forEach((id, weight) -> weights.put(
+                            id, new BigDecimal(weight.stripTrailingZeros().toPlainString())));
+                });
+        return weights;
+    }
+
+    private BigDecimal points(CheckInfo check) {
+        boolean needsAnnotation =
+                all(onMethod).anyMatch(one -> one.is(REQUIRED) && points(one).isPresent())
+                        && onClass.get(check.type()).stream().noneMatch(one -> one.is(TOTAL));
+        List<Annotation> own = onMethod.get(check);
+        return Stream.of(
+                        own.stream().filter(one -> one.is(POINTS)),
+                        own.stream(),
+                        onClass.get(check.type()).stream().filter(one -> one.is("Tag")))
+                .flatMap(annotations -> annotations.flatMap(one -> points(one).stream()))
+                .findFirst()
+                .or(() -> ofClass(check.type(), "defaultValue|defaultMethodWeight"))
+                .orElse(needsAnnotation ? BigDecimal.ZERO : BigDecimal.ONE);
+    }
+
+    private static Optional<BigDecimal> points(Annotation annotation) {
+        if (annotation.is("Tag")) {
+            return annotation
+                    .values("value")
+                    .map(Object::toString)
+                    .filter(tag -> tag.matches("points=\\d*\\.?\\d+"))
+                    .map(tag -> new BigDecimal(tag.substring("points=".length())))
+                    .findFirst();
+        }
+        return annotation.number("max_score|maxScore|points|value").filter(any -> annotation.is(POINTS));
+    }
+
+    private Optional<BigDecimal> ofClass(Class<?> type, String elements) {
+        return onClass.get(type).stream()
+                .filter(one -> one.is(TOTAL))
+                .flatMap(one -> one.number(elements).stream())
+                .findFirst();
+    }
+
+    /** The annotations that look like points but that the weights do not follow, each as in {@code @Points("22.1")}. */
+    SortedSet<String> unread() {
+        Stream<Annotation> ofClasses = all(onClass)
+                .filter(one -> one.is(TOTAL)
+                        ? one.values("allCorrect").anyMatch(Boolean.TRUE::equals)
+                        : looksLikePoints(one) && !(one.is("Tag") && points(one).isPresent()));
+        return Stream.concat(
+                        ofClasses,
+                        all(onMethod)
+                                .filter(one ->
+                                        looksLikePoints(one) && points(one).isEmpty()))
+                .map(Annotation::toString)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static boolean looksLikePoints(Annotation annotation) {
+        return annotation.is(LIKE_POINTS)
+                || annotation.values(LIKE_POINTS).findAny().isPresent()
+                || annotation.is("Tag|DisplayName")
+                        && annotation
+                                .toString()
+                                .matches(
+                                        "(?i).*(\\d\\W?(points?|pts?|marks?)\\b|(points|score|weight)[=:_-]\\s?-?\\d).*");
+    }
+
+    private static Stream<Annotation> all(Map<?, List<Annotation>> byOwner) {
+        return byOwner.values().stream().flatMap(List::stream);
+    }
+}

@@ -1,0 +1,201 @@
+package gossipkit.grading.importer;
+
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.LiteralTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.VariableTree;
+import com.sun.source.util.TreePath;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.DeclaredType;
+
+/**
+ * Finds the parts of the tests that learners must not get: what is marked as hidden, whatever needs that or a private
+ * class, and whatever only those need.
+ *
+ * <p>A part is a top-level class, such as {@code bank.DepositTest}, or a member, such as {@code bank.DepositTest#adds}.
+ */
+final class HiddenTests {
+    private final Map<String, Part> parts = new TreeMap<>();
+    private final Set<String> hidden = new TreeSet<>();
+
+    /** @param uses the names of the parts that it cannot do without, its class among them */
+    private record Part(Element symbol, Set<String> uses, Set<String> tests) {}
+
+    /**
+     * @param files the tests and their helpers
+     * @param privateClasses the full names of other classes that learners do not get
+     * @param isMarked whether the teacher wants that class or test hidden
+     */
+    HiddenTests(List<JavaText> files, Set<String> privateClasses, Predicate<Element> isMarked) {
+        files.forEach(file -> file.nodes().forEach(node -> add(file, node, isMarked)));
+        hidden.addAll(privateClasses);
+        hideUsers();
+        Set<String> ofVisible = neededBy(visibleTests());
+        neededBy(hidden).stream().filter(name -> !ofVisible.contains(name)).forEach(hidden::add);
+        hideUsers();
+    }
+
+    /** The name of a class or member in {@code lab.yaml}. */
+    static String nameOf(Element symbol) {
+        return symbol.getEnclosingElement() instanceof TypeElement owner
+                ? nameOf(owner).replace('#', '$') + "#" + symbol.getSimpleName()
+                : symbol.toString();
+    }
+
+    /** Whether a method is a test of JUnit or jqwik. */
+    static boolean isTest(Element symbol) {
+        if (symbol.getKind() != ElementKind.METHOD) {
+            return false;
+        }
+        return Annotation.on(symbol).anyMatch(mark -> mark.is("Test|TestFactory|TestTemplate|Property|Theory"))
+                || symbol.getSimpleName().toString().startsWith("test")
+                        && withSupertypes((TypeElement) symbol.getEnclosingElement())
+                                .anyMatch(type -> type.toString().equals("junit.framework.TestCase"));
+    }
+
+    /** Whether an engine would run tests of that class: its own, inherited or nested ones. */
+    static boolean runsTests(Element symbol) {
+        return symbol instanceof TypeElement type
+                && !type.getModifiers().contains(Modifier.ABSTRACT)
+                && (withSupertypes(type)
+                                .flatMap(one -> one.getEnclosedElements().stream())
+                                .anyMatch(HiddenTests::isTest)
+                        || type.getEnclosedElements().stream().anyMatch(HiddenTests::runsTests));
+    }
+
+    private static Stream<TypeElement> withSupertypes(TypeElement type) {
+        return Stream.concat(
+                Stream.of(type),
+                Stream.concat(Stream.of(type.getSuperclass()), type.getInterfaces().stream())
+                        .filter(DeclaredType.class::isInstance)
+                        .flatMap(above -> withSupertypes((TypeElement) ((DeclaredType) above).asElement())));
+    }
+
+    private void add(JavaText file, TreePath node, Predicate<Element> isMarked) {
+        Element symbol = file.trees().getElement(node);
+        partAround(file, node).ifPresent(around -> {
+            Part part = partOf(around);
+            if (node.getLeaf() instanceof LiteralTree literal) {
+                // As in @MethodSource("rows").
+                part.uses().add(nameOf(around).replaceFirst("#.*", "#") + literal.getValue());
+                part.uses().add(String.valueOf(literal.getValue()));
+            }
+            for (Element used = symbol; used != null && isMember(used); used = used.getEnclosingElement()) {
+                part.uses().add(nameOf(used));
+            }
+            if (around.equals(symbol) && isMarked.test(symbol)) {
+                hidden.add(nameOf(symbol));
+            }
+            if (around.equals(symbol) && isTest(symbol)) {
+                partOf(symbol.getEnclosingElement()).tests().add(nameOf(symbol));
+            }
+        });
+    }
+
+    private Part partOf(Element symbol) {
+        return parts.computeIfAbsent(nameOf(symbol), name -> new Part(symbol, new TreeSet<>(), new TreeSet<>()));
+    }
+
+    private static boolean isMember(Element symbol) {
+        return symbol instanceof TypeElement || symbol.getEnclosingElement() instanceof TypeElement;
+    }
+
+    /** The innermost declaration around a node that can be cut out alone. There is none around an import. */
+    private static Optional<Element> partAround(JavaText file, TreePath node) {
+        Deque<TreePath> outermostFirst = new ArrayDeque<>();
+        Stream.iterate(node, one -> one.getParentPath() != null, TreePath::getParentPath)
+                .forEach(outermostFirst::push);
+        return outermostFirst.stream()
+                .takeWhile(one -> one.getLeaf() instanceof ClassTree
+                        || one.getParentPath().getLeaf() instanceof ClassTree
+                                && (one.getLeaf() instanceof MethodTree || one.getLeaf() instanceof VariableTree))
+                .map(file.trees()::getElement)
+                .takeWhile(symbol -> !isUsedUnseen(symbol))
+                .reduce((outer, inner) -> inner);
+    }
+
+    /** Fixtures, constructors and methods that may override another run although no code names them. */
+    private static boolean isUsedUnseen(Element member) {
+        if (member instanceof TypeElement || isTest(member)) {
+            return false;
+        }
+        TypeElement owner = (TypeElement) member.getEnclosingElement();
+        boolean mayOverride = member.getKind() == ElementKind.METHOD
+                && Collections.disjoint(member.getModifiers(), Set.of(Modifier.STATIC, Modifier.PRIVATE))
+                && withSupertypes(owner)
+                        .skip(1)
+                        .flatMap(type -> type.getEnclosedElements().stream())
+                        .anyMatch(other -> other.getSimpleName().equals(member.getSimpleName()));
+        return mayOverride
+                || owner.getKind() != ElementKind.CLASS
+                || member.getKind() == ElementKind.CONSTRUCTOR
+                || member.getModifiers().contains(Modifier.ABSTRACT)
+                || member.getAnnotationMirrors().stream()
+                        .anyMatch(mark -> !mark.getAnnotationType().toString().matches("java\\..*|.*\\.Provide"));
+    }
+
+    private void hideUsers() {
+        for (boolean more = true; more; ) {
+            more = hidden.addAll(parts.keySet().stream()
+                    .filter(name -> !Collections.disjoint(parts.get(name).uses(), hidden))
+                    .toList());
+        }
+    }
+
+    /** The classes that run a visible test, their own or an inherited one. */
+    private List<String> visibleTests() {
+        return parts.values().stream()
+                .map(Part::symbol)
+                .filter(symbol -> runsTests(symbol) && !hidden.contains(nameOf(symbol)))
+                .filter(type -> withSupertypes((TypeElement) type)
+                        .flatMap(one -> one.getEnclosedElements().stream())
+                        .anyMatch(member -> isTest(member) && !hidden.contains(nameOf(member))))
+                .map(HiddenTests::nameOf)
+                .toList();
+    }
+
+    private Set<String> neededBy(Collection<String> start) {
+        return Reachable.from(
+                start,
+                name -> Stream.ofNullable(parts.get(name))
+                        .flatMap(part -> Stream.concat(
+                                part.uses().stream(), part.tests().stream().filter(test -> !hidden.contains(test))))
+                        .filter(parts::containsKey)
+                        .toList());
+    }
+
+    /** Whether nothing of that file is visible. */
+    boolean covers(Source file) {
+        return hidden.containsAll(file.qualifiedNames());
+    }
+
+    /** The hidden members of visible classes. */
+    List<String> members() {
+        return hidden.stream()
+                .filter(name -> name.contains("#"))
+                .filter(name -> !hidden.contains(nameOf(parts.get(name).symbol().getEnclosingElement())))
+                .toList();
+    }
+
+    /** Whether a visible part has a string with that text. */
+    boolean showsText(String text) {
+        return parts.keySet().stream()
+                .anyMatch(
+                        name -> !hidden.contains(name) && parts.get(name).uses().contains(text));
+    }
+}

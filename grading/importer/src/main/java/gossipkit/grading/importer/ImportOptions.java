@@ -1,0 +1,29 @@
+package gossipkit.grading.importer;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the user has said about an exercise.
+ *
+ * @param classes the classes that learners write; if empty, the import finds them
+ * @param given classes and files that learners get
+ * @param hidden tests, classes and files that they do not get
+ * @param visible tests that they get, although they look hidden
+ * @param excluded files, classes and checks that are no part of the lab
+ * @param starter the folder with the teacher's own starter
+ * @param solution the folder with the reference, if the exercise also holds the starter
+ * @param libraries jars, and folders of jars
+ * @param includeDisabled whether tests count although they are marked as disabled
+ */
+public record ImportOptions(
+        List<String> classes,
+        List<String> given,
+        List<String> hidden,
+        List<String> visible,
+        List<String> excluded,
+        Optional<Path> starter,
+        Optional<Path> solution,
+        List<Path> libraries,
+        boolean includeDisabled) {}

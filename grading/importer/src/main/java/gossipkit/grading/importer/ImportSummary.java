@@ -1,0 +1,173 @@
+package gossipkit.grading.importer;
+
+import gossipkit.grading.core.imported.Role;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.report.text.Columns;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Tells the teacher what has become of each file and test. */
+record ImportSummary(
+        Draft draft,
+        CheckCatalogue checks,
+        LabTrial.Result trial,
+        Set<String> unreadAnnotations,
+        Map<String, BigDecimal> overruledPoints) {
+    private static final int NAMES_SHOWN = 8;
+
+    String text() {
+        return files() + "\n" + points() + "\n" + notes();
+    }
+
+    double starterScore() {
+        return checks.checks().stream()
+                .filter(check -> trial.passedByStarter().contains(check.id()))
+                .mapToDouble(check -> PointShares.of(check, checks))
+                .sum();
+    }
+
+    static String note(String label, String text) {
+        return String.format(Locale.ROOT, "%-17s %s\n", label + ":", text);
+    }
+
+    static String number(double points) {
+        return String.format(Locale.ROOT, "%.1f", points);
+    }
+
+    /** Why a reference may fail here although JUnit passes it. */
+    static String possibleCauses(Draft draft) {
+        String causes = "";
+        if (!draft.withoutRole().isEmpty()) {
+            causes += "\n  Tests cannot read these files until you add them with --given or --hidden: "
+                    + firstOf(draft.withoutRole());
+        }
+        if (!draft.roles().exercise().libraries().jars().isEmpty()) {
+            causes += "\n  Tests are compiled in memory, so a library cannot load them again from the class path.";
+        }
+        return causes.isEmpty() ? "" : "\nIf JUnit passes these tests, possible causes are:" + causes;
+    }
+
+    private static String firstOf(List<String> names) {
+        return names.stream().limit(NAMES_SHOWN).collect(Collectors.joining(", "))
+                + (names.size() > NAMES_SHOWN ? " and " + (names.size() - NAMES_SHOWN) + " more" : "");
+    }
+
+    private String files() {
+        SourceRoles roles = draft.roles();
+        List<List<String>> rows = new ArrayList<>(List.of(List.of("file", "role", "learners get")));
+        for (Role role : List.of(Role.LEARNER, Role.GIVEN, Role.TESTS, Role.PRIVATE)) {
+            roles.with(role).forEach(source -> rows.add(List.of(source.path(), role.key(), handedOut(source, role))));
+            pathsWith(role)
+                    .filter(path -> !path.endsWith(".java"))
+                    .forEach(
+                            path -> rows.add(List.of(path, role.key(), role == Role.PRIVATE ? "nothing" : "the file")));
+        }
+        List<String> callable = draft.yaml().imported().texts("libraries");
+        for (String jar : LabYaml.namesOf(roles.exercise().libraries().jars())) {
+            rows.add(List.of(
+                    jar, "library", callable.contains(jar) ? "the file, and may call it" : "the file, for tests only"));
+        }
+        return new Columns(Set.of()).text(rows);
+    }
+
+    private Stream<String> pathsWith(Role role) {
+        SortedMap<String, Role> roles = draft.yaml().roles();
+        return roles.keySet().stream().filter(path -> roles.get(path) == role);
+    }
+
+    private String handedOut(Source source, Role role) {
+        SourceRoles roles = draft.roles();
+        boolean isCut = roles.hidden().members().stream()
+                .anyMatch(member -> source.qualifiedNames().contains(member.replaceFirst("[#$].*", "")));
+        return switch (role) {
+            case LEARNER -> {
+                if (draft.hasStarterFor(source)) {
+                    yield "a starter";
+                }
+                yield roles.written().contains(source)
+                        ? "nothing, but must write it (if not: --given or --hidden)"
+                        : "nothing: only the reference uses it";
+            }
+            case GIVEN ->
+                roles.exercise().hasLogic(source)
+                                && roles.exercise()
+                                        .folder()
+                                        .inStarter(source)
+                                        .filter(source::hasSameCode)
+                                        .isEmpty()
+                        ? "the file, WITH ITS LOGIC (to keep it: --class " + source.name() + ")"
+                        : "the file";
+            case TESTS -> isCut ? "the file without its hidden parts" : "the file";
+            default -> "nothing";
+        };
+    }
+
+    private String points() {
+        List<List<String>> rows = new ArrayList<>(List.of(List.of("task and check", "points", "")));
+        for (Item item : checks.lab().items()) {
+            rows.add(List.of(item.task() + " " + item.id(), number(item.points()), ""));
+            checks.of(item)
+                    .forEach(check -> rows.add(List.of(
+                            "  " + check.id(), number(PointShares.of(check, checks)), check.hidden() ? "hidden" : "")));
+        }
+        return new Columns(Set.of(1)).text(rows);
+    }
+
+    private String notes() {
+        StringBuilder notes = new StringBuilder();
+        List<String> ofStarter = draft.roles().exercise().folder().starter().stream()
+                .map(Source::path)
+                .toList();
+        List<String> unused = Stream.concat(draft.withoutRole().stream(), pathsWith(Role.UNUSED))
+                .filter(path -> !ofStarter.contains(path))
+                .toList();
+        if (!unused.isEmpty()) {
+            notes.append(note("Not handed out", firstOf(unused) + ". --given FILE hands one out"));
+        }
+        if (draft.instructions().isEmpty()) {
+            notes.append(note("Instructions", "none recognised. --given FILE hands yours out"));
+        }
+        if (checks.checks().stream().allMatch(CheckInfo::hidden)) {
+            notes.append(
+                    note("No visible test", "each is hidden, or needs hidden code. --visible CLASS hands some out"));
+        }
+        trial.leftOut().forEach((id, why) -> notes.append(note("Does not count", id + ": " + why)));
+        Task.of(draft.roles()).stream()
+                .flatMap(task -> task.classes().stream())
+                .filter(name -> checks.checks().stream()
+                        .noneMatch(check -> check.type().getName().equals(name)))
+                .forEach(name -> notes.append(note(
+                        "In no task", name + " has no points. To grade it, name it as a task's class in lab.yaml")));
+        unreadAnnotations.forEach(
+                one -> notes.append(note("Not read", one + " looks like points: set weights in lab.yaml if it is")));
+        overruledPoints.forEach((id, points) ->
+                notes.append(note("Other weight", id + " has " + points + " by its annotation, but lab.yaml counts")));
+        if (checks.lab().project().outline().isolateTests()) {
+            notes.append(note(
+                    "Unlike JUnit", "each test runs alone (isolateTests), so that tests do not disturb each other"));
+        }
+        notes.append(note("Starter", draft.starterOrigin()));
+        trial.missingInStarter().forEach(missing -> notes.append(note("On the starter", missing)));
+        notes.append(note(
+                "Points",
+                "the reference gets 100, the starter " + number(starterScore()) + ". The pass mark in lab.yaml is "
+                        + draft.yaml().card().texts("passMark").get(0)));
+        if (trial.limitFactor() > 1) {
+            notes.append(note(
+                    "Limits",
+                    trial.limitFactor() + " times the usual steps and calls, since the reference needs many"));
+        }
+        return notes
+                + note("Mutants", trial.mutants().text())
+                + note("Graded tests", trial.mutants().forOwnTests());
+    }
+}

@@ -1,0 +1,84 @@
+package gossipkit.grading.importer;
+
+import static gossipkit.grading.importer.ImportSummary.note;
+
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.KitCommand;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SortedMap;
+
+/** Tells the teacher what an update changes. */
+record LabChanges(EarlierLab earlier, Draft draft, CheckCatalogue checks) {
+
+    /**
+     * @param updated the folder of the updated lab
+     * @param backup where the earlier one is kept
+     */
+    String text(Path updated, Path backup) throws IOException {
+        List<String> lines = new ArrayList<>();
+        if (earlier.isOld()) {
+            lines.add(note(
+                    "New layout", "the lab now holds your project. Its starter and instructions come from there too"));
+            lines.add(note("Static fields", "the tests of a class now share them, as under JUnit"));
+        } else {
+            for (String folder : List.of("project/", "starter/", "lib/")) {
+                addFiles(folder, CodeSources.contents(updated, path -> path.startsWith(folder)), lines);
+            }
+        }
+        addChecks(lines);
+        draft.roles()
+                .marks()
+                .overruled()
+                .forEach(test -> lines.add(
+                        note("Still visible", test + " looks hidden, but was visible so far. --hidden hides it")));
+        if (earlier.ownFiles().keySet().stream().anyMatch(path -> path.endsWith(".diff"))) {
+            lines.add(note(
+                    "Your mutants",
+                    "kept. If the reference has changed, run "
+                            + KitCommand.of(
+                                    "mutants",
+                                    "--refresh",
+                                    "--lab",
+                                    checks.lab().id())));
+        }
+        lines.add(note("Earlier version", backup.toString()));
+        return String.join("", lines);
+    }
+
+    private void addFiles(String folder, SortedMap<String, byte[]> now, List<String> lines) throws IOException {
+        SortedMap<String, byte[]> before = earlier.files(folder);
+        now.forEach((path, content) -> {
+            byte[] old = before.remove(path.substring(folder.length()));
+            if (!Arrays.equals(old, content)) {
+                lines.add(note(old == null ? "New file" : "Changed file", path));
+            }
+        });
+        before.keySet().forEach(path -> lines.add(note("Removed file", folder + path)));
+    }
+
+    private void addChecks(List<String> lines) {
+        for (CheckInfo check : draft.tasks().stream()
+                .flatMap(task -> task.among(checks.checks()).stream())
+                .toList()) {
+            double points = PointShares.of(check, checks);
+            if (!earlier.checks().contains(check.id())) {
+                lines.add(note(
+                        "New check",
+                        check.id()
+                                + (points == 0
+                                        ? " earns nothing until you give it a weight in lab.yaml"
+                                        : " earns " + ImportSummary.number(points) + " points")));
+            }
+        }
+        earlier.checks().stream()
+                .filter(id -> checks.check(id).isEmpty())
+                .forEach(
+                        id -> lines.add(note("Removed check", id + ". The other checks of its task share its points")));
+    }
+}

@@ -1,0 +1,234 @@
+package gossipkit.grading.importer;
+
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.base.NearestNames;
+import gossipkit.grading.core.base.TemporaryFolder;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.course.CourseLayout;
+import gossipkit.grading.core.imported.ProjectBuild;
+import gossipkit.grading.core.imported.ProjectFolder;
+import gossipkit.grading.core.imported.ProjectSources;
+import gossipkit.grading.core.imported.Role;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.JavaSetting;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javax.lang.model.SourceVersion;
+
+/** Makes a lab of an exercise, or updates one. It tries the lab in a temporary folder, and writes into the course only at the end. */
+public final class LabImport {
+
+    private final CourseFolder course;
+    private final String lab;
+    private final Path target;
+    private final JavaRelease release;
+    private final Consumer<String> progress;
+
+    /**
+     * @param progress told what is being done
+     * @throws UsageError if no lab of a course can have that name
+     */
+    public LabImport(CourseFolder course, String lab, Consumer<String> progress) {
+        if (!lab.matches("[a-z]+") || SourceVersion.isKeyword(lab)) {
+            throw new UsageError(
+                    "\"" + lab + "\" cannot be the name of a lab: use only the letters a to z, and no keyword of Java");
+        } else if (Labs.namesOfKit().contains(lab) || CourseLayout.SHARED.contains(lab)) {
+            throw new UsageError("the kit uses the name " + lab + " itself: choose another name");
+        }
+        this.course = course;
+        this.lab = lab;
+        this.target = course.labs().resolve(lab);
+        String settings = Files.exists(course.settings()) ? TextFile.read(course.settings()) : "";
+        this.release = new JavaSetting(course.settings().toString(), settings).of(lab);
+        this.progress = progress;
+        release.requireAvailable();
+    }
+
+    /**
+     * Imports the exercise in that folder.
+     *
+     * @return what was done, for the user
+     * @throws UsageError if it cannot be a lab; then nothing is written
+     */
+    public String from(Path folder, ImportOptions options) {
+        if (Files.exists(target)) {
+            throw new UsageError(target + " exists already: add --update, or choose another name");
+        }
+        return run(folder, options);
+    }
+
+    /**
+     * Imports a new version of the exercise, and keeps what the teacher has set.
+     *
+     * @param folder if empty, the lab's own copy, which the teacher has edited
+     * @throws UsageError if that fails; then the lab is as it was
+     */
+    public String update(Optional<Path> folder, ImportOptions options) {
+        if (!Files.exists(target)) {
+            throw new UsageError("there is no lab " + target + " to update: correct its name, or leave out --update");
+        } else if (folder.isEmpty() && !course.isProject(lab)) {
+            throw new UsageError(target + " has no copy of your project: name the folder of the exercise");
+        }
+        return run(folder.orElse(target.resolve("project")), options);
+    }
+
+    private String run(Path folder, ImportOptions options) {
+        TemporaryFolder work = TemporaryFolder.create("import");
+        Path trial = work.path().resolve(lab);
+        try (work) {
+            progress.accept("compiling");
+            EarlierLab earlier = new EarlierLab(course, lab, release);
+            Exercise exercise = new Exercise(new ExerciseFolder(folder, options, earlier), options, earlier, release);
+            Draft draft = new Draft(lab, exercise, options, earlier);
+            draft.writeTo(trial);
+            ImportSummary summary = complete(draft, trial, options, earlier);
+            String text = earlier.exists()
+                    ? "Updated the lab " + lab + " in " + target + "\n\n" + summary.text() + "\n"
+                            + new LabChanges(earlier, draft, summary.checks()).text(trial, backup())
+                    : "Wrote the lab " + lab + " to " + target + "\n\n" + summary.text();
+            install(trial);
+            return text;
+        } catch (UsageError refused) {
+            String message = refused.getMessage()
+                    .replace(trial.resolve("project").toString(), folder.toString())
+                    .replace(trial.toString(), target.toString());
+            throw new UsageError(
+                    message + "\nNothing was written. grading/docs/IMPORTING.md says what an exercise may do.",
+                    refused);
+        } catch (IOException e) {
+            throw new UsageError("cannot import " + folder + " into " + target + ": " + FileErrors.reason(e), e);
+        }
+    }
+
+    /** Runs the tests, and adds what follows from them: points, limits, the pass mark and mutants. */
+    private ImportSummary complete(Draft draft, Path folder, ImportOptions options, EarlierLab earlier)
+            throws IOException {
+        LabYaml yaml = draft.yaml();
+        excludeChecks(options.excluded(), draft, folder);
+        Lab tried = ProjectBuild.lab(sourcesIn(folder), release);
+        List<CheckInfo> checks = new ArrayList<>(checksOf(tried));
+        LabTrial.Result trial = trial(tried, draft, folder);
+        checks.removeIf(check -> !trial.checks().contains(check.id()));
+        if (checks.isEmpty()) {
+            throw draft.roles()
+                    .mainClass()
+                    .refusal("is used by no test that runs. Add one, or count disabled tests with --include-disabled");
+        }
+        yaml.record(trial, tried);
+        GraderAnnotations annotations = new GraderAnnotations(
+                draft.roles().exercise().tree(draft.roles().mainClass()).task(), checks);
+        PointShares points = new PointShares(yaml.card(), checks, annotations, trial.rows());
+        if (earlier.exists()) {
+            points.keep(draft.tasks(), earlier.checks());
+        } else {
+            points.share(draft.tasks());
+        }
+        Files.writeString(folder.resolve("lab.yaml"), yaml.card().text());
+        CheckCatalogue catalogue = CheckCatalogue.of(ProjectBuild.lab(sourcesIn(folder), release));
+        ImportSummary summary =
+                new ImportSummary(draft, catalogue, trial, annotations.unread(), points.overruledIn(catalogue.lab()));
+        if (Math.round(summary.starterScore()) == PointShares.ALL) {
+            throw draft.roles()
+                    .mainClass()
+                    .refusal("gets all points as a starter, so learners would have nothing to do."
+                            + " Add a test, or name a starter that has less with --starter");
+        } else if (!earlier.exists()) {
+            yaml.card().put("passMark", PointShares.passMark(summary.starterScore()));
+            Files.writeString(folder.resolve("lab.yaml"), yaml.card().text());
+        }
+        progress.accept("grading the reference");
+        ReferenceGrade.requireAllPoints(catalogue, draft.roles().with(Role.LEARNER));
+        Path mutants = Files.createDirectories(folder.resolve("mutants"));
+        for (Map.Entry<String, String> diff : trial.mutants().diffs().entrySet()) {
+            if (!Files.exists(mutants.resolve(diff.getKey() + ".diff"))) {
+                Files.writeString(mutants.resolve(diff.getKey() + ".diff"), diff.getValue());
+            }
+        }
+        return summary;
+    }
+
+    /** Tests that disturb each other on the reference get a second trial, in which each runs alone. */
+    private LabTrial.Result trial(Lab tried, Draft draft, Path folder) throws IOException {
+        try {
+            return LabTrial.run(
+                    tried, checksOf(tried), sourcesIn(folder).reference(), folder.resolve("starter"), progress);
+        } catch (LabTrial.InterferingTests e) {
+            draft.yaml().imported().put("isolateTests", true);
+            draft.writeCard(folder);
+            return trial(ProjectBuild.lab(sourcesIn(folder), release), draft, folder);
+        } catch (UsageError failed) {
+            throw new UsageError(failed.getMessage() + ImportSummary.possibleCauses(draft), failed);
+        }
+    }
+
+    private ProjectSources sourcesIn(Path folder) {
+        return new ProjectFolder(folder)
+                .sources()
+                .withHiddenChecks(lab, CourseFolder.entries(course.checks().resolve(lab)));
+    }
+
+    /** Unlike those of a finished lab, the tasks of a draft may have none. */
+    private static List<CheckInfo> checksOf(Lab draft) {
+        return new CheckCatalogue(draft, CheckCatalogue.shownClasses(draft), CheckCatalogue.hiddenClasses(draft))
+                .checks();
+    }
+
+    private void excludeChecks(List<String> excluded, Draft draft, Path folder) throws IOException {
+        List<String> names = new ArrayList<>(excluded);
+        names.removeIf(draft.roles().exercise().folder()::has);
+        names.removeAll(draft.yaml().imported().texts("leftOut"));
+        if (names.isEmpty()) {
+            return;
+        }
+        List<String> ids = checksOf(ProjectBuild.lab(sourcesIn(folder), release)).stream()
+                .map(CheckInfo::id)
+                .toList();
+        for (String name : names) {
+            if (!ids.contains(name)) {
+                throw new UsageError("--exclude " + name + " names no file, class or check"
+                        + NearestNames.orAll(name, ids, "the checks are"));
+            }
+        }
+        draft.yaml().leaveOut(names);
+        draft.writeCard(folder);
+    }
+
+    /** A course ignores a folder whose name begins with a dot. */
+    private Path backup() {
+        return course.labs().resolve("." + lab + "-before-update");
+    }
+
+    /** Writes the lab whole or not at all. */
+    private void install(Path tried) throws IOException {
+        Path labs = Files.createDirectories(course.labs());
+        try (TemporaryFolder unfinished = new TemporaryFolder(Files.createTempDirectory(labs, "." + lab))) {
+            Path whole = unfinished.path().resolve(lab);
+            CodeSources.write(CodeSources.contents(tried, path -> true), whole);
+            boolean replaces = Files.exists(target);
+            if (replaces) {
+                new TemporaryFolder(backup()).close();
+                Files.move(target, backup());
+            }
+            try {
+                Files.move(whole, target);
+            } finally {
+                if (replaces && !Files.exists(target)) {
+                    Files.move(backup(), target);
+                }
+            }
+        }
+    }
+}

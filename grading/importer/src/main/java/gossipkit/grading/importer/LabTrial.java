@@ -1,0 +1,256 @@
+package gossipkit.grading.importer;
+
+import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.imported.CheckSandbox;
+import gossipkit.grading.core.imported.LinkedSubject;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.search.Subjects;
+import gossipkit.grading.core.search.Submission;
+import gossipkit.grading.core.submission.Budget;
+import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.remote.host.Limits;
+import gossipkit.grading.remote.testrunner.CallLimits;
+import gossipkit.grading.remote.testrunner.CheckAnswer;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Usage;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Runs the tests of a new lab on its reference, its starter and its mutants. */
+public final class LabTrial {
+    private static final int LIMIT_FACTOR_MAX = 1_000;
+    private static final int PROBLEMS_SHOWN = 10;
+    private static final int MESSAGE_CHARS_MAX = 600;
+
+    /** As many as {@code verify} uses for a mutant. */
+    private static final int SEEDS = 4;
+
+    private final Lab lab;
+    private final TrialBench bench;
+    private final SortedMap<String, String> leftOut = new TreeMap<>();
+    private final List<String> passedByStarter = new ArrayList<>();
+    private final SortedSet<String> missingInStarter = new TreeSet<>();
+
+    private final SortedMap<String, Integer> rows = new TreeMap<>();
+
+    /** The checks that count, with what the reference uses in each. */
+    private final Map<CheckInfo, Usage> checks = new LinkedHashMap<>();
+
+    /**
+     * What the trial has found.
+     *
+     * @param checks the ids of the tests that count
+     * @param rows how many cases each test has
+     * @param leftOut why each of the others does not, by its id
+     * @param missingInStarter the declarations that learners must add or change
+     */
+    public record Result(
+            List<String> checks,
+            SortedMap<String, Integer> rows,
+            SortedMap<String, String> leftOut,
+            List<String> passedByStarter,
+            SortedSet<String> missingInStarter,
+            int limitFactor,
+            MutantSearch.Result mutants) {}
+
+    /** The reference fails tests, but only after other tests of their class. */
+    static final class InterferingTests extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        InterferingTests(Set<String> problems) {
+            super(String.join("\n", problems));
+        }
+    }
+
+    private LabTrial(Lab lab, TrialBench bench) {
+        this.lab = lab;
+        this.bench = bench;
+    }
+
+    /** Repeats the trial of a lab of the course. */
+    public static Result repeat(Lab lab, KitFolder kit) throws IOException {
+        SortedMap<String, String> reference = new TreeMap<>();
+        CodeSources.filesIn(kit.solution(lab)).forEach((path, file) -> reference.put(path, TextFile.read(file)));
+        try {
+            return run(lab, CheckCatalogue.of(lab).checks(), reference, kit.exercise(lab), what -> {});
+        } catch (InterferingTests e) {
+            throw new UsageError(
+                    e.getMessage() + "\nEach passes alone: correct the tests, or set isolateTests in lab.yaml", e);
+        }
+    }
+
+    /** @throws UsageError if the reference fails one of the checks */
+    static Result run(
+            Lab lab,
+            List<CheckInfo> checks,
+            SortedMap<String, String> reference,
+            Path starter,
+            Consumer<String> progress) {
+        try (CheckSandbox sandbox = new CheckSandbox(lab);
+                LinkedSubject.Sandbox process = sandbox.open(new Budget())) {
+            return new LabTrial(lab, new TrialBench(new Subjects(), process))
+                    .run(checks, new SubjectSources("the reference", lab, reference), starter, progress);
+        } catch (Ungradable why) {
+            why.requireSubjectAtFault();
+            throw new UsageError(why.subject() + " cannot be graded: " + why.reason());
+        }
+    }
+
+    private Result run(List<CheckInfo> all, SubjectSources reference, Path starter, Consumer<String> progress)
+            throws Ungradable {
+        Pattern chance = Pattern.compile("(?i)random|shuffle|jqwik|Subject.*seed");
+        int seeds = lab.project().tests(true).values().stream().anyMatch(chance.asPredicate())
+                        || reference.files().values().stream().anyMatch(chance.asPredicate())
+                ? SEEDS
+                : 1;
+        progress.accept("running the tests on the reference");
+        CompiledSubject compiled = bench.subjects().compile(reference);
+        tryReference(bench.link(compiled), all, seeds);
+        tryStarter(starter);
+        tryWithoutLearner(compiled);
+        return new Result(
+                checks.keySet().stream().map(CheckInfo::id).toList(),
+                rows,
+                leftOut,
+                passedByStarter,
+                missingInStarter,
+                limitFactor(),
+                new MutantSearch(bench, reference, checks, seeds).run(progress));
+    }
+
+    /** The sources that are graded if a learner hands in that folder. */
+    static SubjectSources handedIn(String name, Lab lab, Path folder) throws Ungradable {
+        return new Submission(name, Optional.empty(), name, new TreeMap<>(Map.of(name, folder))).read(lab);
+    }
+
+    private void tryReference(LinkedSubject reference, List<CheckInfo> all, int seeds) {
+        Set<String> problems = new LinkedHashSet<>();
+        CallLimits limits = CallLimits.times(LIMIT_FACTOR_MAX);
+        boolean passAlone = true;
+        for (int seed = 1; seed <= seeds && problems.isEmpty(); seed++) {
+            for (CheckInfo check : all) {
+                CheckAnswer answer = bench.run(reference, check, seed, limits);
+                rows.putIfAbsent(check.id(), Math.max(1, answer.rows().ended()));
+                Kind kind = answer.ending().kind();
+                if (passAlone && kind != Kind.PASSED && kind != Kind.SKIPPED) {
+                    passAlone = !kind.isCutOff() && bench.passesAlone(reference, check, seed, limits);
+                }
+                switch (kind) {
+                    case PASSED -> checks.putIfAbsent(check, answer.usage());
+                    case SKIPPED -> leftOut.put(check.id(), "it is skipped, or does not run to its end");
+                    case FORBIDDEN -> problems.add(answer.ending().message());
+                    default ->
+                        problems.add("the reference fails " + check.id() + (seed > 1 ? " with the seed " + seed : "")
+                                + ": " + reason(answer.ending(), check));
+                }
+            }
+        }
+        checks.keySet().removeIf(check -> leftOut.containsKey(check.id()));
+        if (!problems.isEmpty() && passAlone) {
+            throw new InterferingTests(problems);
+        } else if (!problems.isEmpty()) {
+            int more = problems.size() - PROBLEMS_SHOWN;
+            throw new UsageError(
+                    "the exercise cannot be imported:"
+                            + problems.stream()
+                                    .limit(PROBLEMS_SHOWN)
+                                    .map(problem -> "\n  " + problem)
+                                    .collect(Collectors.joining())
+                            + (more > 0 ? "\n  and " + more + " more" : "")
+                            + "\nCorrect the reference or the test, or leave the test out with --exclude. Each test class runs alone.");
+        }
+    }
+
+    private static String reason(Ending ending, CheckInfo check) {
+        String place = ending.testPlace().isEmpty()
+                ? check.type().getSimpleName() + ".java, in " + check.method().getName()
+                : ending.testPlace();
+        return Harmless.line(ending.message().strip().replaceAll("\\s+", " "), MESSAGE_CHARS_MAX) + " (at "
+                + Harmless.line(place, MESSAGE_CHARS_MAX) + ")";
+    }
+
+    /** A test that passes on the starter may still inspect it. Only one that passes without any class is worthless. */
+    private void tryWithoutLearner(CompiledSubject reference) {
+        SortedMap<String, byte[]> given = new TreeMap<>(reference.classes());
+        reference.writtenClasses().forEach(given::remove);
+        LinkedSubject nothing = bench.link(reference.with(given));
+        for (CheckInfo check : List.copyOf(checks.keySet())) {
+            if (passedByStarter.contains(check.id())
+                    && !mayTestAConstant(check)
+                    && bench.run(nothing, check, 1, CallLimits.times(limitFactor()))
+                                    .ending()
+                                    .kind()
+                            == Kind.PASSED) {
+                leftOut.put(check.id(), "it passes without the learner's classes");
+                checks.remove(check);
+                passedByStarter.remove(check.id());
+            }
+        }
+    }
+
+    /** javac copies a constant into the test, which then runs without the class that it came from. */
+    private boolean mayTestAConstant(CheckInfo check) {
+        String file = check.method().getDeclaringClass().getNestHost().getName().replace('.', '/') + ".java";
+        Set<String> words = JavaText.parse(lab.project().tests(true).getOrDefault(file, ""))
+                .map(text -> Reachable.from(List.of(check.method().getName()), text::wordsOfMembers))
+                .orElse(Set.of());
+        return lab.project().declarations().values().stream()
+                .flatMap(bytes -> ClassFiles.parse(bytes).fields.stream())
+                .anyMatch(field -> field.value != null && words.contains(field.name));
+    }
+
+    private void tryStarter(Path folder) {
+        try {
+            LinkedSubject starter = bench.link(bench.subjects().compile(handedIn("the starter", lab, folder)));
+            for (CheckInfo check : checks.keySet()) {
+                Ending ending = bench.run(starter, check, 1, CallLimits.times(limitFactor()))
+                        .ending();
+                if (ending.kind() == Kind.NOT_COMPILED) {
+                    missingInStarter.add(ending.message());
+                } else if (ending.kind() == Kind.PASSED) {
+                    passedByStarter.add(check.id());
+                }
+            }
+        } catch (Ungradable why) {
+            why.requireSubjectAtFault();
+            missingInStarter.add("it cannot be graded yet: "
+                    + why.reason().lines().findFirst().orElse(""));
+        }
+    }
+
+    private int limitFactor() {
+        double share = (double) checks.values().stream().mapToLong(Usage::steps).sum() / Limits.STEPS_OF_GRADE;
+        for (Usage used : checks.values()) {
+            share = Math.max(
+                    share,
+                    Math.max(
+                            (double) used.stepsOfCallMax() / Limits.STEPS_OF_CALL,
+                            (double) used.callsOfCaseMax() / Limits.CALLS_OF_CHECK));
+        }
+        return (int) Math.max(1, Math.ceil(share * TrialBench.HEADROOM));
+    }
+}

@@ -1,0 +1,150 @@
+package gossipkit.grading.importer;
+
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.imported.Role;
+import gossipkit.grading.core.lab.Lab;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The {@code lab.yaml} of an imported lab. An update changes only what follows from the project. */
+final class LabYaml {
+    static final String EMPTY = """
+            # Written by "kit lab import", and yours to edit: see grading/docs/IMPORTING.md.
+            id:
+            title:
+            passMark: 50
+            exercise:
+              class:
+              imported:
+            """;
+    private static final Pattern HEADING = Pattern.compile("(?m)^# +(?!Instructions|Introduction)(.*\\S)");
+
+    private final CardEditor card;
+    private final CardEditor imported;
+    private final SortedMap<String, Role> roles;
+
+    LabYaml(String lab, SourceRoles java, OtherFiles others, EarlierLab earlier) {
+        card = earlier.card();
+        CardEditor exercise = card.in("exercise");
+        imported = exercise.in("imported");
+        if (!earlier.exists()) {
+            card.put("id", lab);
+            card.put("title", title(java, others));
+        }
+        if (java.written().stream().allMatch(one -> Collections.disjoint(one.types(), exercise.texts("class")))) {
+            exercise.put("class", java.mainClass().name());
+        }
+        if (earlier.isOld()) {
+            List.of("implements", "constructor").forEach(exercise::remove);
+            List.of("classes", "given", "runsIn", "standIn", "packages").forEach(imported::remove);
+        }
+        roles = new TreeMap<>(others.roles());
+        for (Role role : Role.values()) {
+            java.with(role).forEach(source -> roles.put(source.path(), role));
+        }
+        java.exercise().folder().files().keySet().stream()
+                .filter(path -> path.endsWith(".java"))
+                .forEach(path -> roles.putIfAbsent(path, Role.UNUSED));
+        listRoles(earlier);
+        imported.put("hidden", java.hidden().members());
+        extend("resources", others.resources(), this::exists);
+        if (!others.workingDirectory().equals(".")) {
+            imported.putIfAbsent("workingDirectory", others.workingDirectory());
+        }
+        ExerciseJars libraries = java.exercise().libraries();
+        extend(
+                "libraries",
+                namesOf(libraries.usedBy(java.with(Role.LEARNER, Role.GIVEN))),
+                namesOf(libraries.jars())::contains);
+    }
+
+    private static String title(SourceRoles java, OtherFiles others) {
+        return others.instructions().stream()
+                .filter(path -> path.endsWith(".md"))
+                .flatMap(path -> HEADING.matcher(
+                                TextFile.read(java.exercise().folder().files().get(path)))
+                        .results()
+                        .limit(1))
+                .map(heading -> heading.group(1))
+                .findFirst()
+                .orElse(java.mainClass().name());
+    }
+
+    static List<String> namesOf(Collection<Path> jars) {
+        return jars.stream().map(jar -> jar.getFileName().toString()).sorted().toList();
+    }
+
+    /** The role of the longest entry that leads to the path. */
+    static Optional<Role> roleIn(Map<String, Role> listed, String path) {
+        return listed.keySet().stream()
+                .filter(place -> ExerciseFolder.liesIn(path, place))
+                .max(Comparator.comparingInt(String::length))
+                .map(listed::get);
+    }
+
+    private boolean exists(String place) {
+        return roles.keySet().stream().anyMatch(path -> ExerciseFolder.liesIn(path, place));
+    }
+
+    /** It lists files, so that a new one is never handed out unasked. Folders that the teacher has listed stay. */
+    private void listRoles(EarlierLab earlier) {
+        SortedMap<String, Role> listed = new TreeMap<>(earlier.listed());
+        listed.keySet().removeIf(place -> !exists(place));
+        roles.forEach((path, role) -> {
+            if (!roleIn(listed, path).equals(Optional.of(role))) {
+                listed.put(path, role);
+            }
+        });
+        for (Role role : Role.values()) {
+            imported.in("files")
+                    .put(
+                            role.key(),
+                            listed.keySet().stream()
+                                    .filter(path -> listed.get(path) == role)
+                                    .toList());
+        }
+    }
+
+    private void extend(String key, Collection<String> more, Predicate<String> isValid) {
+        imported.put(
+                key,
+                Stream.concat(imported.texts(key).stream(), more.stream())
+                        .filter(isValid)
+                        .distinct()
+                        .toList());
+    }
+
+    /** The role of each file that has one, by its path. */
+    SortedMap<String, Role> roles() {
+        return roles;
+    }
+
+    CardEditor card() {
+        return card;
+    }
+
+    /** The settings below {@code imported}. */
+    CardEditor imported() {
+        return imported;
+    }
+
+    void leaveOut(Collection<String> checks) {
+        extend("leftOut", checks, any -> true);
+    }
+
+    /** Adds what the trial has found. Limits that the teacher has raised stay. */
+    void record(LabTrial.Result trial, Lab tried) {
+        leaveOut(trial.leftOut().keySet());
+        imported.put("limitFactor", Math.max(trial.limitFactor(), tried.limitFactor()));
+    }
+}

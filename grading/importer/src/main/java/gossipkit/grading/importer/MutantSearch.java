@@ -1,0 +1,177 @@
+package gossipkit.grading.importer;
+
+import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.imported.LinkedSubject;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.importer.SourceMutations.Mutation;
+import gossipkit.grading.remote.testrunner.CallLimits;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Usage;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+
+/** Finds the mutations of a reference that its tests kill, and writes each as a diff. */
+public final class MutantSearch {
+    /**
+     * Steps and calls beyond the reference's needs. It keeps a loop without end short, also one that builds a string.
+     */
+    private static final int SPARE = 20_000;
+
+    private final TrialBench bench;
+    private final SubjectSources reference;
+    private final Map<CheckInfo, Usage> checks;
+    private final int seeds;
+    private final SortedMap<String, String> diffs = new TreeMap<>();
+    private final Map<String, Integer> numbers = new HashMap<>();
+    private final Map<CheckInfo, Integer> kills = new HashMap<>();
+    private int onlyHidden;
+    private int survived;
+    private int stopped;
+
+    /**
+     * What has become of the mutants.
+     *
+     * @param diffs those that the tests kill, by id
+     * @param onlyHidden how many of them no visible test kills
+     * @param stopped how many took far more steps than the reference
+     * @param withoutSource how many of PIT's mutations no edit of the source stands for
+     */
+    public record Result(
+            SortedMap<String, String> diffs, int onlyHidden, int survived, int stopped, int withoutSource) {
+        /** Whether learners' own tests can be graded by these mutants. */
+        String forOwnTests() {
+            return onlyHidden == 0
+                    ? "no generated mutant can grade learners' own tests: one counts only if a hidden test kills it and the visible tests do not"
+                    : "generated mutants that only hidden tests kill, and so can grade learners' own tests: "
+                            + onlyHidden;
+        }
+
+        String text() {
+            return diffs.size() + " of " + (diffs.size() + survived + stopped)
+                    + " mutants are killed by the tests, and kept"
+                    + (survived > 0 ? "; surviving: " + survived : "")
+                    + (stopped > 0 ? "; stopped at a limit: " + stopped : "")
+                    + (withoutSource > 0
+                            ? ". PIT finds " + withoutSource
+                                    + " more in the bytecode alone, as in a for-each loop or a switch"
+                            : "");
+        }
+    }
+
+    MutantSearch(TrialBench bench, SubjectSources reference, Map<CheckInfo, Usage> checks, int seeds) {
+        this.bench = bench;
+        this.reference = reference;
+        this.checks = checks;
+        this.seeds = seeds;
+    }
+
+    Result run(Consumer<String> progress) throws Ungradable {
+        List<List<Mutation>> ofPit =
+                SourceMutations.of(reference, bench.subjects().compileWithoutGate(reference));
+        List<Mutation> all = ofPit.stream().flatMap(List::stream).distinct().toList();
+        Set<Mutation> compiling = new HashSet<>();
+        for (int i = 0; i < all.size(); i++) {
+            progress.accept("mutant " + (i + 1) + " of " + all.size());
+            if (tryOut(all.get(i))) {
+                compiling.add(all.get(i));
+            }
+        }
+        return new Result(diffs, onlyHidden, survived, stopped, (int) ofPit.stream()
+                .filter(edits -> Collections.disjoint(compiling, edits))
+                .count());
+    }
+
+    /** Returns whether it compiles. It does not if a {@code +} between strings has become a {@code -}, for example. */
+    private boolean tryOut(Mutation mutation) {
+        SortedMap<String, String> files = new TreeMap<>(reference.files());
+        files.put(mutation.file(), mutation.text());
+        try {
+            killerOf(bench.link(bench.subjects().compile(new SubjectSources("a mutant", reference.lab(), files))))
+                    .ifPresent(killer -> keep(mutation, killer, files));
+            return true;
+        } catch (Ungradable why) {
+            why.requireSubjectAtFault();
+            return false;
+        }
+    }
+
+    /** The first check that kills it with each seed. A run that is stopped earns a learner's test nothing, so it is no kill. */
+    private Optional<CheckInfo> killerOf(LinkedSubject mutant) {
+        // Visible checks before hidden ones. Within a task, first the checks that have killed most, then the cheap
+        // ones.
+        Comparator<CheckInfo> order = Comparator.comparing(CheckInfo::hidden)
+                .thenComparing(CheckInfo::item)
+                .thenComparing(check -> -kills.getOrDefault(check, 0))
+                .thenComparing(check -> Long.highestOneBit(checks.get(check).steps()));
+        for (CheckInfo check : checks.keySet().stream().sorted(order).toList()) {
+            CallLimits limits =
+                    new CallLimits(limit(check, Usage::stepsOfCallMax), limit(check, Usage::callsOfCaseMax));
+            Optional<Kind> noKill = IntStream.rangeClosed(1, seeds)
+                    .mapToObj(seed ->
+                            bench.run(mutant, check, seed, limits).ending().kind())
+                    .filter(kind -> kind != Kind.FAILED && kind != Kind.CRASHED)
+                    .findFirst();
+            if (noKill.isEmpty()) {
+                return Optional.of(check);
+            } else if (noKill.get() == Kind.ENDLESS || noKill.get() == Kind.FORBIDDEN) {
+                stopped++;
+                return Optional.empty();
+            }
+        }
+        survived++;
+        return Optional.empty();
+    }
+
+    /** The tests of a class run together, so the most demanding one sets their limit. */
+    private long limit(CheckInfo check, ToLongFunction<Usage> used) {
+        long most = checks.keySet().stream()
+                .filter(other -> other.type() == check.type())
+                .map(checks::get)
+                .mapToLong(used)
+                .max()
+                .orElseThrow();
+        return most * TrialBench.HEADROOM + SPARE;
+    }
+
+    private void keep(Mutation mutation, CheckInfo killer, SortedMap<String, String> files) {
+        kills.merge(killer, 1, Integer::sum);
+        onlyHidden += killer.hidden() ? 1 : 0;
+        String place = placeOf(mutation);
+        String stem = (reference.lab() + "-" + CheckInfo.kebab(place.replaceAll("^a |\\(\\)| code", "")) + "-"
+                        + mutation.kind())
+                .replaceAll("-+", "-");
+        String id = stem + "-" + numbers.merge(stem, 1, Integer::sum);
+        List<String> header = List.of(
+                "id: " + id,
+                "title: " + mutation.what() + " in " + place,
+                "origin: pit",
+                "declared: " + killer.item().id(),
+                "wrong: PIT, in line " + mutation.line() + " of " + mutation.file() + ": " + mutation.what());
+        diffs.put(id, bench.subjects().mutants().module().diff(id, header, reference.files(), files));
+    }
+
+    /** Learners see ids and titles, so these name only what the starter has. */
+    private String placeOf(Mutation mutation) {
+        if (mutation.method().equals("<init>")) {
+            return "a constructor";
+        }
+        return reference.lab().project().declarations().values().stream()
+                        .flatMap(stub -> ClassFiles.parse(stub).methods.stream())
+                        .anyMatch(method -> method.name.equals(mutation.method()))
+                ? mutation.method() + "()"
+                : "private code";
+    }
+}

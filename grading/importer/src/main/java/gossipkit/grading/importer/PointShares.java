@@ -1,0 +1,134 @@
+package gossipkit.grading.importer;
+
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Lab;
+import java.math.BigDecimal;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+
+/** Shares the points of a lab among its tasks and checks. An update moves none between tasks, and gives none to a new test. */
+final class PointShares {
+    static final int ALL = 100;
+
+    private final CardEditor items;
+    private final List<CheckInfo> checks;
+    private final Map<String, Integer> rows;
+
+    /** The points in the annotations of the checks, by id. Empty if none has any. */
+    private final Map<String, BigDecimal> stated;
+
+    /**
+     * @param checks those that count
+     * @param rows how many cases each has, by id
+     */
+    PointShares(CardEditor card, List<CheckInfo> checks, GraderAnnotations annotations, Map<String, Integer> rows) {
+        Map<String, BigDecimal> read = annotations.weights(check -> rows.get(check.id()));
+        this.stated = read.values().stream().anyMatch(points -> points.signum() > 0) ? read : Map.of();
+        this.rows = rows;
+        this.items = card.in("exercise").in("items");
+        this.checks = checks;
+    }
+
+    /** Writes the tasks of a new lab. Points are whole numbers, so each next one goes to the task that lacks most. */
+    void share(List<Task> all) {
+        Map<Task, Integer> points = new LinkedHashMap<>();
+        all.stream().filter(task -> worth(task) > 0).forEach(task -> points.put(task, 1));
+        double total = all.stream().mapToDouble(this::worth).sum();
+        for (int given = points.size(); given < ALL; given++) {
+            Task next = Collections.max(
+                    points.keySet(), Comparator.comparing(task -> worth(task) * ALL / total - points.get(task)));
+            points.merge(next, 1, Integer::sum);
+        }
+        points.forEach((task, share) -> {
+            task.addTo(items, share);
+            for (CheckInfo check : task.among(checks)) {
+                items.in(task.id()).in("weights").put(nameOf(check), weightOf(check));
+                if (!stated.isEmpty() && rows.get(check.id()) > 1) {
+                    items.in(task.id()).in("byRow").put(nameOf(check), rows.get(check.id()));
+                }
+            }
+        });
+    }
+
+    private double worth(Task task) {
+        double sum = task.among(checks).stream()
+                .mapToDouble(check -> weightOf(check).doubleValue())
+                .sum();
+        return stated.isEmpty() ? Math.signum(sum) : sum;
+    }
+
+    /** YAML would mark a whole number of type BigDecimal as a fraction. */
+    private Number weightOf(CheckInfo check) {
+        BigDecimal weight = stated.getOrDefault(check.id(), BigDecimal.ONE);
+        return weight.scale() > 0 ? weight : weight.toBigInteger();
+    }
+
+    /**
+     * Brings the tasks of a card up to date.
+     *
+     * @throws UsageError if one has no test left
+     */
+    void keep(List<Task> tasks, Set<String> known) {
+        for (Task task : tasks) {
+            List<CheckInfo> own = task.among(checks);
+            if (own.isEmpty()) {
+                throw new UsageError("the task " + task.id() + " would have no test. In lab.yaml, correct its class, or"
+                        + " remove it and give its points to other tasks.");
+            }
+            task.addTo(items, 1);
+            CardEditor item = items.in(task.id());
+            List<String> names = checks.stream()
+                    .filter(check -> check.item().id().equals(task.id()))
+                    .map(PointShares::nameOf)
+                    .toList();
+            item.in("weights").retain(names);
+            boolean isAllNew = own.stream().map(CheckInfo::id).noneMatch(known::contains);
+            for (CheckInfo check : own) {
+                int asBefore = known.contains(check.id()) ? 1 : 0;
+                item.in("weights").putIfAbsent(nameOf(check), isAllNew ? weightOf(check) : asBefore);
+            }
+            if (item.keys().contains("byRow")) {
+                CardEditor byRow = item.in("byRow");
+                byRow.retain(names);
+                byRow.keys().forEach(name -> byRow.put(name, rows.get(task.id() + "." + name)));
+            }
+        }
+    }
+
+    /** The checks whose annotations give other points than the card, each with these. */
+    SortedMap<String, BigDecimal> overruledIn(Lab lab) {
+        SortedMap<String, BigDecimal> others = new TreeMap<>(stated);
+        others.keySet()
+                .removeIf(id -> stated.get(id).signum() == 0
+                        || stated.get(id).compareTo(lab.weights().of(id)) == 0);
+        return others;
+    }
+
+    private static String nameOf(CheckInfo check) {
+        return check.id().substring(check.item().id().length() + 1);
+    }
+
+    /** Half of the points, unless the starter gets these: then half of the rest too. */
+    static int passMark(double ofStarter) {
+        int half = ALL / 2;
+        return Math.round(ofStarter) < half ? half : half + (int) Math.ceil(ofStarter / 2);
+    }
+
+    /** The points that a check is worth. */
+    static double of(CheckInfo check, CheckCatalogue all) {
+        ToDoubleFunction<CheckInfo> weight =
+                one -> all.lab().weights().of(one.id()).doubleValue();
+        return check.item().points()
+                * weight.applyAsDouble(check)
+                / all.of(check.item()).stream().mapToDouble(weight).sum();
+    }
+}

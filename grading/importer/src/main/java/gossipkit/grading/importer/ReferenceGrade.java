@@ -1,0 +1,49 @@
+package gossipkit.grading.importer;
+
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.TemporaryFolder;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.imported.CheckSandbox;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.search.Subjects;
+import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.submission.Ungradable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Hands the reference's own files in. Unlike the trial, this searches for them and grades within the lab's limits. */
+final class ReferenceGrade {
+    private static final String NAME = "the reference";
+
+    private ReferenceGrade() {}
+
+    /** @throws UsageError with the cause, if they lose a point */
+    static void requireAllPoints(CheckCatalogue checks, List<Source> reference) throws IOException {
+        Lab lab = checks.lab();
+        try (TemporaryFolder upload = TemporaryFolder.create("reference");
+                CheckSandbox sandbox = new CheckSandbox(lab)) {
+            for (Source source : reference) {
+                CodeSources.write(Map.of(source.inPackage(), Files.readAllBytes(source.file())), upload.path());
+            }
+            CompiledSubject compiled = new Subjects().compile(LabTrial.handedIn(NAME, lab, upload.path()));
+            Optional<String> cause = sandbox.failures(compiled, checks).stream()
+                    .map(failed -> failed.check().id() + " fails: "
+                            + failed.failure().orElseThrow().found())
+                    .findFirst();
+            if (cause.isPresent()) {
+                throw refusal(cause.get());
+            }
+        } catch (Ungradable why) {
+            why.requireSubjectAtFault();
+            throw refusal(why.reason());
+        }
+    }
+
+    private static UsageError refusal(String cause) {
+        return new UsageError("handed in as a submission, the reference does not get 100 points: " + cause);
+    }
+}

@@ -1,0 +1,135 @@
+package gossipkit.grading.importer;
+
+import gossipkit.grading.core.base.JavaLexer;
+import gossipkit.grading.core.base.SourceCode;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.UsageError;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A Java file of an exercise.
+ *
+ * @param path its path in the exercise, or in a starter that lies elsewhere
+ * @param types the simple names of its top-level types, first the one that the file is named after
+ * @param words the tokens of its text
+ */
+record Source(Path file, String path, String packageName, List<String> types, String text, Set<String> words) {
+    private static final Pattern TEST_MARK = Pattern.compile(
+            "@ ?[\\w.]*(Test|TestFactory|TestTemplate|Property|Example|Theory)\\b|extends\\s+[\\w.]*TestCase\\b");
+    private static final Pattern TEST_LIBRARY = Pattern.compile(
+            "\\b(org\\.(junit|assertj|hamcrest|mockito)|junit\\.framework|de\\.tum\\.in\\.test|net\\.jqwik|com\\.google\\.common\\.truth)\\.|extends\\s+[\\w.]*TestCase\\b");
+
+    /** A file with a syntax error counts as one type with the file's name. */
+    static Source read(String path, Path file) {
+        String text = TextFile.read(file).replace("\r\n", "\n").replace('\r', '\n');
+        String name = file.getFileName().toString().replace(".java", "");
+        List<String> tokens = JavaLexer.tokens(text);
+        List<String> types = JavaText.parse(text).stream()
+                .flatMap(whole -> whole.types().stream())
+                .map(type -> type.getSimpleName().toString())
+                .sorted(Comparator.comparing(type -> !type.equals(name)))
+                .toList();
+        int keyword = tokens.indexOf("package");
+        String packageName = keyword < 0 ? "" : String.join(".", JavaLexer.dottedName(tokens, keyword + 1));
+        return new Source(
+                file, path, packageName, types.isEmpty() ? List.of(name) : types, text, new HashSet<>(tokens));
+    }
+
+    static Set<String> wordsIn(String text) {
+        return new HashSet<>(JavaLexer.tokens(text));
+    }
+
+    String name() {
+        return types.get(0);
+    }
+
+    String qualifiedName() {
+        return qualified(name());
+    }
+
+    List<String> qualifiedNames() {
+        return types.stream().map(this::qualified).toList();
+    }
+
+    private String qualified(String type) {
+        return packageName.isEmpty() ? type : packageName + "." + type;
+    }
+
+    /** The folders above those of its package, such as {@code src/main/java/}. */
+    String sourceRoot() {
+        String folder = "/" + path.replaceFirst("[^/]*$", "");
+        return folder.replaceFirst("/" + Pattern.quote(packageName.replace('.', '/')) + "/$", "/")
+                .substring(1);
+    }
+
+    /** Its path below a folder of sources, such as {@code bank/Account.java}. */
+    String inPackage() {
+        return qualified("").replace('.', '/') + file.getFileName();
+    }
+
+    /** Whether an option means this file: by one of its classes, by its path, or by a folder. */
+    boolean isNamed(String name) {
+        return types.contains(name) || qualifiedNames().contains(name) || ExerciseFolder.liesIn(path, name);
+    }
+
+    boolean usesTestLibrary() {
+        return TEST_LIBRARY.matcher(text).find();
+    }
+
+    boolean declaresTests() {
+        return usesTestLibrary() && TEST_MARK.matcher(SourceCode.ofJava(text)).find();
+    }
+
+    /** Whether its code names a type of that file. */
+    boolean uses(Source other) {
+        return other.types.stream().filter(words::contains).anyMatch(type -> sees(other, type));
+    }
+
+    private boolean sees(Source other, String type) {
+        boolean isImported = !other.packageName.isEmpty()
+                && (text.contains(other.qualified(type)) || text.contains(other.packageName + ".*"));
+        return isImported
+                || packageName.equals(other.packageName)
+                        && !Pattern.compile("import\\s+[\\w.]+\\." + Pattern.quote(type) + "\\s*;")
+                                .matcher(text)
+                                .find();
+    }
+
+    /** Whether a string in it names that type, as one for {@code Class.forName} does. */
+    boolean quotes(Source other) {
+        return Stream.of("\"", "#", "$").anyMatch(end -> text.contains("\"" + other.qualifiedName() + end));
+    }
+
+    /** Its string literals, without the quotation marks. */
+    Stream<String> strings() {
+        return words.stream()
+                .filter(word -> word.matches("\".+\""))
+                .map(word -> word.substring(1, word.length() - 1))
+                .sorted();
+    }
+
+    boolean hasSameCode(Source other) {
+        return SourceCode.ofJava(text).equals(SourceCode.ofJava(other.text));
+    }
+
+    /** An error about this file. */
+    UsageError refusal(String why) {
+        return new UsageError(file + ": " + name() + " " + why);
+    }
+
+    @Override
+    public int hashCode() {
+        return file.hashCode();
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Source source && file.equals(source.file);
+    }
+}

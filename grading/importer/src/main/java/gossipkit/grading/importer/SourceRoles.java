@@ -1,0 +1,221 @@
+package gossipkit.grading.importer;
+
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.imported.Role;
+import gossipkit.grading.core.lab.CheckInfo;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.Modifier;
+
+/** Decides who gets each Java file of an exercise: by the options, then by the earlier import, then by the code. */
+final class SourceRoles {
+    private static final Pattern MODEL = Pattern.compile(
+            "(^|-)(model|oracle|reference|ref|solution|sol|expected|correct|teacher|staff|instructor)(-|$)");
+
+    private final Exercise exercise;
+    private final ExerciseFolder folder;
+    private final EarlierLab earlier;
+    private final List<Source> named;
+    private final Map<Source, Role> roles = new HashMap<>();
+    private final List<Source> written;
+    private final HiddenMarks marks;
+    private final HiddenTests hidden;
+
+    /** The names that tests, given types and the starter's declarations use. */
+    private final Set<String> needed = new HashSet<>();
+
+    /** @throws UsageError if options contradict each other, or nothing is left for learners to write */
+    SourceRoles(Exercise exercise, ImportOptions options, EarlierLab earlier) {
+        this.exercise = exercise;
+        this.folder = exercise.folder();
+        this.earlier = earlier;
+        named = exercise.named(options.classes());
+        assign(named, Role.LEARNER);
+        assign(exercise.named(options.given()), Role.GIVEN);
+        List<Source> secret = exercise.named(HiddenMarks.wholeFiles(options.hidden()));
+        assign(secret.stream().filter(one -> !isOfTests(one)).toList(), Role.PRIVATE);
+        List<Source> shown = exercise.named(HiddenMarks.wholeFiles(options.visible()));
+        for (Source source : exercise.used()) {
+            if (!shown.contains(source) && isPrivateClass(source)) {
+                roles.putIfAbsent(source, Role.PRIVATE);
+            } else if (shown.contains(source) || isOfTests(source)) {
+                roles.putIfAbsent(source, Role.TESTS);
+            }
+        }
+        followUses();
+        written = with(Role.LEARNER);
+        if (written.isEmpty()) {
+            throw new UsageError("the tests in " + folder.root() + " use no class that "
+                    + (folder.starter().isEmpty() ? "has logic of its own" : "differs from the starter")
+                    + ": name the classes that learners write with --class");
+        }
+        folder.reachedFrom(written).forEach(helper -> roles.putIfAbsent(helper, Role.LEARNER));
+        exercise.used().forEach(ofModel -> roles.putIfAbsent(ofModel, Role.PRIVATE));
+        marks = new HiddenMarks(exercise, written, with(Role.TESTS), options, earlier);
+        hidden = new HiddenTests(
+                with(Role.TESTS).stream().map(exercise::tree).toList(),
+                with(Role.PRIVATE).stream()
+                        .flatMap(one -> one.qualifiedNames().stream())
+                        .collect(Collectors.toSet()),
+                marks::hides);
+        with(Role.TESTS).stream().filter(hidden::covers).forEach(test -> roles.put(test, Role.PRIVATE));
+    }
+
+    private void assign(List<Source> sources, Role role) {
+        for (Source source : sources) {
+            if (roles.getOrDefault(source, role) != role) {
+                throw source.refusal("is named by two of --class, --given and --hidden: remove one");
+            }
+            roles.put(source, role);
+        }
+    }
+
+    private boolean isOfTests(Source source) {
+        return earlier.roleOf(source)
+                .filter(role -> role != Role.PRIVATE)
+                .map(role -> role == Role.TESTS)
+                .orElseGet(() -> folder.isOfTests(source));
+    }
+
+    private boolean isPrivateClass(Source source) {
+        return !folder.hasTests(source)
+                && earlier.roleOf(source).map(role -> role == Role.PRIVATE).orElseGet(() -> isModel(source));
+    }
+
+    /** A second solution that tests compare with. Nothing but its name, or its absence from the starter, tells it from the first. */
+    private boolean isModel(Source source) {
+        if (!exercise.hasLogic(source)
+                || folder.inStarter(source).isPresent()
+                || hasOwnTests(source) && !hasNamesake(source)) {
+            return false;
+        }
+        if (folder.isOfTests(source) && source.name().matches(".*(Oracle|Solution).*")) {
+            return true;
+        }
+        return exercise.used().stream()
+                .filter(twin -> !folder.isOfTests(twin) && exercise.hasLogic(twin))
+                .filter(twin -> !folder.reachedFrom(List.of(twin)).contains(source))
+                .filter(twin -> !Collections.disjoint(methodsOf(twin), methodsOf(source)))
+                .anyMatch(twin -> isNamedAsModel(source) && !isNamedAsModel(twin)
+                        || folder.inStarter(twin).isPresent()
+                                && methodsOf(twin).containsAll(methodsOf(source))
+                                && Collections.disjoint(source.words(), Set.of("extends", "implements")));
+    }
+
+    private boolean hasNamesake(Source source) {
+        return exercise.used().stream()
+                        .filter(other -> other.name().equals(source.name()))
+                        .count()
+                > 1;
+    }
+
+    private boolean isNamedAsModel(Source source) {
+        String name = hasNamesake(source) ? source.qualifiedName().replace('.', '_') : source.name();
+        return MODEL.matcher(CheckInfo.kebab(name)).find();
+    }
+
+    private Set<String> methodsOf(Source source) {
+        return exercise.types(source)
+                .flatMap(type -> type.getEnclosedElements().stream())
+                .filter(member -> member.getKind() == ElementKind.METHOD
+                        && !member.getModifiers().contains(Modifier.PRIVATE))
+                .map(method -> method.getSimpleName().toString())
+                .filter(name -> !Logic.BOILERPLATE.contains(name))
+                .collect(Collectors.toSet());
+    }
+
+    /** Whatever learners can see needs the types that it names, and these may name further ones. */
+    private void followUses() {
+        exercise.used().stream()
+                .filter(one -> Logic.isException(exercise.tree(one)) && !exercise.hasLogic(one)
+                        || folder.inStarter(one).isPresent()
+                        || earlier.roleOf(one).equals(Optional.of(Role.GIVEN)))
+                .forEach(one -> roles.putIfAbsent(one, defaultRole(one, true)));
+        int known = -1;
+        while (known < roles.size() + needed.size()) {
+            known = roles.size() + needed.size();
+            Stream.of(Role.TESTS, Role.GIVEN, Role.LEARNER)
+                    .forEach(role -> with(role).forEach(this::addWhatItNeeds));
+        }
+    }
+
+    private void addWhatItNeeds(Source source) {
+        boolean isWhole = roles.get(source) != Role.LEARNER;
+        Set<String> words = isWhole
+                ? source.words()
+                : folder.inStarter(source)
+                        .map(Source::words)
+                        .orElseGet(() -> skeleton(source).names());
+        words.forEach(word -> needed.add(word.replace("\"", "")));
+        folder.usedBy(source).stream()
+                .filter(other -> isWhole || !Collections.disjoint(words, other.types()))
+                .forEach(other -> roles.putIfAbsent(other, defaultRole(other, isWhole)));
+    }
+
+    private Role defaultRole(Source source, boolean isUsedByWhatLearnersGet) {
+        Optional<Role> decided = earlier.roleOf(source)
+                .or(() -> folder.inStarter(source).map(begun -> source.hasSameCode(begun) ? Role.GIVEN : Role.LEARNER));
+        if (decided.isPresent()) {
+            return decided.get();
+        } else if (!named.isEmpty() && isUsedByWhatLearnersGet) {
+            return Role.GIVEN;
+        }
+        boolean isClass = exercise.types(source).anyMatch(type -> type.getKind() == ElementKind.CLASS);
+        return exercise.hasLogic(source) || hasOwnTests(source) && isClass ? Role.LEARNER : Role.GIVEN;
+    }
+
+    private boolean hasOwnTests(Source source) {
+        return exercise.used().stream()
+                .anyMatch(test -> test != source
+                        && test.name().replaceFirst("^Test|Tests?$", "").equals(source.name()));
+    }
+
+    Exercise exercise() {
+        return exercise;
+    }
+
+    Skeleton skeleton(Source source) {
+        return new Skeleton(exercise.tree(source), needed);
+    }
+
+    HiddenMarks marks() {
+        return marks;
+    }
+
+    HiddenTests hidden() {
+        return hidden;
+    }
+
+    /** The files with one of those roles, in the order of their paths. */
+    List<Source> with(Role... wanted) {
+        return exercise.used().stream()
+                .filter(one -> List.of(wanted).contains(roles.getOrDefault(one, Role.UNUSED)))
+                .toList();
+    }
+
+    /** The files that learners must write: the reference without its helpers. */
+    List<Source> written() {
+        return written;
+    }
+
+    /** The class by which a submission is found: if possible one that is in the starter, has a file of its own, and was named first. */
+    Source mainClass() {
+        return written.stream()
+                .min(Comparator.comparing((Source one) -> folder.inStarter(one).isEmpty())
+                        .thenComparing(one -> !one.file().endsWith(one.name() + ".java"))
+                        .thenComparing(one -> named.indexOf(one) != 0)
+                        .thenComparing(one -> with(Role.TESTS, Role.PRIVATE).stream()
+                                .noneMatch(test -> test.name().contains(one.name()))))
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,100 @@
+package gossipkit.grading.importer;
+
+import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.imported.Role;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Item;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Test classes that earn points together. A new lab has a task for each.
+ *
+ * @param classes their full names
+ * @param words the names in them, and in the other classes of the tests that they use
+ */
+record Task(String id, List<String> classes, Set<String> words) {
+
+    /** One task for each test class. Those that need little of the learner's classes come first. */
+    static List<Task> of(SourceRoles roles) {
+        Map<String, Source> classes = new TreeMap<>();
+        for (Source test : roles.with(Role.TESTS, Role.PRIVATE)) {
+            roles.exercise()
+                    .types(test)
+                    .filter(HiddenTests::runsTests)
+                    .forEach(type -> classes.put(type.toString(), test));
+        }
+        Set<String> declared = roles.written().stream()
+                .flatMap(one -> roles.skeleton(one).names().stream())
+                .collect(Collectors.toSet());
+        return classes.keySet().stream()
+                .map(name -> new Task(idOf(name, classes.keySet()), List.of(name), wordsOf(classes.get(name), roles)))
+                .sorted(Comparator.comparingLong((Task task) ->
+                                declared.stream().filter(task.words()::contains).count())
+                        .thenComparing(Task::id))
+                .toList();
+    }
+
+    /** A task of the lab that is being updated, with those of its classes that are still there. */
+    static Task kept(String id, List<Task> found, EarlierLab earlier) {
+        List<Task> parts = earlier.classesOf(id).stream()
+                .flatMap(name -> found.stream()
+                        .filter(one -> ClassFiles.simpleName(one.classes.get(0)).equals(ClassFiles.simpleName(name)))
+                        .max(Comparator.comparing(one -> one.classes.contains(name)))
+                        .stream())
+                .toList();
+        return new Task(
+                id,
+                parts.stream().flatMap(one -> one.classes.stream()).toList(),
+                parts.stream().flatMap(one -> one.words.stream()).collect(Collectors.toSet()));
+    }
+
+    private static Set<String> wordsOf(Source test, SourceRoles roles) {
+        return roles.exercise().folder().reachedFrom(List.of(test)).stream()
+                .filter(roles.with(Role.TESTS, Role.PRIVATE)::contains)
+                .flatMap(one -> one.words().stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** {@code deposit} for {@code bank.DepositTest}, or as much more of the name as tells it from the others. */
+    private static String idOf(String test, Set<String> all) {
+        return Stream.<UnaryOperator<String>>of(Task::shortId, name -> snake(ClassFiles.simpleName(name)))
+                .filter(form ->
+                        all.stream().map(form).filter(form.apply(test)::equals).count() == 1)
+                .map(form -> form.apply(test))
+                .filter(id -> !id.equals(Item.GUARANTEES.id()))
+                .findFirst()
+                .orElse(snake(test.replace('.', '_')));
+    }
+
+    private static String shortId(String test) {
+        return snake(ClassFiles.simpleName(test)
+                .replaceFirst(
+                        "^Tests?_?(?=\\p{Lu})|(?<=[^_])_?(Tests?|TestCase|Properties|Property|Spec|Checks)$", ""));
+    }
+
+    private static String snake(String name) {
+        return CheckInfo.kebab(name).replaceAll("^-+|-+$", "").replaceAll("-+", "_");
+    }
+
+    /** Adds it to the tasks of a card. If it is there, its points stay. */
+    void addTo(CardEditor items, int points) {
+        CardEditor item = items.in(id);
+        item.put("class", classes.size() == 1 ? classes.get(0) : classes);
+        item.putIfAbsent("category", "Core");
+        item.putIfAbsent("points", points);
+    }
+
+    /** Those of the checks that its classes have. The course's own hidden checks are not among them. */
+    List<CheckInfo> among(List<CheckInfo> checks) {
+        return checks.stream()
+                .filter(check -> classes.contains(check.type().getName()))
+                .toList();
+    }
+}

@@ -1,0 +1,124 @@
+package gossipkit.grading.importer.suggest;
+
+import gossipkit.grading.core.imported.CheckSandbox;
+import gossipkit.grading.core.imported.SequenceProcess;
+import gossipkit.grading.remote.sequence.Comparison;
+import gossipkit.grading.remote.sequence.Sequence;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Compares each submission with the reference, in a process of its own, and finds a minimal test for each that differs. */
+final class CohortSearch {
+
+    private final Cohort cohort;
+    private final CheckSandbox sandbox;
+    private final Oracle oracle;
+    private final Domains domains;
+    private final Consumer<String> progress;
+    private final SortedMap<String, SortedMap<Integer, Comparison>> differences = new TreeMap<>();
+    private final SortedMap<String, String> incomplete = new TreeMap<>();
+
+    CohortSearch(Cohort cohort, CheckSandbox sandbox, Oracle oracle, Domains domains, Consumer<String> progress) {
+        this.cohort = cohort;
+        this.sandbox = sandbox;
+        this.oracle = oracle;
+        this.domains = domains;
+        this.progress = progress;
+    }
+
+    /** Finds a test for each submission that differs on any of those inputs, which come best first. */
+    List<Input> witnesses(List<Input> inputs, Predicate<Sequence> fair) {
+        forEach(
+                "comparing submissions",
+                cohort.fullMarks().keySet(),
+                (name, search) -> scan(name, search.scan(inputs), inputs.size()));
+        Set<Integer> contested = IntStream.range(0, inputs.size())
+                .filter(this::isContested)
+                .boxed()
+                .collect(Collectors.toSet());
+        // A typical submission of the majority keeps the test for another's own bug from shrinking into a contested
+        // one.
+        Optional<String> typical = differences.keySet().stream()
+                .filter(any -> !contested.isEmpty())
+                .max(Comparator.comparingInt(name -> differences.get(name).keySet().stream()
+                        .mapToInt(input -> contested.contains(input) ? 1 : -1)
+                        .sum()));
+        List<Input> witnesses = new ArrayList<>();
+        try (SequenceProcess majority = typical.map(this::open).orElse(null)) {
+            Predicate<Sequence> uncontested = majority == null ? fair : fair.and(test -> oracle.passes(majority, test));
+            forEach("minimising", differences.keySet(), (name, search) -> {
+                List<Input> own = new ArrayList<>();
+                List<Input> common = new ArrayList<>();
+                differences
+                        .get(name)
+                        .forEach((input, answer) ->
+                                (contested.contains(input) ? common : own).add(search.upTo(inputs.get(input), answer)));
+                search.witness(own, uncontested)
+                        .or(() -> majority == null ? Optional.empty() : search.witness(own, fair))
+                        .ifPresent(witnesses::add);
+                search.witness(common, fair).ifPresent(witnesses::add);
+            });
+        }
+        return witnesses;
+    }
+
+    private void scan(String name, List<Comparison> comparisons, int inputs) {
+        for (int index = 0; index < comparisons.size(); index++) {
+            if (comparisons.get(index).differs()) {
+                differences.computeIfAbsent(name, first -> new TreeMap<>()).put(index, comparisons.get(index));
+            } else if (comparisons.get(index).result() == Comparison.Result.UNKNOWN) {
+                incomplete.put(name, "some calls do not fit its declarations");
+            }
+        }
+        if (comparisons.size() < inputs) {
+            incomplete.put(name, "it was stopped by a limit, or at forbidden code");
+        }
+    }
+
+    private boolean isContested(int input) {
+        return Suggestion.isMajority(
+                differences.values().stream()
+                        .filter(all -> all.containsKey(input))
+                        .count(),
+                cohort.fullMarks().size());
+    }
+
+    /** Each submission's answers to those tests, or to the first of them. */
+    SortedMap<String, List<Comparison>> answers(List<Input> tests) {
+        SortedMap<String, List<Comparison>> answers = new TreeMap<>();
+        forEach(
+                "trying the tests",
+                tests.isEmpty() ? Set.of() : cohort.fullMarks().keySet(),
+                (name, search) -> answers.put(name, search.answers(tests)));
+        return answers;
+    }
+
+    /** Why each submission that was not compared on all inputs was not. */
+    SortedMap<String, String> incomplete() {
+        return incomplete;
+    }
+
+    private void forEach(String phase, Set<String> names, BiConsumer<String, DifferenceSearch> work) {
+        int done = 0;
+        for (String name : names) {
+            progress.accept(phase + ", " + ++done + " of " + names.size());
+            try (SequenceProcess process = open(name)) {
+                work.accept(name, new DifferenceSearch(process, oracle, domains));
+            }
+        }
+    }
+
+    private SequenceProcess open(String name) {
+        return sandbox.openForSequences().use(cohort.fullMarks().get(name));
+    }
+}

@@ -1,0 +1,59 @@
+package gossipkit.grading.importer.suggest;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** The seeded choices of the search. */
+final class Dice {
+
+    private static final int REPEATS_MAX = 12;
+
+    private final SplittableRandom random;
+
+    Dice(long seed) {
+        random = new SplittableRandom(seed);
+    }
+
+    int below(int bound) {
+        return random.nextInt(bound);
+    }
+
+    boolean oneIn(int cases) {
+        return below(cases) == 0;
+    }
+
+    <T> T of(List<T> choices) {
+        return choices.get(below(choices.size()));
+    }
+
+    /** Some elements in a row, often just one. */
+    <T> List<T> stretchOf(List<T> all) {
+        if (all.isEmpty()) {
+            return all;
+        }
+        int start = below(all.size());
+        return all.subList(start, start + 1 + (oneIn(2) ? 0 : below(all.size() - start)));
+    }
+
+    /** A copy of the list with one edit: a stretch is removed, repeated, reversed, replaced, or joined by one of the donor. */
+    <T> List<T> edited(List<T> original, List<T> donor) {
+        List<T> edited = new ArrayList<>(original);
+        List<T> stretch = stretchOf(edited);
+        switch (below(6)) {
+            case 0 -> stretch.clear();
+            case 1 ->
+                Collections.nCopies(oneIn(4) ? below(REPEATS_MAX) : 1, List.copyOf(stretch))
+                        .forEach(stretch::addAll);
+            case 2 -> Collections.reverse(stretch);
+            case 3 -> {
+                stretch.clear();
+                stretch.addAll(stretchOf(donor));
+            }
+            case 4 -> edited.addAll(oneIn(2) ? 0 : edited.size(), oneIn(2) ? donor : stretchOf(donor));
+            default -> edited.addAll(below(edited.size() + 1), stretchOf(donor));
+        }
+        return edited;
+    }
+}

@@ -1,0 +1,60 @@
+package gossipkit.grading.importer.suggest;
+
+import gossipkit.grading.remote.sequence.Sequence;
+import gossipkit.grading.remote.sequence.Term;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/** The {@link Domain} of each place in the calls of the tests. */
+final class Domains {
+
+    private final Map<String, Domain> byPlace = new HashMap<>();
+    private final Map<Term, Set<Novelty>> ofCalls = new HashMap<>();
+    private final Domain unknown;
+
+    Domains(Examples examples, Constants constants) {
+        Map<String, Set<Term>> values = new HashMap<>();
+        examples.calls()
+                .forEach(call -> visit(
+                        "",
+                        call,
+                        (place, value) -> values.computeIfAbsent(place, first -> new LinkedHashSet<>())
+                                .add(value)));
+        values.forEach((place, all) -> byPlace.put(place, new Domain(all, constants)));
+        unknown = new Domain(List.of(), constants);
+    }
+
+    /** The place of a part of the term in that place. All elements of a container share one. */
+    static String placeOf(String place, Term parent, int index) {
+        return (parent.isCall() ? parent.type() + parent.text() : place) + "/" + (parent.isContainer() ? 0 : index);
+    }
+
+    private static void visit(String place, Term parent, BiConsumer<String, Term> visitor) {
+        for (int index = 0; index < parent.parts().size(); index++) {
+            String inner = placeOf(place, parent, index);
+            visitor.accept(inner, parent.parts().get(index));
+            visit(inner, parent.parts().get(index), visitor);
+        }
+    }
+
+    Domain at(String place) {
+        return byPlace.getOrDefault(place, unknown);
+    }
+
+    Set<Novelty> noveltyOf(Sequence sequence) {
+        Set<Novelty> found = EnumSet.noneOf(Novelty.class);
+        sequence.statements().forEach(one -> found.addAll(ofCalls.computeIfAbsent(one.call(), this::noveltyOf)));
+        return found;
+    }
+
+    private Set<Novelty> noveltyOf(Term call) {
+        Set<Novelty> found = EnumSet.noneOf(Novelty.class);
+        visit("", call, (place, value) -> found.addAll(at(place).noveltyOf(value)));
+        return found;
+    }
+}

@@ -1,0 +1,38 @@
+package gossipkit.grading.importer.suggest;
+
+import gossipkit.grading.remote.sequence.Sequence;
+import gossipkit.grading.remote.sequence.Term;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.Set;
+
+/**
+ * A sequence with the reference's answers.
+ *
+ * @param size a measure of how much there is to read
+ * @param probes what it reaches of the reference
+ */
+record Input(Sequence sequence, Set<Novelty> novelty, Novelty.Distance distance, int size, BitSet probes) {
+
+    /** The inputs that are most like the tests' own come first, and among these the smallest. */
+    static final Comparator<Input> BEST_FIRST =
+            Comparator.comparing(Input::distance).thenComparingInt(Input::size);
+
+    private static final int SIZE_OF_NODE = 3;
+
+    static Input of(Sequence sequence, Domains domains, BitSet probes) {
+        Set<Novelty> novelty = domains.noveltyOf(sequence);
+        int size = sequence.calls().stream()
+                .flatMap(Term::nodes)
+                .mapToInt(Input::sizeOf)
+                .sum();
+        return new Input(sequence, novelty, Novelty.distanceOf(novelty), size, probes);
+    }
+
+    private static int sizeOf(Term node) {
+        return SIZE_OF_NODE
+                + (node.kind() == Term.Kind.LITERAL && !node.isFloatingPoint()
+                        ? node.text().length()
+                        : 0);
+    }
+}

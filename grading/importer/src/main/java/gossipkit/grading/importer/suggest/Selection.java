@@ -1,0 +1,107 @@
+package gossipkit.grading.importer.suggest;
+
+import gossipkit.grading.remote.sequence.Comparison;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Chooses few tests by greedy set cover: each adds a mutant or a submission that those before it miss. */
+final class Selection {
+
+    private static final Comparison NOT_RUN =
+            new Comparison(Comparison.Result.UNKNOWN, 0, "has used up its limits in earlier tests");
+
+    private final Map<Input, Suggestion> candidates = new LinkedHashMap<>();
+    private final Set<Integer> killed = new HashSet<>();
+    private final Set<String> exposed = new HashSet<>();
+
+    /** The candidates come best first. Each mutant and submission has its answers in their order. */
+    Selection(
+            List<Input> tests,
+            TestFiles drafts,
+            Oracle oracle,
+            Map<Integer, List<Comparison>> mutants,
+            Map<String, List<Comparison>> submissions) {
+        for (Input test : tests) {
+            SortedMap<Integer, Comparison> kills = column(mutants, candidates.size());
+            kills.values().removeIf(answer -> !answer.differs());
+            List<String> unusual =
+                    test.novelty().stream().map(novelty -> novelty.text).toList();
+            candidates.put(
+                    test,
+                    new Suggestion(
+                            drafts.method(test),
+                            test.sequence().length(),
+                            oracle.describe(test.sequence()),
+                            unusual,
+                            kills,
+                            column(submissions, candidates.size())));
+        }
+    }
+
+    private static <K> SortedMap<K, Comparison> column(Map<K, List<Comparison>> answers, int test) {
+        SortedMap<K, Comparison> column = new TreeMap<>();
+        answers.forEach((who, all) -> column.put(who, test < all.size() ? all.get(test) : NOT_RUN));
+        return column;
+    }
+
+    Suggestion resultsOf(Input test) {
+        return candidates.get(test);
+    }
+
+    /** The tests that are the smallest for some submission, but are not among the chosen ones. */
+    List<Suggestion> smallerThan(List<Input> chosen) {
+        Set<String> served = new HashSet<>();
+        List<Suggestion> smaller = new ArrayList<>();
+        candidates.forEach((test, results) -> {
+            if (served.addAll(results.exposed()) && !chosen.contains(test)) {
+                smaller.add(results);
+            }
+        });
+        return smaller;
+    }
+
+    SortedMap<Integer, Suggestion> smallestByMutant() {
+        SortedMap<Integer, Suggestion> smallest = new TreeMap<>();
+        candidates
+                .values()
+                .forEach(test -> test.mutants().keySet().forEach(mutant -> smallest.putIfAbsent(mutant, test)));
+        return smallest;
+    }
+
+    /** Tests that the teacher may well reject come last, so that nothing depends on them which a safer test finds too. */
+    List<Input> choose() {
+        Comparator<Input> mostUseful = Comparator.comparing((Input test) -> test.distance() == Novelty.Distance.OUTSIDE)
+                .thenComparing(test -> candidates.get(test).isContested())
+                .thenComparingLong(test -> -gain(test))
+                .thenComparing(Input.BEST_FIRST);
+        List<Input> chosen = new ArrayList<>();
+        while (true) {
+            Optional<Input> next =
+                    candidates.keySet().stream().filter(test -> gain(test) > 0).min(mostUseful);
+            if (next.isEmpty()) {
+                return chosen;
+            }
+            chosen.add(next.get());
+            killed.addAll(candidates.get(next.get()).mutants().keySet());
+            exposed.addAll(candidates.get(next.get()).exposed());
+        }
+    }
+
+    private long gain(Input test) {
+        Suggestion results = candidates.get(test);
+        return results.mutants().keySet().stream()
+                        .filter(mutant -> !killed.contains(mutant))
+                        .count()
+                + results.exposed().stream()
+                        .filter(name -> !exposed.contains(name))
+                        .count();
+    }
+}

@@ -1,0 +1,166 @@
+package gossipkit.grading.importer.suggest;
+
+import gossipkit.grading.remote.sequence.Literals;
+import gossipkit.grading.remote.sequence.Sequence;
+import gossipkit.grading.remote.sequence.Statement;
+import gossipkit.grading.remote.sequence.Term;
+import gossipkit.grading.remote.sequence.Term.Kind;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.objectweb.asm.Type;
+
+/** Makes a new sequence from two that the reference has answered: it varies arguments, and adds, drops and splices calls. */
+final class SequenceVariation {
+
+    private static final int LENGTH_MAX = 150;
+    private static final int BURST_MAX = 40;
+    private static final int OBSERVERS_MAX = 6;
+    private static final int UNCACHED_ONE_IN = 25;
+    private static final int FIRST_UNCACHED = 128;
+    private static final List<Type> ERASURES = List.of(Type.getType(Object.class), Type.getType(Comparable.class));
+
+    private final Dice dice;
+    private final ValueVariation values;
+    private final List<List<Term>> callsByMember;
+    private final List<Term> observers;
+    private final boolean hasCommands;
+    private List<Statement> statements;
+    private List<Term> neighbours;
+    private int nextId;
+
+    SequenceVariation(Dice dice, ValueVariation values, Examples examples) {
+        this.dice = dice;
+        this.values = values;
+        this.callsByMember = examples.callsByMember();
+        this.observers = callsByMember.stream()
+                .map(calls -> calls.get(0))
+                .filter(call -> call.hasTarget() && call.arguments().isEmpty())
+                .toList();
+        this.hasCommands = examples.calls().anyMatch(Term::returnsNothing) || callsByMember.size() > 3;
+    }
+
+    Sequence vary(Sequence parent, Sequence donor) {
+        statements = new ArrayList<>(parent.statements());
+        nextId = parent.length();
+        neighbours = Stream.concat(
+                        Stream.of(Term.NULL),
+                        statements.stream()
+                                .flatMap(one -> Stream.concat(
+                                        one.call().nodes(), one.result().nodes()))
+                                .filter(node -> node.kind() == Kind.LITERAL || node.kind() == Kind.VARIABLE))
+                .toList();
+        do {
+            if (dice.oneIn(hasCommands ? 2 : 10)) {
+                changeCalls(donor);
+            } else {
+                changeArgument();
+            }
+        } while (dice.oneIn(2));
+        if (!observers.isEmpty() && dice.oneIn(hasCommands ? 2 : 10)) {
+            for (int count = dice.below(Math.min(OBSERVERS_MAX, observers.size())); count >= 0; count--) {
+                insert(statements.size(), List.of(statementOf(dice.of(observers))));
+            }
+        }
+        if (dice.oneIn(UNCACHED_ONE_IN)) {
+            statements.replaceAll(one -> one.with(one.call().map(SequenceVariation::withUncachedIntegers)));
+        }
+        return new Sequence(statements.subList(0, Math.min(LENGTH_MAX, statements.size()))).normalised();
+    }
+
+    /** Java caches small boxed numbers, so code that compares them with == fails only on larger ones. */
+    private static Term withUncachedIntegers(Term node) {
+        boolean boxes = node.isCall()
+                ? typeArguments(node).size() == node.arguments().size()
+                : !node.type().equals("int");
+        return !boxes
+                ? node
+                : node.with(node.parts().stream()
+                        .map(part -> part.isLiteralOf(Integer.class)
+                                ? Literals.of(Integer.parseInt(part.text()) | FIRST_UNCACHED)
+                                : part)
+                        .toList());
+    }
+
+    private void changeArgument() {
+        List<Statement> choices = statements.stream()
+                .filter(one -> !one.call().arguments().isEmpty())
+                .toList();
+        if (!choices.isEmpty()) {
+            Statement chosen = dice.of(choices);
+            statements.replaceAll(one -> one == chosen ? one.with(values.vary(one.call(), neighbours)) : one);
+        }
+    }
+
+    private void changeCalls(Sequence donor) {
+        int place = dice.oneIn(2) ? statements.size() : dice.below(statements.size() + 1);
+        switch (dice.below(8)) {
+            case 0, 1 -> dice.stretchOf(statements).removeIf(one -> one.call().kind() != Kind.NEW);
+            case 2 -> insert(place, dice.oneIn(2) ? donor.statements() : dice.stretchOf(donor.statements()));
+            // Bursts fill a structure until it must grow, and empty it again.
+            case 3 -> insert(place, newCalls(1 + dice.below(hasCommands ? 1 + dice.below(BURST_MAX) : 2)));
+            default -> insert(place, newCalls(1));
+        }
+    }
+
+    private List<Statement> newCalls(int count) {
+        List<Term> all = dice.of(callsByMember);
+        List<String> wanted = statements.stream()
+                .map(one -> typeArguments(one.call()))
+                .filter(types -> !types.isEmpty())
+                .findFirst()
+                .orElse(typeArguments(dice.of(all)));
+        List<Term> alike = all.stream()
+                .filter(call -> wanted.containsAll(typeArguments(call)))
+                .toList();
+        List<Term> examples = alike.isEmpty() ? all : alike;
+        return Stream.generate(() -> dice.of(examples))
+                .limit(examples.get(0).kind() == Kind.NEW ? 1 : count)
+                .map(call -> statementOf(dice.oneIn(2) ? call : values.vary(call, neighbours)))
+                .toList();
+    }
+
+    /** The classes of the literals in a generic call. One test may fill a collection with strings, and the next with numbers. */
+    private static List<String> typeArguments(Term call) {
+        Type[] parameters = Type.getArgumentTypes(call.descriptor());
+        return IntStream.range(0, parameters.length)
+                .filter(index -> ERASURES.contains(parameters[index]))
+                .mapToObj(call.arguments()::get)
+                .filter(value -> value.kind() == Kind.LITERAL)
+                .map(Term::type)
+                .toList();
+    }
+
+    private static Statement statementOf(Term call) {
+        return new Statement(
+                Integer.MIN_VALUE, call, call.kind() == Kind.NEW ? Term.of(Kind.OBJECT, call.type()) : Term.ANY);
+    }
+
+    /** Inserts statements of another sequence. Variables that they do not define become earlier objects of the same class. */
+    private void insert(int place, List<Statement> foreign) {
+        Map<Integer, Integer> ids = new HashMap<>();
+        List<Statement> copies = new ArrayList<>();
+        for (Statement one : foreign) {
+            Term call = one.call()
+                    .map(node -> node.kind() == Kind.VARIABLE
+                            ? Term.variable(
+                                    ids.computeIfAbsent(node.id(), first -> earlierObject(place, node.type())),
+                                    node.type())
+                            : node);
+            ids.put(one.id(), nextId);
+            copies.add(new Statement(nextId++, call, one.result()));
+        }
+        statements.addAll(place, copies);
+    }
+
+    /** Returns an undefined id if there is no such object, which drops the statement. */
+    private int earlierObject(int place, String type) {
+        List<Statement> makers = statements.subList(0, place).stream()
+                .filter(one -> !one.throwsException() && one.result().type().equals(type))
+                .toList();
+        return makers.isEmpty() ? -1 : dice.of(makers).id();
+    }
+}

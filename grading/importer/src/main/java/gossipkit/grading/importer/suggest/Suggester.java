@@ -1,0 +1,132 @@
+package gossipkit.grading.importer.suggest;
+
+import gossipkit.grading.core.imported.CheckSandbox;
+import gossipkit.grading.core.imported.SequenceProcess;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.suspects.Probes;
+import gossipkit.grading.remote.sequence.Sequence;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Searches for the tests that an imported lab lacks. All code runs in the sandbox, and the same seed gives the same tests. */
+public final class Suggester implements AutoCloseable {
+
+    private static final int ROUNDS = 4;
+
+    private final CheckCatalogue checks;
+    private final CompiledSubject reference;
+    private final Consumer<String> progress;
+    private final ReferenceTypes types;
+    private final TestConventions conventions;
+    private final CheckSandbox sandbox;
+    private final List<SequenceProcess> processes = new ArrayList<>();
+
+    /** A mutant that survives the lab's tests, with the line that a call must reach to notice it. */
+    public record Mutant(CompiledSubject classes, Failure.Place place) {}
+
+    /** @param progress told what is being done */
+    public Suggester(CheckCatalogue checks, CompiledSubject reference, Consumer<String> progress) {
+        this.checks = checks;
+        this.reference = reference;
+        this.progress = progress;
+        this.types = new ReferenceTypes(reference);
+        this.conventions = TestConventions.of(checks, reference);
+        this.sandbox = new CheckSandbox(checks.lab());
+    }
+
+    /**
+     * Records the calls of the lab's tests, varies them, minimises the differences, and chooses few.
+     *
+     * @param probed the reference with probes
+     * @param variants other correct solutions, which each test must pass
+     */
+    public Suggestions suggest(
+            Probes probed, List<CompiledSubject> variants, List<Mutant> mutants, Cohort cohort, long seed) {
+        SequenceProcess original = open(reference);
+        SequenceProcess mutated = open(reference);
+        progress.accept("recording the tests");
+        Examples examples = new Examples(
+                checks.checks().stream()
+                        .flatMap(check -> original.record(check, seed).stream())
+                        .toList(),
+                types,
+                conventions);
+        Constants constants = Constants.of(reference.classes().values());
+        Domains domains = new Domains(examples, constants);
+        Oracle oracle = new Oracle(original.use(probed.subject()), examples, types, conventions);
+        Dice dice = new Dice(seed);
+        ValueVariation values = new ValueVariation(dice, domains, constants, types);
+        SequenceVariation variation = new SequenceVariation(dice, values, examples);
+        InputSearch search = new InputSearch(dice, variation, domains, oracle, examples.sequences());
+        List<SequenceProcess> correct = variants.stream().map(this::open).toList();
+        Predicate<Sequence> fair = test -> correct.stream().allMatch(variant -> oracle.passes(variant, test));
+
+        SurvivorSearch ofMutants =
+                new SurvivorSearch(mutants, probed.places(), mutated, new DifferenceSearch(mutated, oracle, domains));
+        List<Input> inputs = generate(search, ofMutants, fair, cohort);
+        CohortSearch ofCohort = new CohortSearch(cohort, sandbox, oracle, domains, progress);
+        List<Input> likely = inputs.stream()
+                .filter(input -> input.distance() != Novelty.Distance.OUTSIDE)
+                .sorted(Input.BEST_FIRST)
+                .toList();
+        List<Input> found = Stream.concat(ofMutants.witnesses().stream(), ofCohort.witnesses(likely, fair).stream())
+                .distinct()
+                .sorted(Input.BEST_FIRST)
+                .toList();
+
+        progress.accept("writing the tests");
+        TestFiles drafts = new TestFiles(found, checks.lab(), types, conventions);
+        List<Input> valid = drafts.passing(reference, original);
+        Selection selection = new Selection(valid, drafts, oracle, ofMutants.answers(valid), ofCohort.answers(valid));
+        List<Input> chosen = selection.choose();
+        TestFiles files = new TestFiles(chosen, checks.lab(), types, conventions);
+        UntestedMethods untested = new UntestedMethods(examples, inputs, oracle, types);
+        return new Suggestions(
+                chosen.stream()
+                        .map(test -> selection.resultsOf(test).withSource(files.method(test)))
+                        .toList(),
+                files.sources(),
+                selection.smallestByMutant(),
+                selection.smallerThan(chosen),
+                untested.find(),
+                untested.unexpectedExceptions(reference),
+                ofCohort.incomplete(),
+                inputs.size(),
+                found.size() - valid.size());
+    }
+
+    /** Each round aims at the mutants that are left. Without a cohort, the search ends when none is. */
+    private List<Input> generate(
+            InputSearch search, SurvivorSearch survivors, Predicate<Sequence> fair, Cohort cohort) {
+        List<Input> inputs = List.of();
+        for (int round = 1; round <= ROUNDS; round++) {
+            progress.accept("searching, round " + round + " of " + ROUNDS);
+            int tried = inputs.size();
+            search.round(survivors.targets());
+            inputs = search.inputs();
+            survivors.tryInputs(
+                    inputs.stream().skip(tried).sorted(Input.BEST_FIRST).toList(), fair);
+            if (survivors.targets().isEmpty() && cohort.fullMarks().isEmpty()) {
+                break;
+            }
+        }
+        return inputs;
+    }
+
+    private SequenceProcess open(CompiledSubject trusted) {
+        SequenceProcess process = sandbox.openForSequences();
+        processes.add(process);
+        return process.use(trusted);
+    }
+
+    @Override
+    public void close() {
+        processes.forEach(SequenceProcess::close);
+        sandbox.close();
+    }
+}

@@ -1,0 +1,95 @@
+package gossipkit.grading.importer.suggest;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.Legible;
+import gossipkit.grading.remote.sequence.Comparison;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * A test, and how the reference, the mutants and the submissions answer it.
+ *
+ * @param source its Java method
+ * @param calls its number of calls
+ * @param expected the reference's answer to the last call
+ * @param unusual what its input has that the inputs of the lab's tests have not
+ * @param mutants the answer of each mutant that it kills, by the mutant's index
+ * @param submissions the answer of each submission with full marks, by its name
+ */
+public record Suggestion(
+        String source,
+        int calls,
+        String expected,
+        List<String> unusual,
+        SortedMap<Integer, Comparison> mutants,
+        SortedMap<String, Comparison> submissions) {
+
+    /** Submissions with the same answer. */
+    public record Group(String answer, List<String> names) {}
+
+    Suggestion withSource(String other) {
+        return new Suggestion(other, calls, expected, unusual, mutants, submissions);
+    }
+
+    /** The names of the submissions that fail this test. */
+    public List<String> exposed() {
+        return submissions.keySet().stream()
+                .filter(name -> submissions.get(name).differs())
+                .toList();
+    }
+
+    /** How many submissions pass this test. */
+    public long agreeing() {
+        return submissions.values().stream()
+                .filter(one -> one.result() == Comparison.Result.SAME)
+                .count();
+    }
+
+    /** The submissions that do not pass this test, the largest group first. */
+    public List<Group> groups() {
+        SortedMap<String, List<String>> names = new TreeMap<>();
+        submissions.forEach((name, answer) -> {
+            if (answer.result() != Comparison.Result.SAME) {
+                names.computeIfAbsent(text(answer), first -> new ArrayList<>())
+                        .add(Harmless.line(name, Harmless.CHARS_MAX));
+            }
+        });
+        return names.entrySet().stream()
+                .map(entry -> new Group(entry.getKey(), entry.getValue()))
+                .sorted(Comparator.comparingInt(group -> -group.names().size()))
+                .toList();
+    }
+
+    /** An answer in words, which say so if it is not about the last call. */
+    public String text(Comparison answer) {
+        if (answer.result() == Comparison.Result.UNKNOWN) {
+            return "not compared: " + answer.answer();
+        }
+        return Legible.line(answer.answer())
+                + (answer.statement() < calls - 1 ? " in call " + (answer.statement() + 1) + " of " + calls : "");
+    }
+
+    /** Whether most of the cohort gives one and the same other answer than the reference. */
+    public boolean isDisputed() {
+        return submissions.values().stream()
+                .filter(Comparison::differs)
+                .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()))
+                .values()
+                .stream()
+                .anyMatch(count -> isMajority(count, submissions.size()));
+    }
+
+    /** Whether most of the cohort fails this test, with any answers. */
+    public boolean isContested() {
+        return isMajority(exposed().size(), submissions.size());
+    }
+
+    static boolean isMajority(long count, int cohortSize) {
+        return count > 1 && count * 2 > cohortSize;
+    }
+}

@@ -1,0 +1,52 @@
+package gossipkit.grading.importer.suggest;
+
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.PathOrder;
+import gossipkit.grading.core.course.CourseFolder;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+
+/**
+ * The result of a search.
+ *
+ * @param tests the most useful first
+ * @param files their sources, by their paths
+ * @param smallest for each mutant that a test kills, by its index: the smallest test that was found for it, suggested or not
+ * @param simpler the tests that are not needed, but show more simply how a submission differs
+ * @param untested why nothing was generated for a method, by its signature
+ * @param unexpected what methods of the reference throw, but no test of the lab expects
+ * @param incomplete why a submission was not compared on all inputs, by its name
+ * @param inputs how many sequences the reference has answered
+ * @param dropped how many tests are left out because they did not compile or pass on the reference
+ */
+public record Suggestions(
+        List<Suggestion> tests,
+        SortedMap<String, String> files,
+        SortedMap<Integer, Suggestion> smallest,
+        List<Suggestion> simpler,
+        SortedMap<String, String> untested,
+        SortedSet<String> unexpected,
+        SortedMap<String, String> incomplete,
+        int inputs,
+        int dropped) {
+
+    /** How many submissions fail any of the tests. */
+    public long exposed() {
+        return tests.stream()
+                .flatMap(test -> test.exposed().stream())
+                .distinct()
+                .count();
+    }
+
+    /** Writes the files into a folder, and deletes those of an earlier search. */
+    public void write(Path folder) {
+        OutputFolder out = new OutputFolder(folder);
+        files.forEach((path, text) -> OutputFolder.writeFile(folder.resolve(path), text));
+        CourseFolder.files(folder).stream()
+                .map(file -> PathOrder.nameIn(folder, file))
+                .filter(path -> TestFile.NAME.matcher(path).matches() && !files.containsKey(path))
+                .forEach(out::delete);
+    }
+}

@@ -1,0 +1,89 @@
+package gossipkit.grading.importer.suggest;
+
+import gossipkit.grading.core.imported.SequenceProcess;
+import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.remote.sequence.Comparison;
+import gossipkit.grading.remote.sequence.Sequence;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/** Finds a minimal test for each surviving mutant. Mutants are trusted, and share one process. */
+final class SurvivorSearch {
+
+    private final List<Suggester.Mutant> mutants;
+    private final SequenceProcess process;
+    private final DifferenceSearch search;
+    private final List<BitSet> lines = new ArrayList<>();
+    private final SortedMap<Integer, Input> witnesses = new TreeMap<>();
+
+    /** @param places the line of each probe in the reference */
+    SurvivorSearch(
+            List<Suggester.Mutant> mutants,
+            List<Failure.Place> places,
+            SequenceProcess process,
+            DifferenceSearch search) {
+        this.mutants = mutants;
+        this.process = process;
+        this.search = search;
+        for (Suggester.Mutant mutant : mutants) {
+            lines.add(IntStream.range(0, places.size())
+                    .filter(probe -> places.get(probe).equals(mutant.place()))
+                    .collect(BitSet::new, BitSet::set, BitSet::or));
+        }
+    }
+
+    /** The probes on the line of each mutant that still needs a test, or one with a more likely input. */
+    List<BitSet> targets() {
+        return open().mapToObj(lines::get).toList();
+    }
+
+    private IntStream open() {
+        return IntStream.range(0, mutants.size())
+                .filter(mutant -> distanceOf(mutant).compareTo(Novelty.Distance.EDGE) > 0);
+    }
+
+    private Novelty.Distance distanceOf(int mutant) {
+        return witnesses.containsKey(mutant) ? witnesses.get(mutant).distance() : Novelty.Distance.INVALID;
+    }
+
+    /** Tries new inputs, which come best first, on the mutants whose line they reach. */
+    void tryInputs(List<Input> inputs, Predicate<Sequence> fair) {
+        for (int mutant : open().toArray()) {
+            BitSet line = lines.get(mutant);
+            List<Input> reaching = inputs.stream()
+                    .filter(input -> line.isEmpty() || input.probes().intersects(line))
+                    .filter(input -> input.distance().compareTo(distanceOf(mutant)) < 0)
+                    .toList();
+            if (reaching.isEmpty()) {
+                continue;
+            }
+            process.use(mutants.get(mutant).classes());
+            List<Comparison> answers = search.scan(reaching);
+            List<Input> differing = IntStream.range(0, answers.size())
+                    .filter(index -> answers.get(index).differs())
+                    .mapToObj(index -> search.upTo(reaching.get(index), answers.get(index)))
+                    .toList();
+            search.witness(differing, fair).ifPresent(test -> witnesses.put(mutant, test));
+        }
+    }
+
+    Collection<Input> witnesses() {
+        return witnesses.values();
+    }
+
+    /** Each mutant's answers to those tests, or to the first of them, by its index. */
+    SortedMap<Integer, List<Comparison>> answers(List<Input> tests) {
+        SortedMap<Integer, List<Comparison>> answers = new TreeMap<>();
+        for (int mutant = 0; mutant < mutants.size(); mutant++) {
+            process.use(mutants.get(mutant).classes());
+            answers.put(mutant, search.answers(tests));
+        }
+        return answers;
+    }
+}

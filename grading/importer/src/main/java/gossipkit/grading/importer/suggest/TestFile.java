@@ -1,0 +1,128 @@
+package gossipkit.grading.importer.suggest;
+
+import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.remote.sequence.Sequence;
+import gossipkit.grading.remote.sequence.Statement;
+import gossipkit.grading.remote.sequence.Term;
+import gossipkit.grading.remote.sequence.Term.Kind;
+import gossipkit.grading.remote.testrunner.TestName;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Writes a JUnit class with the suggested tests of one package. */
+final class TestFile {
+
+    /** Matches the name of each such file. */
+    static final Pattern NAME = Pattern.compile(".*Suggested\\d*Test\\.java");
+
+    private static final int NAME_PART_MAX = 16;
+
+    private final String className;
+    private final ReferenceTypes types;
+    private final TestConventions conventions;
+    private final Imports imports;
+    private final Map<String, String> methods = new LinkedHashMap<>();
+
+    /** The name avoids those in the lab's tests, to which earlier suggestions may have been added. */
+    TestFile(String packageName, String mainClass, ReferenceTypes types, TestConventions conventions) {
+        String name = mainClass + "SuggestedTest";
+        for (int number = 2; conventions.words().contains(name); number++) {
+            name = mainClass + "Suggested" + number + "Test";
+        }
+        this.className = ClassFiles.qualified(packageName, name);
+        this.types = types;
+        this.conventions = conventions;
+        this.imports = new Imports(packageName, conventions.junit(), types);
+    }
+
+    /** Adds a test, and returns how JUnit finds it. */
+    TestName add(Sequence test) {
+        JunitVersion junit = conventions.junit();
+        String wanted = junit == JunitVersion.THREE ? "test" + capitalised(nameOf(test)) : nameOf(test);
+        String name = wanted;
+        for (int number = 2; methods.containsKey(name) || conventions.words().contains(name); number++) {
+            name = wanted + "Case" + number;
+        }
+        boolean mayThrow = test.last().printed().kind() != Kind.ANY
+                || test.calls().stream()
+                        .flatMap(Term::nodes)
+                        .filter(Term::isCall)
+                        .flatMap(call -> types.overloads(call).stream())
+                        .anyMatch(member -> member.getExceptionTypes().length > 0);
+        methods.put(
+                name,
+                (junit == JunitVersion.THREE ? "" : "@" + imports.name(junit.marker) + "\n")
+                        + "public void " + name + "()" + (mayThrow ? " throws Exception" : "") + " {\n"
+                        + indented(String.join("\n", new TestBody(test, imports, types, conventions).write()))
+                        + "}\n");
+        return new TestName(junit.engine, List.of(className), name, "");
+    }
+
+    /** A name such as {@code feeOf100Is5} or {@code popAfterClearThrows}. */
+    private static String nameOf(Sequence test) {
+        Statement last = test.last();
+        Term call = last.call();
+        String subject = call.kind() == Kind.NEW ? "constructor" : call.name();
+        Term before = test.calls().get(Math.max(0, test.length() - 2));
+        List<Term> arguments =
+                call.arguments().isEmpty() && before.kind() == Kind.NEW ? before.arguments() : call.arguments();
+        List<String> words =
+                arguments.stream().flatMap(one -> wordFor(one).stream()).toList();
+        String input = words.isEmpty() || words.size() < arguments.size() || words.size() > 2
+                ? ""
+                : (call.arguments().isEmpty() ? "For" : "Of") + String.join("And", words);
+        String history = before == call || before.kind() == Kind.NEW ? "" : "After" + capitalised(before.name());
+        String outcome = wordFor(last.result())
+                .map("Is"::concat)
+                .orElse(call.returnsNothing() || call.kind() == Kind.NEW ? "Works" : "IsCorrect");
+        return subject
+                + input
+                + history
+                + (last.throwsException() ? "Throws" : last.printed().text().isEmpty() ? outcome : "Prints");
+    }
+
+    private static Optional<String> wordFor(Term value) {
+        if (value.kind() == Kind.NULL) {
+            return Optional.of("Null");
+        } else if (value.kind() != Kind.LITERAL || value.text().isEmpty()) {
+            return Optional.of("Empty")
+                    .filter(any -> (value.isContainer() || Domain.isText(value))
+                            && value.parts().isEmpty());
+        }
+        String text = Constants.numberOf(value)
+                .map(number -> number.stripTrailingZeros().toPlainString().replace("-", "Minus"))
+                .orElse(value.text());
+        return Optional.of(capitalised(text.toLowerCase(Locale.ROOT)))
+                .filter(word -> word.matches("\\p{Alnum}{1," + NAME_PART_MAX + "}"));
+    }
+
+    private static String capitalised(String word) {
+        return Character.toUpperCase(word.charAt(0)) + word.substring(1);
+    }
+
+    private static String indented(String block) {
+        return block.indent(4).replaceAll("(?m)^ +$", "");
+    }
+
+    String method(TestName test) {
+        return methods.get(test.method());
+    }
+
+    String path() {
+        return className.replace('.', '/') + ".java";
+    }
+
+    String source() {
+        String superclass =
+                conventions.junit() == JunitVersion.THREE ? " extends " + imports.name(JunitVersion.THREE.marker) : "";
+        return imports.header()
+                + "/** Generated tests. They expect what the reference does: keep only those that the exercise's text justifies. */\n"
+                + "public class " + ClassFiles.simpleName(className) + superclass + " {\n\n"
+                + indented(String.join("\n", methods.values()))
+                + "}\n";
+    }
+}

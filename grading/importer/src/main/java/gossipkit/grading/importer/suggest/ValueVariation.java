@@ -1,0 +1,224 @@
+package gossipkit.grading.importer.suggest;
+
+import gossipkit.grading.remote.sequence.Literals;
+import gossipkit.grading.remote.sequence.Term;
+import gossipkit.grading.remote.sequence.Term.Kind;
+import java.lang.reflect.Field;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.time.temporal.Temporal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.objectweb.asm.Type;
+
+/** Makes one small change to an argument, with material from the tests and from the reference's constants. */
+final class ValueVariation {
+
+    private static final int SMALL = 12;
+    private static final int PER_MILLE = 1_000;
+    private static final List<ChronoUnit> UNITS = List.of(
+            ChronoUnit.SECONDS,
+            ChronoUnit.MINUTES,
+            ChronoUnit.HOURS,
+            ChronoUnit.DAYS,
+            ChronoUnit.MONTHS,
+            ChronoUnit.YEARS);
+
+    private final Dice dice;
+    private final Domains domains;
+    private final Constants constants;
+    private final List<String> characters;
+    private final ReferenceTypes types;
+    private List<Term> context;
+
+    ValueVariation(Dice dice, Domains domains, Constants constants, ReferenceTypes types) {
+        this.dice = dice;
+        this.domains = domains;
+        this.constants = constants;
+        this.characters = constants.characters().distinct().toList();
+        this.types = types;
+    }
+
+    /**
+     * The call with one argument changed.
+     *
+     * @param neighbours the other arguments and results of its sequence: many boundaries lie where two values are equal
+     */
+    Term vary(Term call, List<Term> neighbours) {
+        context = neighbours;
+        return call.arguments().size() > 1 && dice.oneIn(SMALL) ? withSharedArgument(call) : inPart("", call);
+    }
+
+    /** Swaps two arguments of one type, or passes one of them twice. */
+    private Term withSharedArgument(Term call) {
+        Type[] parameters = Type.getArgumentTypes(call.descriptor());
+        int from = dice.below(parameters.length);
+        int to = dice.below(parameters.length);
+        int first = call.parts().size() - parameters.length;
+        if (!parameters[from].equals(parameters[to]) || parameters[to].equals(Type.getType(Object.class))) {
+            return call;
+        }
+        Term copied = call.withPart(first + to, call.arguments().get(from));
+        return dice.oneIn(2)
+                ? copied
+                : copied.withPart(first + from, call.arguments().get(to));
+    }
+
+    private Term inPart(String place, Term parent) {
+        if (parent.arguments().isEmpty()) {
+            return parent;
+        }
+        int index = parent.parts().size() - 1 - dice.below(parent.arguments().size());
+        return parent.withPart(
+                index,
+                value(Domains.placeOf(place, parent, index), parent.parts().get(index)));
+    }
+
+    private Term value(String place, Term value) {
+        Domain domain = domains.at(place);
+        Term other = exampleFor(value, domain);
+        Term neighbour = dice.of(context);
+        boolean fits = neighbour.kind() == value.kind()
+                && neighbour.type().equals(value.type())
+                && value.parts().isEmpty()
+                && !value.isContainer();
+        if (fits && (dice.oneIn(4) || value.kind() == Kind.VARIABLE)) {
+            return neighbour;
+        } else if (dice.oneIn(8) || value.kind() == Kind.NULL) {
+            return other;
+        } else if (value.kind() == Kind.LITERAL) {
+            return literal(value, domain, other, neighbour);
+        } else if (value.isContainer() && dice.oneIn(2)) {
+            return value.with(dice.edited(value.parts(), other.kind() == value.kind() ? other.parts() : List.of()));
+        }
+        return inPart(place, value);
+    }
+
+    /** One of the tests' values that can take the place of this one, or else the value itself. */
+    private Term exampleFor(Term value, Domain domain) {
+        Term example = domain.examples().isEmpty() ? value : dice.of(domain.examples());
+        boolean changesType = example.kind() == Kind.LITERAL
+                && value.kind() == Kind.LITERAL
+                && !example.type().equals(value.type());
+        return changesType || example.contains(Kind.VARIABLE) ? value : example;
+    }
+
+    private Term literal(Term literal, Domain domain, Term other, Term neighbour) {
+        Object value = Literals.value(literal).orElse(null);
+        Optional<BigDecimal> number = Constants.numberOf(literal);
+        if (number.isPresent()) {
+            return withNumber(
+                    literal,
+                    number(number.get(), domain, Constants.numberOf(neighbour).orElse(BigDecimal.ONE)));
+        } else if (value instanceof String text) {
+            return Literals.of(text(text, domain, Domain.isText(other) ? other.text() : ""));
+        } else if (value instanceof Character) {
+            return literal.withText(character(domain).substring(0, 1));
+        } else if (value instanceof Boolean flag) {
+            return Literals.of(!flag);
+        } else if (value instanceof Temporal time) {
+            return Literals.of(shifted(time));
+        } else if (value instanceof Duration length) {
+            return Literals.of(length.dividedBy(4).multipliedBy(dice.below(5)));
+        }
+        return value != null
+                ? other
+                : literal.withText(dice.of(Stream.of(types.get(literal.type()).getFields())
+                        .filter(Field::isEnumConstant)
+                        .map(Field::getName)
+                        .sorted()
+                        .toList()));
+    }
+
+    private Temporal shifted(Temporal time) {
+        try {
+            return time.plus(
+                    dice.below(2 * SMALL) - SMALL,
+                    dice.of(UNITS.stream().filter(time::isSupported).toList()));
+        } catch (DateTimeException pastTheLastDate) {
+            return time;
+        }
+    }
+
+    private BigDecimal number(BigDecimal old, Domain domain, BigDecimal neighbour) {
+        BigDecimal landmark = dice.of(domain.landmarks());
+        BigDecimal step = BigDecimal.valueOf(dice.oneIn(2) ? 1 : -1, Math.max(0, dice.oneIn(2) ? old.scale() : 0));
+        return switch (dice.below(9)) {
+            case 0, 1 -> landmark;
+            case 2 -> landmark.add(step);
+            case 3 -> old.add(step);
+            case 4 -> BigDecimal.valueOf(dice.below(SMALL));
+            case 5 -> landmark.multiply(BigDecimal.valueOf(dice.below(SMALL)));
+            case 6 ->
+                dice.of(List.of(
+                        neighbour.add(landmark),
+                        neighbour.subtract(landmark),
+                        landmark.subtract(neighbour),
+                        old.negate()));
+            default ->
+                old.add(landmark.subtract(old).multiply(BigDecimal.valueOf(dice.below(PER_MILLE), 3)))
+                        .setScale(Math.max(0, old.scale()), RoundingMode.HALF_UP);
+        };
+    }
+
+    /** A literal of the same type with that number, or the literal itself if its type cannot hold the number. */
+    static Term withNumber(Term literal, BigDecimal number) {
+        boolean fractional = literal.isFloatingPoint() || literal.isLiteralOf(BigDecimal.class);
+        try {
+            return Literals.of(Literals.value(literal.withText(
+                            fractional
+                                    ? number.toPlainString()
+                                    : number.toBigInteger().toString()))
+                    .orElseThrow());
+        } catch (NumberFormatException outOfRange) {
+            return literal;
+        }
+    }
+
+    private String text(String old, Domain domain, String other) {
+        String constant = constants.strings().isEmpty() ? other : dice.of(constants.strings());
+        List<String> parts = switch (dice.below(10)) {
+            case 0 -> dice.oneIn(2) ? List.of(constant) : dice.edited(Texts.tokens(old), List.of(constant));
+            case 1, 2 -> dice.edited(Texts.tokens(old), Texts.tokens(other));
+            case 3 -> dice.edited(Texts.characters(old), Texts.characters(other));
+            case 4, 5 -> dice.edited(Texts.characters(old), List.of(character(domain)));
+            case 6, 7 -> withOneReplaced(Texts.characters(old), any -> character(domain));
+            default -> withOneReplaced(Texts.tokens(old), token -> similarToken(token, domain));
+        };
+        return String.join("", parts);
+    }
+
+    private List<String> withOneReplaced(List<String> parts, UnaryOperator<String> change) {
+        List<String> changed = new ArrayList<>(parts);
+        if (!parts.isEmpty()) {
+            int index = dice.below(parts.size());
+            changed.set(index, change.apply(parts.get(index)));
+        }
+        return changed;
+    }
+
+    private String similarToken(String token, Domain domain) {
+        char kind = Texts.shape(token).charAt(0);
+        if (kind == '0' && dice.oneIn(2)) {
+            return number(new BigDecimal(token), domain, BigDecimal.ONE)
+                    .abs()
+                    .toBigInteger()
+                    .toString();
+        }
+        List<String> similar = domain.tokens().stream()
+                .filter(one -> Texts.shape(one).charAt(0) == kind)
+                .toList();
+        return similar.size() < 2 ? character(domain) : dice.of(similar);
+    }
+
+    private String character(Domain domain) {
+        List<String> choices = dice.oneIn(SMALL) && !characters.isEmpty() ? characters : domain.alphabet();
+        return choices.isEmpty() ? "a" : dice.of(choices);
+    }
+}

@@ -1,2 +1,0 @@
-/** {@code lab import}: makes a lab of a reference solution and ordinary tests. */
-package gossipkit.grading.instructor.importing;
