@@ -35,7 +35,8 @@ class ImportedMutantsTest {
         write("in/post/sea/Fee.java", FEE.formatted("post.sea", 300));
         write("in/post/FeeTest.java", """
                 package post;
-                import org.junit.jupiter.api.*;
+                import org.junit.jupiter.api.Assertions;
+                import org.junit.jupiter.api.Test;
                 class FeeTest {
                     @Test void air() { Assertions.assertFalse(post.air.Fee.due(1)); }
                     @Test void fast() { Assertions.assertFalse(post.air.fast.Fee.due(1)); }
@@ -63,7 +64,8 @@ class ImportedMutantsTest {
                 FEE.formatted("gossipkit.solution.post", 9));
         write(lab + "tests/src/main/java/gossipkit/tests/post/FeeTest.java", """
                 package gossipkit.tests.post;
-                import org.junit.jupiter.api.*;
+                import org.junit.jupiter.api.Assertions;
+                import org.junit.jupiter.api.Test;
                 @gossipkit.tests.Checks("fee") class FeeTest { @Test void free() { Assertions.assertFalse(Fee.due(1)); } }
                 """);
         write(lab + "tests/src/main/resources/gossipkit/tests/post/lab.yaml", """
