@@ -81,6 +81,11 @@
       <artifactId>json-schema-validator</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>gossipkit</groupId>
+      <artifactId>gossipkit-learners</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

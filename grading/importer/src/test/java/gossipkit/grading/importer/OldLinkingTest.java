@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.imported.CheckSandbox;
 import gossipkit.grading.core.imported.LinkedSubject;
-import gossipkit.grading.core.imported.CheckSandbox;
 import gossipkit.grading.core.submission.Budget;
-import gossipkit.grading.core.imported.LinkedSubject;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
 import java.nio.file.Path;

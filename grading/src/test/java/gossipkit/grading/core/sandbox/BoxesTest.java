@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.TemporaryFolder;
+import gossipkit.grading.core.compiler.Ungated;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.process.ChildProcess;
@@ -13,7 +14,6 @@ import gossipkit.grading.core.submission.Bonus;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
-import gossipkit.grading.core.compiler.Ungated;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.net.Address;
 import gossipkit.swim.GossipConfig;

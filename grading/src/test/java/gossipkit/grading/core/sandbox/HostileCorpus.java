@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.compiler.Ungated;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Programs;
@@ -19,7 +20,6 @@ import gossipkit.grading.core.submission.Bonus;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.LoadedSubject;
-import gossipkit.grading.core.compiler.Ungated;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -30,7 +30,8 @@ class ModuleRulesTest {
 
     private static final String SHARED = "gossipkit.net";
     /** The modules of the grader. Each uses only those before it. */
-    private static final List<String> GRADER = List.of("remote", "core", "report", "cluster", "learners", "importer", "instructor");
+    private static final List<String> GRADER =
+            List.of("remote", "core", "report", "cluster", "learners", "importer", "instructor");
 
     /** The main classes of all modules; the reference is not on the class path. */
     static final class Modules implements LocationProvider {

@@ -2,13 +2,13 @@ package gossipkit.grading.endtoend.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.compiler.Ungated;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
-import gossipkit.grading.core.compiler.Ungated;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.tests.purity.Gate;
 import java.util.List;

@@ -1,5 +1,4 @@
 package gossipkit.grading.core.analysis;
-import gossipkit.grading.core.engine.RunKind;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.engine.Diagnosis;
@@ -7,6 +6,7 @@ import gossipkit.grading.core.engine.GuardedObject;
 import gossipkit.grading.core.engine.KillSwitch;
 import gossipkit.grading.core.engine.PrintedOutput;
 import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.engine.RunKind;
 import gossipkit.grading.core.engine.Sample;
 import gossipkit.grading.core.engine.SamplePlayer;
 import gossipkit.grading.core.engine.Suite;

@@ -12,8 +12,6 @@ import gossipkit.grading.core.lab.CardNode;
 import gossipkit.grading.core.lab.ProjectJar;
 import gossipkit.grading.core.lab.ProjectJar.Folder;
 import gossipkit.grading.core.lab.ProjectOutline;
-import gossipkit.grading.core.imported.ProjectFolder;
-import gossipkit.grading.core.imported.ProjectSources;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.Outline;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package gossipkit.grading.core.compat;
 
-import gossipkit.grading.core.imported.Rerun;
 import gossipkit.grading.core.base.ClassFiles;
-import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.imported.LinkedSubject;
 import gossipkit.grading.core.imported.ReferenceCompiler;
+import gossipkit.grading.core.imported.Rerun;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.testrunner.CheckAnswer;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
@@ -34,7 +34,8 @@ import org.objectweb.asm.tree.MethodNode;
 public final class OldLinking implements Rerun {
     private static final Set<Kind> RETRIED = Set.of(Kind.NOT_COMPILED, Kind.FAILED, Kind.CRASHED);
 
-    @Override public CheckAnswer answer(Lab lab, LinkedSubject subject, Function<LinkedSubject, CheckAnswer> run) {
+    @Override
+    public CheckAnswer answer(Lab lab, LinkedSubject subject, Function<LinkedSubject, CheckAnswer> run) {
         CheckAnswer first = run.apply(subject);
         if (!lab.project().isConverted() || !RETRIED.contains(first.ending().kind())) {
             return first;

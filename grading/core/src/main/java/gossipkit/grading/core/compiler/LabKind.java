@@ -1,21 +1,21 @@
 package gossipkit.grading.core.compiler;
-import java.time.Duration;
-import java.util.function.Function;
-import java.util.SortedMap;
-import gossipkit.grading.remote.host.Limits;
-import gossipkit.grading.core.lab.Part;
-import gossipkit.grading.core.submission.Outline;
-import java.lang.reflect.Modifier;
-import gossipkit.grading.core.submission.SubjectPackage;
-import java.util.Arrays;
 
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.Instances;
+import gossipkit.grading.core.submission.Outline;
+import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.remote.host.Limits;
 import gossipkit.tests.purity.Violation;
+import java.lang.reflect.Modifier;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.function.Function;
 
 /** How the subjects of a lab are recognised, compiled, gated and loaded. The defaults are those of a built-in lab. */
 public interface LabKind {

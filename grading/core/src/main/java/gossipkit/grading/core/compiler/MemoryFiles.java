@@ -41,7 +41,8 @@ public final class MemoryFiles extends ForwardingJavaFileManager<StandardJavaFil
      * @param classPath jars and folders
      * @param visible the packages in them that can be used
      */
-    public MemoryFiles(StandardJavaFileManager files, List<Path> classPath, Predicate<String> visible) throws IOException {
+    public MemoryFiles(StandardJavaFileManager files, List<Path> classPath, Predicate<String> visible)
+            throws IOException {
         super(files);
         this.visible = visible;
         files.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath);
@@ -61,7 +62,7 @@ public final class MemoryFiles extends ForwardingJavaFileManager<StandardJavaFil
     }
 
     /** Puts class files, by binary name, at the front of the class path. */
-    MemoryFiles providing(Map<String, byte[]> classes) {
+    public MemoryFiles providing(Map<String, byte[]> classes) {
         classes.forEach((name, bytes) -> {
             ClassFile file = new ClassFile(name);
             file.bytes.writeBytes(bytes);
@@ -72,7 +73,7 @@ public final class MemoryFiles extends ForwardingJavaFileManager<StandardJavaFil
     }
 
     /** Makes one class of the kit visible, without the rest of its package. */
-    MemoryFiles providing(Class<?> type) {
+    public MemoryFiles providing(Class<?> type) {
         return providing(Map.of(type.getName(), ClassFiles.read(type.getClassLoader(), type.getName())));
     }
 

@@ -93,7 +93,7 @@ public final class SourceCuts {
     }
 
     /** Cuts out what has those errors, and returns whether any of them is in these sources. */
-    boolean cut(List<Located> errors) {
+    public boolean cut(List<Located> errors) {
         rounds++;
         Map<String, List<Located>> byFile = errors.stream()
                 .filter(error -> files.containsKey(error.source().fileName()))

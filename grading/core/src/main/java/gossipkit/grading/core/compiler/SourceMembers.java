@@ -163,7 +163,7 @@ public final class SourceMembers {
     }
 
     /** The text without those types or members, their comments, and the imports that only they use. */
-    String without(List<String> names) {
+    public String without(List<String> names) {
         BitSet cut = new BitSet();
         names.stream()
                 .flatMap(name -> named(name).stream())

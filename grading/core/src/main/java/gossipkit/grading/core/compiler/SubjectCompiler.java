@@ -1,14 +1,14 @@
 package gossipkit.grading.core.compiler;
-import gossipkit.tests.purity.Violation;
-import java.util.List;
-import java.util.stream.Collectors;
-import java.util.function.Function;
 
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.tests.purity.Violation;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
@@ -22,12 +22,12 @@ public final class SubjectCompiler {
 
     private final Javac javac;
 
-    SubjectCompiler() {
+    public SubjectCompiler() {
         this(ToolProvider.getSystemJavaCompiler());
     }
 
     /** @param compiler null where Java comes without one */
-    SubjectCompiler(JavaCompiler compiler) {
+    public SubjectCompiler(JavaCompiler compiler) {
         this.javac = new Javac(compiler, "-g", "-parameters");
     }
 

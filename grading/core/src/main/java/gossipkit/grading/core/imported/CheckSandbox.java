@@ -1,38 +1,36 @@
 package gossipkit.grading.core.imported;
-import gossipkit.grading.core.engine.SuiteSettings;
-import gossipkit.grading.core.lab.Part;
-import gossipkit.grading.core.engine.Suite;
-import gossipkit.grading.core.submission.Instances;
-import gossipkit.grading.core.engine.Progress;
-import gossipkit.grading.core.base.Isolation;
-import gossipkit.grading.core.result.CheckResult;
-import gossipkit.grading.core.linking.Simulated;
-import java.util.jar.JarOutputStream;
-import gossipkit.grading.core.course.ActiveCourse;
-import gossipkit.grading.core.base.CodeSources;
-import gossipkit.grading.core.submission.Bonus;
-import java.util.List;
-import gossipkit.grading.core.sandbox.Hosting;
-import gossipkit.grading.core.submission.LoadedSubject;
 
+import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.UserCache;
+import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.engine.Suite;
+import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Part;
+import gossipkit.grading.core.linking.Simulated;
+import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.sandbox.Box;
 import gossipkit.grading.core.sandbox.Boxes;
 import gossipkit.grading.core.sandbox.HostFolder;
+import gossipkit.grading.core.sandbox.Hosting;
 import gossipkit.grading.core.sandbox.Hosts;
 import gossipkit.grading.core.sandbox.Jvm;
 import gossipkit.grading.core.sandbox.SpareHost;
 import gossipkit.grading.core.sandbox.TestHostJars;
 import gossipkit.grading.core.sandbox.TestProcess;
+import gossipkit.grading.core.submission.Bonus;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.submission.Instances;
+import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.remote.host.Limits;
 import java.io.File;
 import java.io.IOException;
@@ -40,8 +38,10 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 
 /** Starts the processes in which the checks of one imported lab run together with a submission. */
@@ -158,7 +158,7 @@ public final class CheckSandbox implements Hosting {
     }
 
     /** The checks that the reference does not pass here, within the limits of a grade. */
-    List<CheckResult> failures(CompiledSubject reference, CheckCatalogue checks) {
+    public List<CheckResult> failures(CompiledSubject reference, CheckCatalogue checks) {
         return failures(reference, checks, hosts);
     }
 

@@ -1,6 +1,4 @@
 package gossipkit.grading.core.imported;
-import gossipkit.grading.remote.host.StandIns;
-import gossipkit.grading.core.linking.Simulated;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.JavaLexer;
@@ -14,10 +12,12 @@ import gossipkit.grading.core.compiler.SubjectCompiler;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Project;
 import gossipkit.grading.core.linking.Instrumentation;
+import gossipkit.grading.core.linking.Simulated;
 import gossipkit.grading.core.submission.CompiledChecks;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.TestLibrary;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.remote.host.StandIns;
 import gossipkit.grading.remote.testrunner.NotCompiled;
 import gossipkit.net.Bytes;
 import gossipkit.tests.Checks;

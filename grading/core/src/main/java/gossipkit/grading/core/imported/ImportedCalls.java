@@ -1,7 +1,6 @@
 package gossipkit.grading.core.imported;
 
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.compat.OldLinking;
 import gossipkit.grading.core.diagram.Diagram;
 import gossipkit.grading.core.diagram.RecordedCall;
 import gossipkit.grading.core.engine.Grader;
@@ -81,11 +80,12 @@ public record ImportedCalls(LoadedSubject subject, KillSwitch killSwitch) {
 
     private CheckAnswer repeat(CheckResult shown) {
         long seed = shown.token().orElseThrow().seed();
-        return Rerun.of(subject.lab()).answer(
-                shown.check().lab(),
-                (LinkedSubject) subject.instances(),
-                linked -> ImportedRun.classRun(shown.check(), linked, seed, killSwitch)
-                        .traced(SuiteSettings.explaining().shrinkTriesMax()));
+        return Rerun.of(subject.lab())
+                .answer(
+                        shown.check().lab(),
+                        (LinkedSubject) subject.instances(),
+                        linked -> ImportedRun.classRun(shown.check(), linked, seed, killSwitch)
+                                .traced(SuiteSettings.explaining().shrinkTriesMax()));
     }
 
     /** Tracing renumbers the local variables, which the JVM names in a NullPointerException. */

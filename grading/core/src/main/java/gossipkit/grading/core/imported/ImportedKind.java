@@ -1,33 +1,33 @@
 package gossipkit.grading.core.imported;
-import gossipkit.grading.core.compiler.SubjectCompiler;
-import gossipkit.grading.core.lab.Project;
-import java.util.ArrayList;
-import gossipkit.grading.core.submission.SubjectPackage;
-import java.time.Duration;
-import gossipkit.grading.core.compiler.TestScope;
-import gossipkit.grading.remote.host.Limits;
-import gossipkit.grading.core.submission.Outline;
-import org.objectweb.asm.Opcodes;
-import gossipkit.grading.core.base.ClassFiles;
 
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.compiler.CompilerMessages;
 import gossipkit.grading.core.compiler.Javac;
 import gossipkit.grading.core.compiler.LabKind;
+import gossipkit.grading.core.compiler.SubjectCompiler;
+import gossipkit.grading.core.compiler.TestScope;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
+import gossipkit.grading.core.lab.Project;
 import gossipkit.grading.core.linking.Simulated;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.Instances;
+import gossipkit.grading.core.submission.Outline;
+import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.remote.host.Limits;
 import gossipkit.tests.purity.Violation;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.objectweb.asm.ClassTooLargeException;
 import org.objectweb.asm.MethodTooLargeException;
+import org.objectweb.asm.Opcodes;
 
 /** A teacher's project. Its tests are compiled against each submission, and call it directly. */
 record ImportedKind(Lab lab, Relocation relocation) implements LabKind {

@@ -1,17 +1,16 @@
 package gossipkit.grading.core.imported;
-import gossipkit.grading.core.result.CheckResult;
-import gossipkit.grading.core.result.CheckReport;
-import gossipkit.grading.core.engine.RunKind;
-import gossipkit.grading.core.engine.PlainRun;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.engine.Diagnosis;
 import gossipkit.grading.core.engine.GuardedObject;
 import gossipkit.grading.core.engine.KillSwitch;
+import gossipkit.grading.core.engine.PlainRun;
+import gossipkit.grading.core.engine.RunKind;
 import gossipkit.grading.core.engine.TestFailure;
-import gossipkit.grading.core.compat.OldLinking;
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Todo;
@@ -84,10 +83,11 @@ public final class ImportedRun implements RunKind {
             if (run.cached().isEmpty()) {
                 loaded.budget().require();
             }
-            answer = Rerun.of(check.lab()).answer(
-                    check.lab(),
-                    subject,
-                    linked -> classRun(check, linked, seed, killSwitch).answer(shrinkTries));
+            answer = Rerun.of(check.lab())
+                    .answer(
+                            check.lab(),
+                            subject,
+                            linked -> classRun(check, linked, seed, killSwitch).answer(shrinkTries));
         } catch (HostGone | EndlessCall | ForbiddenCall stopped) {
             return Optional.of(Diagnosis.of(stopped));
         }

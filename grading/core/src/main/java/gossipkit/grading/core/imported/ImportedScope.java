@@ -1,7 +1,7 @@
 package gossipkit.grading.core.imported;
-import gossipkit.grading.core.compiler.TestScope;
 
 import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.compiler.TestScope;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.linking.Simulated;
 import gossipkit.grading.remote.testrunner.Trap;

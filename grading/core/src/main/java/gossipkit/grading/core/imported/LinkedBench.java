@@ -1,25 +1,25 @@
 package gossipkit.grading.core.imported;
-import gossipkit.grading.core.owntests.BenchKind;
-import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
-import gossipkit.grading.remote.host.LocalHost;
 
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.linking.Instrumentation;
 import gossipkit.grading.core.linking.Simulated;
+import gossipkit.grading.core.owntests.BenchKind;
 import gossipkit.grading.core.owntests.Implementation;
 import gossipkit.grading.core.sandbox.TestProcess;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.CompiledTests;
 import gossipkit.grading.core.submission.TestLibrary;
+import gossipkit.grading.remote.host.LocalHost;
 import gossipkit.grading.remote.testrunner.LinkedClasses;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.ClassNode;
 

@@ -1,9 +1,7 @@
 package gossipkit.grading.core.imported;
-import java.util.function.UnaryOperator;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.CheckInfo;
-import gossipkit.grading.core.submission.CompiledChecks;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.remote.host.Observations;
@@ -19,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** The classes of a submission for an imported lab. Its tests make the objects themselves. */
 public final class LinkedSubject implements Instances {

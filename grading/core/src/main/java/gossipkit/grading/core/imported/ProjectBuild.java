@@ -1,5 +1,4 @@
 package gossipkit.grading.core.imported;
-import gossipkit.grading.core.lab.Project;
 
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.CodeSources;
@@ -8,6 +7,7 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CardNode;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.LabCard;
+import gossipkit.grading.core.lab.Project;
 import gossipkit.grading.core.lab.ProjectJar;
 import gossipkit.grading.core.lab.ProjectJar.Folder;
 import gossipkit.grading.core.linking.Simulated;

@@ -4,6 +4,8 @@ import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.compiler.CompilerMessages;
 import gossipkit.grading.core.compiler.Javac;
+import gossipkit.grading.core.compiler.LabKind;
+import gossipkit.grading.core.compiler.SourceCuts;
 import gossipkit.grading.core.compiler.SubjectCompiler;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Project;

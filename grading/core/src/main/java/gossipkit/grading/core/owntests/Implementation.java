@@ -1,10 +1,10 @@
 package gossipkit.grading.core.owntests;
-import java.util.Optional;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.remote.host.LocalHost;
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * A trusted class that tests are run on. It lives in this process, in disguise, and serves one run at a time. That of an

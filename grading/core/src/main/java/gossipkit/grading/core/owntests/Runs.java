@@ -1,5 +1,4 @@
 package gossipkit.grading.core.owntests;
-import java.util.function.Consumer;
 
 import gossipkit.grading.core.owntests.Rounds.Round;
 import gossipkit.grading.core.result.Outcome;
@@ -14,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Makes single runs of one learner's tests, within a budget of CPU time. */
 final class Runs {

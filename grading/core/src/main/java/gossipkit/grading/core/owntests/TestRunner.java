@@ -1,10 +1,9 @@
 package gossipkit.grading.core.owntests;
-import java.util.function.Consumer;
-import gossipkit.grading.core.compiler.LabKind;
 
 import static java.util.function.Predicate.not;
 
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.compiler.LabKind;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.owntests.TestList.Test;
 import gossipkit.grading.core.sandbox.IsolatedTests;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 

@@ -1,7 +1,7 @@
 package gossipkit.grading.core.sandbox;
-import gossipkit.grading.core.compiler.LabKind;
 
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.compiler.LabKind;
 import gossipkit.grading.core.compiler.OwnTestsCompiler;
 import gossipkit.grading.core.compiler.StandIn;
 import gossipkit.grading.core.process.ChildProcess;

@@ -1,10 +1,10 @@
 package gossipkit.grading.core.sandbox;
+
 import gossipkit.grading.core.lab.Part;
+import gossipkit.grading.core.process.ChildProcess;
+import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.Instances;
-import gossipkit.grading.core.submission.Budget;
-
-import gossipkit.grading.core.process.ChildProcess;
 import gossipkit.grading.remote.host.AsItIs;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +28,6 @@ public final class SpareHost implements Hosts, Hosting {
         this.hosts = hosts;
     }
 
-    
     @Override
     public synchronized void prepare() {
         if (spare == null) {

@@ -36,7 +36,7 @@ public final class TestHostJars {
     private TestHostJars() {}
 
     /** Writes the jars for learners' tests into an empty folder. */
-    static void write(Path folder) throws IOException {
+    public static void write(Path folder) throws IOException {
         try (JarOutputStream jar = begin(folder, TestLibrary.ofLearners(Labs.all()), SeedHook.class)) {
             HostJar.add(jar, Simulation.class);
             for (Lab lab : Labs.all()) {
@@ -47,7 +47,7 @@ public final class TestHostJars {
     }
 
     /** Writes the jars and resources for the checks of an imported lab. These are trusted, so no library gets guards. */
-    static void write(Path folder, Lab lab) throws IOException {
+    public static void write(Path folder, Lab lab) throws IOException {
         try (JarOutputStream jar = begin(folder, TestLibrary.of(lab), CheckRunner.JqwikHook.class)) {
             HostJar.add(jar, Check.class);
             HostJar.add(jar, Story.class);

@@ -1,8 +1,8 @@
 package gossipkit.grading.core.search;
-import gossipkit.grading.core.compiler.LabKind;
 
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.FileSelection.PassedOver;
+import gossipkit.grading.core.compiler.LabKind;
 import gossipkit.grading.core.lab.Project;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.Outline;

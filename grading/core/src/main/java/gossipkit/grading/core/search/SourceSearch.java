@@ -1,5 +1,4 @@
 package gossipkit.grading.core.search;
-import gossipkit.grading.core.compiler.LabKind;
 
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.FileErrors;
@@ -7,6 +6,7 @@ import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.compiler.LabKind;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;

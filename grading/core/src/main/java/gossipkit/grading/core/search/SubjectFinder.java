@@ -1,5 +1,4 @@
 package gossipkit.grading.core.search;
-import gossipkit.grading.core.submission.KnownMutant;
 
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.KitCommand;
@@ -13,6 +12,7 @@ import gossipkit.grading.core.search.Subject.Mutant;
 import gossipkit.grading.core.search.Subject.Reference;
 import gossipkit.grading.core.search.Subject.Starter;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.ProjectPlace;
 import gossipkit.grading.core.submission.SubjectSources;

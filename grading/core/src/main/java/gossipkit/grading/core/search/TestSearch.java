@@ -1,11 +1,11 @@
 package gossipkit.grading.core.search;
-import gossipkit.grading.core.compiler.LabKind;
 
 import gossipkit.grading.core.archive.FileKinds;
 import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.SourceCode;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.compiler.LabKind;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.Outline;

@@ -1,6 +1,6 @@
 package gossipkit.grading.core.search;
-import gossipkit.grading.core.compiler.LabKind;
 
+import gossipkit.grading.core.compiler.LabKind;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.submission.Outline;

@@ -1,5 +1,4 @@
 package gossipkit.grading.core.submission;
-import java.util.function.UnaryOperator;
 
 import gossipkit.grading.remote.host.AsItIs;
 import gossipkit.grading.remote.host.Branches;
@@ -9,6 +8,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.BitSet;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Makes the objects of one class of a subject, wherever they run. */
 @FunctionalInterface

@@ -31,7 +31,7 @@ public final class KnownMutants {
     }
 
     /** @param module empty in a learner's kit */
-    KnownMutants(KitFolder kit, Optional<MutantModule> module) {
+    public KnownMutants(KitFolder kit, Optional<MutantModule> module) {
         this.kit = kit;
         this.module = module;
     }

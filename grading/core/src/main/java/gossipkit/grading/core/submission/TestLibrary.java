@@ -1,9 +1,9 @@
 package gossipkit.grading.core.submission;
-import gossipkit.grading.core.lab.Project;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Project;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collection;

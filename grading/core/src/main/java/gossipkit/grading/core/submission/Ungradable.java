@@ -23,7 +23,7 @@ public final class Ungradable extends Exception {
         this.subject = subject;
     }
 
-    Ungradable(String subject, UnpackException refused) {
+    public Ungradable(String subject, UnpackException refused) {
         this(Verdict.UNREADABLE, subject, refused.getMessage());
     }
 

@@ -1,9 +1,9 @@
 package gossipkit.grading.core.compiler;
+
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.CompiledTests;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
-
 
 /** Compiles what the kit would refuse: to see what holds if it once did not. Tests alone have it. */
 public final class Ungated {

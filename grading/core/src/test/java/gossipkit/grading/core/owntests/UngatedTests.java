@@ -1,10 +1,10 @@
 package gossipkit.grading.core.owntests;
 
+import gossipkit.grading.core.compiler.Ungated;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.sandbox.TestProcess;
 import gossipkit.grading.core.submission.SubjectSources;
-import gossipkit.grading.core.compiler.Ungated;
 import gossipkit.grading.core.submission.Ungradable;
 
 /** Runs tests that the gate would stop, to see what holds if it once did not. */

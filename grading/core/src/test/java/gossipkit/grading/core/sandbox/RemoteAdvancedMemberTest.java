@@ -3,13 +3,13 @@ package gossipkit.grading.core.sandbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gossipkit.grading.core.compiler.Ungated;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.BonusSources;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
-import gossipkit.grading.core.compiler.Ungated;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.net.Address;

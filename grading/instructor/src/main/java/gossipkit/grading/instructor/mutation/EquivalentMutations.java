@@ -12,10 +12,10 @@ import java.util.stream.Collectors;
  *
  * @param instructions the text that its reasons may quote
  */
-record EquivalentMutations(List<Entry> entries, String instructions) {
+public record EquivalentMutations(List<Entry> entries, String instructions) {
 
     /** @param exclusion empty if no reason follows the line */
-    record Entry(int line, String name, Optional<Exclusion> exclusion) {
+    public record Entry(int line, String name, Optional<Exclusion> exclusion) {
 
         boolean covers(PitMutation mutation) {
             return mutation.survived() && (hasName(mutation.entry()) || hasName(mutation.key()));
@@ -28,7 +28,7 @@ record EquivalentMutations(List<Entry> entries, String instructions) {
         }
     }
 
-    static EquivalentMutations parse(List<String> lines, String instructions) {
+    public static EquivalentMutations parse(List<String> lines, String instructions) {
         List<Entry> entries = new ArrayList<>();
         for (int index = 0; index < lines.size(); index++) {
             String line = lines.get(index);
@@ -63,7 +63,7 @@ record EquivalentMutations(List<Entry> entries, String instructions) {
     }
 
     /** The exclusion of a survivor, unless it has an error. Of several, the one that admits the most. */
-    Optional<Exclusion> find(PitMutation mutation) {
+    public Optional<Exclusion> find(PitMutation mutation) {
         return entries.stream()
                 .filter(entry -> entry.covers(mutation))
                 .flatMap(entry -> entry.exclusion().stream())

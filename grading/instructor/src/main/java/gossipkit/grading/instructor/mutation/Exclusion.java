@@ -50,7 +50,7 @@ public record Exclusion(Kind kind, String reason) {
     }
 
     /** What the kit can say against it, and what to do then. */
-    Optional<String> error(String instructions, boolean hasWitness) {
+    public Optional<String> error(String instructions, boolean hasWitness) {
         if (reason.isEmpty()) {
             return Optional.of("the exclusion has a kind, but no reason. Write one after the colon");
         } else if (kind == Kind.EQUIVALENT && hasWitness) {

@@ -74,7 +74,7 @@ public final class MutantRun {
         return matrix(reference(), results(mutants, progress));
     }
 
-    KillMatrix matrix(GradeReport reference, List<MutantResult> results) {
+    public KillMatrix matrix(GradeReport reference, List<MutantResult> results) {
         return new KillMatrix(seed, seeds, reference, results);
     }
 
@@ -90,7 +90,7 @@ public final class MutantRun {
     }
 
     /** @param failures gives those of a mutant, for each seed */
-    List<MutantResult> results(
+    public List<MutantResult> results(
             List<KnownMutant> mutants, Function<KnownMutant, List<MutantFailures>> failures, Progress progress) {
         List<MutantResult> results = new ArrayList<>();
         for (KnownMutant mutant : mutants) {
@@ -100,7 +100,7 @@ public final class MutantRun {
         return results;
     }
 
-    GradeReport reference() {
+    public GradeReport reference() {
         try (LoadedSubject solution =
                 subjects.load(subjects.reference(grader.lab()).sources())) {
             List<GradeReport> reports = seeds().stream()

@@ -43,7 +43,7 @@ public record PitMutation(
     private static final List<String> UNNOTICED = List.of("SURVIVED", NO_COVERAGE);
 
     /** One from PIT's own report, which comes without class files. */
-    static PitMutation of(MutationDetails details, SortedMap<String, String> sources) {
+    public static PitMutation of(MutationDetails details, SortedMap<String, String> sources) {
         // PIT's name lacks the folder of a sub-package.
         String path = details.getClassName().getPackage().asInternalName() + "/" + details.getFilename();
         String file = sources.keySet().stream()
@@ -54,7 +54,7 @@ public record PitMutation(
     }
 
     /** One that is not tried yet, in that file of the sources. */
-    static PitMutation of(MutationDetails details, String file, SortedMap<String, String> sources) {
+    public static PitMutation of(MutationDetails details, String file, SortedMap<String, String> sources) {
         int line = details.getLineNumber();
         String mutator = details.getMutator();
         String source = line < 1
@@ -78,7 +78,7 @@ public record PitMutation(
                 Optional.empty());
     }
 
-    PitMutation with(MutationAnalysis.Fate fate) {
+    public PitMutation with(MutationAnalysis.Fate fate) {
         if (fate instanceof MutationAnalysis.Killed killed) {
             String how = killed.outcome() == Outcome.TIMED_OUT ? "TIMED_OUT" : "KILLED";
             return with(how, List.of(killed.check().id()), Optional.empty());
@@ -91,7 +91,7 @@ public record PitMutation(
         return with(other.status, other.killedBy, other.witness);
     }
 
-    PitMutation with(String result, List<String> killers, Optional<Witness> evidence) {
+    public PitMutation with(String result, List<String> killers, Optional<Witness> evidence) {
         return new PitMutation(
                 file, line, source, method, mutator, place, description, result, killers, exclusion, evidence);
     }

@@ -36,7 +36,7 @@ public record PitOutcome(
                 Collections.nCopies(found.mutations().size(), origin));
     }
 
-    static PitOutcome missing(String name, boolean stale) {
+    public static PitOutcome missing(String name, boolean stale) {
         return new PitOutcome(name, Optional.empty(), stale, Optional.empty(), List.of(), List.of());
     }
 

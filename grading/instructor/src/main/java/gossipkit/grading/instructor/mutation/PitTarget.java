@@ -36,7 +36,7 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
                 kit.rootOf(lab)));
     }
 
-    static List<PitTarget> variants(Lab lab, KitFolder kit) {
+    public static List<PitTarget> variants(Lab lab, KitFolder kit) {
         return Samples.variants(lab, kit, new Subjects(kit)).stream()
                 .map(sources -> new PitTarget(false, sources, kit.rootOf(lab)))
                 .toList();
@@ -52,7 +52,7 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
     }
 
     /** The exclusions of this target; none if it has no such file. */
-    EquivalentMutations exclusions(KitFolder kit) {
+    public EquivalentMutations exclusions(KitFolder kit) {
 
         List<String> lines =
                 textOf(root.resolve(folder()).resolve(EXCLUSIONS)).lines().toList();

@@ -1,18 +1,18 @@
 package gossipkit.grading.instructor.review;
-import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.core.submission.CompiledSubject;
-import gossipkit.grading.core.search.Subjects;
-import gossipkit.grading.core.result.Failure;
-import gossipkit.grading.core.result.CheckResult;
-import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.core.engine.TestFailure;
-import gossipkit.grading.core.imported.CheckSandbox;
 
 import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.engine.TestFailure;
+import gossipkit.grading.core.imported.CheckSandbox;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.search.Subjects;
+import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
 import gossipkit.grading.instructor.mutation.GradedMutants;

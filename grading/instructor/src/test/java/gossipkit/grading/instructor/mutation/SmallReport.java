@@ -36,11 +36,11 @@ public final class SmallReport {
 
     private SmallReport() {}
 
-    static PitOutcome ofReference(PitResults results) {
+    public static PitOutcome ofReference(PitResults results) {
         return ofReference(results, exclusions());
     }
 
-    static PitOutcome ofReference(PitResults results, EquivalentMutations exclusions) {
+    public static PitOutcome ofReference(PitResults results, EquivalentMutations exclusions) {
         return PitOutcome.current(target(true, "solution"), results, exclusions, Origin.CACHE);
     }
 
@@ -66,12 +66,12 @@ public final class SmallReport {
         return report.with(pit);
     }
 
-    static InstructorReport report() {
+    public static InstructorReport report() {
         return report(List.of(ANSWERS), Status.SURVIVED);
     }
 
     /** Where those checks kill the first mutant, and that becomes of the second, which is hostile. */
-    static InstructorReport report(List<String> killers, Status other) {
+    public static InstructorReport report(List<String> killers, Status other) {
         MutantResult killed = new MutantResult(
                 new KnownMutant(
                         Swim.LAB, "mute", "says nothing", "P3", "sheet", "ping_ack", "\"Who asks?\"", "Others do."),

@@ -24,7 +24,7 @@ public record Difference(String file, int firstLine, int lastLine, String replac
      *
      * @throws IllegalArgumentException if nothing differs
      */
-    static Difference of(SortedMap<String, String> reference, SortedMap<String, String> mutant) {
+    public static Difference of(SortedMap<String, String> reference, SortedMap<String, String> mutant) {
         String file = reference.keySet().stream()
                 .filter(name -> !reference.get(name).equals(mutant.get(name)))
                 .findFirst()

@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.JsonText;
+import gossipkit.grading.core.compat.OldImport;
 import gossipkit.grading.instructor.mutation.Exclusion;
 import gossipkit.grading.instructor.mutation.MutantResult;
 import gossipkit.grading.instructor.mutation.PitMutation;
 import gossipkit.grading.instructor.mutation.PitOutcome;
 import gossipkit.grading.instructor.mutation.PitTarget;
 import gossipkit.grading.instructor.mutation.Survivor;
-import gossipkit.grading.core.compat.OldImport;
 import java.util.List;
 import java.util.Optional;
 

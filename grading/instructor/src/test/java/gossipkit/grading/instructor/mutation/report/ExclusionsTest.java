@@ -1,4 +1,12 @@
 package gossipkit.grading.instructor.mutation.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.analysis.Witness;
+import gossipkit.grading.core.base.WireText;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.mutation.EquivalentMutations;
 import gossipkit.grading.instructor.mutation.Exclusion;
 import gossipkit.grading.instructor.mutation.ExclusionProblem;
@@ -10,14 +18,6 @@ import gossipkit.grading.instructor.mutation.PitResults;
 import gossipkit.grading.instructor.mutation.PitTarget;
 import gossipkit.grading.instructor.mutation.Score;
 import gossipkit.grading.instructor.mutation.SmallReport;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
-import gossipkit.grading.core.analysis.Witness;
-import gossipkit.grading.core.base.WireText;
-import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;

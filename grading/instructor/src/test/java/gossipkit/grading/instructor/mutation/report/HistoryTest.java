@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.fixtures.Checkout;
-import gossipkit.grading.report.Schemas;
 import gossipkit.grading.instructor.mutation.MutantResult.Status;
 import gossipkit.grading.instructor.mutation.SmallReport;
+import gossipkit.grading.report.Schemas;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
