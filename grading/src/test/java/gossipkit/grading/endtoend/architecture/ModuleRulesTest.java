@@ -16,11 +16,14 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.LocationProvider;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
+import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,6 +35,16 @@ class ModuleRulesTest {
     /** The modules of the grader. Each uses only those before it. */
     private static final List<String> GRADER =
             List.of("remote", "core", "report", "cluster", "learners", "importer", "instructor");
+
+    private static final String[] OF_IMPORTED_LABS = {"..importer..", "..imported..", "..compat.."};
+    private static final Pattern KIND_OF_LAB = Pattern.compile(
+            "\\.(isImported|isProject|isConverted|Lab\\.api|Part\\.imported|ProjectOutline\\.converted)\\(");
+
+    /** In a Maven repository, the folders above a jar are its artifact and its version. */
+    private static final Pattern ARTIFACT = Pattern.compile("/([^/]+)/[^/]+/\\1-[^/]+\\.jar!");
+
+    private static final Pattern PART_OF_A_DECLARED_LIBRARY =
+            Pattern.compile("(junit|jackson|asm|prometheus)\\b.*|opentest4j|apiguardian-api");
 
     /** The main classes of all modules; the reference is not on the class path. */
     static final class Modules implements LocationProvider {
@@ -205,6 +218,76 @@ class ModuleRulesTest {
                     .isNotEmpty()
                     .allSatisfy(file -> assertThat(file).content().startsWith("/**"));
         }
+    }
+
+    @ArchTest
+    static void theImporterNeedsNoCommands(JavaClasses kit) {
+        noClasses()
+                .that()
+                .resideInAPackage("gossipkit.grading.importer..")
+                .should()
+                .dependOnClassesThat(
+                        describe("are in cluster or learners", type -> isIn("cluster", type) || isIn("learners", type)))
+                .check(kit);
+    }
+
+    @ArchTest
+    static void noPackageHasMoreThan50Files(JavaClasses kit) {
+        // One of the 50 is package-info.java.
+        assertThat(kit.stream()
+                        .filter(JavaClass::isTopLevelClass)
+                        .filter(type -> !type.getSimpleName().equals("package-info"))
+                        .collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting())))
+                .allSatisfy((name, classes) -> assertThat(classes).as(name).isLessThan(50));
+    }
+
+    /** A library that only comes along with another one may vanish or change with any update of that one. */
+    @ArchTest
+    static void eachLibraryThatTheCodeUsesIsDeclared(JavaClasses kit) {
+        String poms = Stream.concat(Stream.of("../exercise", "../tests", "../mutants"), GRADER.stream())
+                .map(module -> TextFile.read(Path.of(module, "pom.xml")))
+                .collect(Collectors.joining());
+        Stream<String> artifacts = kit.stream()
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .flatMap(used -> used.getTargetClass().getSource().stream())
+                .map(source -> source.getUri().toString())
+                .distinct()
+                .flatMap(uri -> ARTIFACT.matcher(uri).results())
+                .map(jar -> jar.group(1))
+                .distinct();
+
+        assertThat(artifacts)
+                .contains("commons-io")
+                .filteredOn(artifact ->
+                        !PART_OF_A_DECLARED_LIBRARY.matcher(artifact).matches())
+                .allMatch(artifact -> poms.contains("<artifactId>" + artifact + "</artifactId>"));
+    }
+
+    @ArchTest
+    static void aBuiltInLabIsGradedWithoutTheCodeForImportedOnes(JavaClasses kit) {
+        noClasses()
+                .that()
+                .resideInAnyPackage("gossipkit.grading.core..", "gossipkit.grading.report..", "gossipkit.grading.cli..")
+                .and()
+                .resideOutsideOfPackages(OF_IMPORTED_LABS)
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("..imported..", "..importer..")
+                .check(kit);
+    }
+
+    /** Nothing is added to this list. Ask the lab for the fact that you need, or use a seam: see ARCHITECTURE.md. */
+    @ArchTest
+    static void onlyTheseClassesAskForTheKindOfALab(JavaClasses kit) {
+        Stream<String> asking = kit.stream()
+                .filter(not(resideInAnyPackage(OF_IMPORTED_LABS)))
+                .filter(type -> type.getCodeUnitAccessesFromSelf().stream()
+                        .anyMatch(call -> KIND_OF_LAB
+                                .matcher(call.getTarget().getFullName())
+                                .find()))
+                .map(type -> ClassFiles.simpleName(ClassFiles.topLevel(type.getName())));
+
+        assertThat(asking).containsOnly("LIST");
     }
 
     /** The two beside {@code Program} have no pipe to read: one prints on the terminal, and one is asked over HTTP. */
