@@ -19,6 +19,9 @@ jobs:
         java: [17, 25]
     steps:
       - uses: actions/checkout@v5
+        with:
+          # SameTermIT builds earlier releases from the history.
+          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin

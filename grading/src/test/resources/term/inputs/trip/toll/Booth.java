@@ -1,0 +1,7 @@
+package trip.toll;
+
+public class Booth {
+    public int fee(int axles) {
+        return axles + 5;
+    }
+}
