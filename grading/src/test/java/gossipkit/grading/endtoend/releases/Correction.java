@@ -17,12 +17,18 @@ import java.util.stream.Stream;
 record Correction(String step, String release, String what, String why) {
 
     static List<Correction> readAll(Path table) {
-        return TextFile.read(table).lines().filter(line -> !line.isBlank() && !line.startsWith("#")).map(Correction::parse).toList();
+        return TextFile.read(table)
+                .lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(Correction::parse)
+                .toList();
     }
 
     boolean covers(Difference difference) {
         String pattern = Stream.of(what.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*"));
-        return step.equals(difference.step()) && release.equals(difference.release()) && difference.what().matches(pattern);
+        return step.equals(difference.step())
+                && release.equals(difference.release())
+                && difference.what().matches(pattern);
     }
 
     private static Correction parse(String line) {

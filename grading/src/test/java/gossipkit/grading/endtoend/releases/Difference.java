@@ -1,6 +1,5 @@
 package gossipkit.grading.endtoend.releases;
 
-
 /**
  * A result of a release that a later kit does not give.
  *

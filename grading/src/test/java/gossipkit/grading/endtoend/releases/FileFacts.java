@@ -17,7 +17,18 @@ import org.apache.commons.csv.CSVRecord;
 final class FileFacts {
 
     /** The keys whose values are compared. Of other keys, only the type is. */
-    private static final Set<String> MARK_KEYS = Set.of("score", "maxScore", "max_score", "max-score", "points", "maxPoints", "passMark", "passed", "verdict", "correct", "schema");
+    private static final Set<String> MARK_KEYS = Set.of(
+            "score",
+            "maxScore",
+            "max_score",
+            "max-score",
+            "points",
+            "maxPoints",
+            "passMark",
+            "passed",
+            "verdict",
+            "correct",
+            "schema");
 
     /** The tables whose cells are compared. Of other tables, only the header is. */
     private static final Set<String> MARK_TABLES = Set.of("grades.csv", "final.csv", "gradebook.csv");
@@ -40,9 +51,12 @@ final class FileFacts {
         FileFacts file = new FileFacts();
         JsonNode root = new JsonMapper().readTree(text);
         // The shared schema of mutation reports has the paths of the sources as keys.
-        Fields.ofJson(text).forEach(field -> file.facts.put(field.replaceFirst("^/(files|testFiles)/.*\\.java", "/$1/FILE"), "present"));
+        Fields.ofJson(text)
+                .forEach(field ->
+                        file.facts.put(field.replaceFirst("^/(files|testFiles)/.*\\.java", "/$1/FILE"), "present"));
         if (root.has("schemaVersion")) {
-            int mutants = root.findValues("mutants").stream().mapToInt(JsonNode::size).sum();
+            int mutants =
+                    root.findValues("mutants").stream().mapToInt(JsonNode::size).sum();
             file.facts.put("mutants", String.valueOf(mutants));
         }
         file.addMarks("", root);
@@ -51,10 +65,13 @@ final class FileFacts {
 
     private static Map<String, String> ofTable(String text, boolean hasMarks) throws IOException {
         Map<String, String> facts = new TreeMap<>();
-        try (CSVParser table = CSVParser.parse(text, CSVFormat.DEFAULT.builder().setHeader().get())) {
+        try (CSVParser table =
+                CSVParser.parse(text, CSVFormat.DEFAULT.builder().setHeader().get())) {
             List<CSVRecord> rows = table.getRecords();
             for (String column : table.getHeaderNames()) {
-                facts.put("place of " + column, String.valueOf(table.getHeaderMap().get(column)));
+                facts.put(
+                        "place of " + column,
+                        String.valueOf(table.getHeaderMap().get(column)));
                 if (hasMarks && !SENTENCE_COLUMNS.contains(column)) {
                     rows.forEach(row -> facts.put(column + " of " + row.get(0), row.get(column)));
                 }
@@ -70,7 +87,11 @@ final class FileFacts {
             if (value.isContainerNode()) {
                 addMarks(place, value);
             } else if (MARK_KEYS.contains(field.getKey())) {
-                facts.put(place, value.isNumber() ? value.decimalValue().stripTrailingZeros().toPlainString() : value.asText());
+                facts.put(
+                        place,
+                        value.isNumber()
+                                ? value.decimalValue().stripTrailingZeros().toPlainString()
+                                : value.asText());
             }
         }
         if (node.isArray()) {

@@ -23,7 +23,17 @@ record KitZip(String version, Path file) {
             String archive = scratch.resolve(commit + ".tar").toString();
             LoggedProcess.run(Checkout.KIT.root(), "git", "archive", "--output", archive, commit);
             LoggedProcess.run(sources, "tar", "xf", archive);
-            LoggedProcess.run(sources, "mvn", "-B", "-q", "-Dmaven.test.skip", "-Dspotless.check.skip", "-pl", "grading", "-am", "package");
+            LoggedProcess.run(
+                    sources,
+                    "mvn",
+                    "-B",
+                    "-q",
+                    "-Dmaven.test.skip",
+                    "-Dspotless.check.skip",
+                    "-pl",
+                    "grading",
+                    "-am",
+                    "package");
             Files.move(zipIn(sources, version), cached);
         }
         return new KitZip(version, cached);

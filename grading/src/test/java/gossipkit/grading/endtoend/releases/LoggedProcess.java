@@ -22,10 +22,15 @@ final class LoggedProcess {
     /** Fails with the program's output if it fails or hangs. */
     static void run(ProcessBuilder builder) throws IOException, InterruptedException {
         Path log = Files.createTempFile("term", ".log");
-        Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        Process process =
+                builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
         try {
-            assertThat(process.waitFor(MINUTES_MAX, TimeUnit.MINUTES)).as("%s ends", builder.command()).isTrue();
-            assertThat(process.exitValue()).as("%s printed:%n%s", builder.command(), TextFile.read(log)).isZero();
+            assertThat(process.waitFor(MINUTES_MAX, TimeUnit.MINUTES))
+                    .as("%s ends", builder.command())
+                    .isTrue();
+            assertThat(process.exitValue())
+                    .as("%s printed:%n%s", builder.command(), TextFile.read(log))
+                    .isZero();
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();

@@ -55,7 +55,8 @@ record PlayedStep(Path folder) {
 
     private Map<String, Map<String, String>> files() throws IOException {
         Map<String, Map<String, String>> files = new TreeMap<>();
-        for (Map.Entry<String, Path> file : CodeSources.filesIn(folder.resolve("files")).entrySet()) {
+        for (Map.Entry<String, Path> file :
+                CodeSources.filesIn(folder.resolve("files")).entrySet()) {
             if (!INTERNAL.matcher(file.getKey()).matches()) {
                 files.put(file.getKey(), FileFacts.of(file.getValue()));
             }

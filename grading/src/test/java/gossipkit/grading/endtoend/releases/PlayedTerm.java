@@ -39,7 +39,8 @@ record PlayedTerm(String version, Map<String, PlayedStep> steps, List<String> co
             Path record = records.resolve(chapter.getFileName() + "-" + cacheKey(zip, chapter));
             if (!Files.exists(record)) {
                 Path unfinished = Files.createTempDirectory(records, "unfinished");
-                ProcessBuilder bash = new ProcessBuilder("bash", SCRIPT.resolve("play.sh").toString(), chapter.toString(), unfinished.toString());
+                ProcessBuilder bash = new ProcessBuilder(
+                        "bash", SCRIPT.resolve("play.sh").toString(), chapter.toString(), unfinished.toString());
                 bash.directory(Files.createTempDirectory(scratch, "chapter").toFile());
                 bash.environment().clear();
                 bash.environment().put("PATH", System.getProperty("java.home") + "/bin:" + System.getenv("PATH"));

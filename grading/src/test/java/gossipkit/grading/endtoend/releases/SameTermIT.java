@@ -42,11 +42,13 @@ class SameTermIT {
                 KitZip.build("1.4.0", "08d8ccb39090746b02f71ea328d10f5407e812a0", scratch));
         Path oldest = zips.get(0).unpack(scratch);
 
-releases = new ArrayList<>();
-for (KitZip zip : zips) { releases.add(PlayedTerm.play(zip, oldest, scratch)); }
-current = PlayedTerm.play(KitZip.current(), oldest, scratch);
-differences = new ArrayList<>();
-for (PlayedTerm release : releases) {
+        releases = new ArrayList<>();
+        for (KitZip zip : zips) {
+            releases.add(PlayedTerm.play(zip, oldest, scratch));
+        }
+        current = PlayedTerm.play(KitZip.current(), oldest, scratch);
+        differences = new ArrayList<>();
+        for (PlayedTerm release : releases) {
             differences.addAll(release.differencesTo(current));
         }
     }
@@ -58,12 +60,16 @@ for (PlayedTerm release : releases) {
                 .map(difference -> "\n" + difference)
                 .collect(Collectors.joining());
 
-        assertThat(unexplained).as("differences that corrected.txt lacks; the outputs are in %s", KitZip.CACHE).isEmpty();
+        assertThat(unexplained)
+                .as("differences that corrected.txt lacks; the outputs are in %s", KitZip.CACHE)
+                .isEmpty();
     }
 
     @Test
     void eachCorrectionStillOccurs() {
-        assertThat(corrections).filteredOn(correction -> differences.stream().noneMatch(correction::covers)).isEmpty();
+        assertThat(corrections)
+                .filteredOn(correction -> differences.stream().noneMatch(correction::covers))
+                .isEmpty();
     }
 
     @Test
@@ -77,10 +83,17 @@ for (PlayedTerm release : releases) {
     @CsvSource({"help, ''", "help-lab, 'lab '", "help-course, 'course '"})
     void theTermHasEachCommandThatAReleaseLists(String helpStep, String parent) {
         for (PlayedTerm release : releases) {
-            List<String> calls = release.commands().stream().filter(call -> !call.endsWith("-h")).toList();
-            Stream<String> listed = COMMAND_IN_HELP.matcher(release.steps().get(helpStep).read("stdout")).results().map(match -> parent + match.group(1));
+            List<String> calls = release.commands().stream()
+                    .filter(call -> !call.endsWith("-h"))
+                    .toList();
+            Stream<String> listed = COMMAND_IN_HELP
+                    .matcher(release.steps().get(helpStep).read("stdout"))
+                    .results()
+                    .map(match -> parent + match.group(1));
 
-            assertThat(listed).isNotEmpty().allMatch(command -> calls.stream().anyMatch(call -> (call + " ").startsWith(command + " ")));
+            assertThat(listed)
+                    .isNotEmpty()
+                    .allMatch(command -> calls.stream().anyMatch(call -> (call + " ").startsWith(command + " ")));
         }
     }
 
