@@ -51,8 +51,11 @@ class ImportedMutantsTest {
         assertThat(textIn("report/suggested")).contains("due(100)", "due(200)", "due(300)");
         assertThat(reportedFiles())
                 .hasSize(3)
-                .allSatisfy(file ->
-                        assertThat(file.findValuesAsText("id")).isNotEmpty().allMatch(id -> id.startsWith("pit-")));
+                .allSatisfy(file -> assertThat(file.get("mutants"))
+                        .map(mutant -> mutant.get("id").asText().startsWith("pit-")
+                                ? "of PIT"
+                                : mutant.get("status").asText())
+                        .containsOnly("of PIT", "Ignored"));
     }
 
     @Test

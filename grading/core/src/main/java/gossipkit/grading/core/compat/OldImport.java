@@ -65,8 +65,8 @@ public final class OldImport {
                 found.withHiddenChecks(lab, CourseFolder.entries(course.checks().resolve(lab))));
     }
 
-    /** Whether {@code mutation-report.json} lists a mutant that an import has generated, as 1.3.0 did for its labs. */
-    public static boolean staysInReport(KnownMutant generated) {
+    /** Whether {@code mutation-report.json} counts a mutant that an import has generated, as 1.3.0 did for its labs. */
+    public static boolean countsInReport(KnownMutant generated) {
         return generated.lab().project().isConverted();
     }
 

@@ -49,7 +49,6 @@ public final class SchemaJson {
         ArrayNode mutants = addFile(files, name, text);
         List<String> lines = text.lines().toList();
         report.matrix().mutants().stream()
-                .filter(result -> !result.mutant().isGenerated() || OldImport.staysInReport(result.mutant()))
                 .filter(result -> difference(result).file().equals(name))
                 .forEach(result -> add(mutants, result, lines));
         addMutations(mutants, report.pit().reference(), name, name);
@@ -92,6 +91,10 @@ public final class SchemaJson {
     }
 
     private static String status(MutantResult result) {
+        // An import keeps only killed mutants, so they must not raise the viewer's score.
+        if (result.mutant().isGenerated() && !OldImport.countsInReport(result.mutant())) {
+            return "Ignored";
+        }
         return switch (result.status()) {
             case KILLED -> "Killed";
             case SURVIVED -> "Survived";

@@ -15,6 +15,8 @@ grade:
       failed=
       for lab in $labs; do
         grading/kit grade "$lab" --isolation process --out "grade/$lab" || { status=$?; failed="$failed $lab"; }
+        # Scripts that were written for one lab read its reports from the folder grade.
+        [ -f grade/report.json ] || [ ! -f "grade/$lab/report.json" ] || cp "grade/$lab"/* grade
       done
       [ -z "$failed" ] || echo "Labs without a pass:$failed"
       exit "$status"
