@@ -29,7 +29,7 @@ public class ClassicMistakeChecks {
 
     private static final GossipConfig DEFAULTS = GossipConfig.defaults();
 
-    /** Mistake A, which the mutant {@code no-indirect-probe} makes. */
+    /** Mistake A: no indirect probe. */
     @Property(tries = 20)
     @Check(task = "indirect_probe", rules = "P4.relays-are-asked")
     void aSilentMemberIsProbedThroughOthers(
@@ -45,7 +45,7 @@ public class ClassicMistakeChecks {
                 .isPositive();
     }
 
-    /** Mistake B, which the mutant {@code no-incarnation-bump} makes. */
+    /** Mistake B: no incarnation bump. */
     @Property(tries = 20)
     @Check(task = "refutation", rules = "S1.one-above-the-claim")
     void aRefutationOutbidsTheSuspicion(
@@ -62,7 +62,7 @@ public class ClassicMistakeChecks {
         }
     }
 
-    /** Mistake C, which the mutant {@code no-suspect-state} makes. */
+    /** Mistake C: no SUSPECT state. */
     @Property(tries = 20)
     @Check(task = "suspicion_timeout", rules = "T1")
     void nobodyGoesFromAliveStraightToDead(
@@ -82,7 +82,7 @@ public class ClassicMistakeChecks {
         }
     }
 
-    /** Mistake D, which the mutant {@code unbounded-fanout} makes. */
+    /** Mistake D: unbounded fanout. */
     @Property(tries = 30)
     @Check(task = "fanout_limit", rules = "G3.at-most-fanout")
     void aTickStaysWithinTheFanout(
@@ -92,7 +92,7 @@ public class ClassicMistakeChecks {
         assertThat(member.tick().sends()).as("messages in a tick").hasSizeLessThanOrEqualTo(fanout);
     }
 
-    /** Mistake E, which the mutant {@code unbounded-piggyback} makes. Each new member is one update to pass on. */
+    /** Mistake E: unbounded piggyback. Each new member is one update to pass on. */
     @Property(tries = 30)
     @Check(task = "fanout_limit", rules = "G1.max-piggyback")
     void aMessageStaysWithinMaxPiggyback(

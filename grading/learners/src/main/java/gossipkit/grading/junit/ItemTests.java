@@ -14,6 +14,7 @@ import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Subject;
@@ -175,7 +176,7 @@ public final class ItemTests {
         }
         boolean inFull =
                 result.isUnwritten() ? red.isEmpty() : red.values().stream().allMatch(CheckReport::isUnwritten);
-        boolean skipped = result.isUnwritten() && !chosen && isRedAtTodo(check);
+        boolean skipped = !chosen && repeatsAFailure(check, result);
         red.put(check, result);
         lastGrades.rememberTests(starter, List.copyOf(red.values()));
         String reason = FailureText.reason(result, REASON_CHARS_MAX);
@@ -190,12 +191,20 @@ public final class ItemTests {
                 frame.stream().toArray(StackTraceElement[]::new));
     }
 
-    /** One red test is enough to say that a task is not written: dozens would bury the bugs of the other tasks. */
-    private boolean isRedAtTodo(CheckInfo check) {
+    /** One red test for a task's TODO, or for a line that throws, is enough: dozens would bury the other bugs. */
+    private boolean repeatsAFailure(CheckInfo check, CheckReport result) {
         return !red.containsKey(check)
                 && red.entrySet().stream()
-                        .anyMatch(other -> other.getKey().item().equals(check.item())
-                                && other.getValue().isUnwritten());
+                        .filter(other -> other.getKey().item().equals(check.item()))
+                        .map(Map.Entry::getValue)
+                        .anyMatch(other -> result.isUnwritten()
+                                ? other.isUnwritten()
+                                : thrownAt(result).isPresent()
+                                        && thrownAt(result).equals(thrownAt(other)));
+    }
+
+    private static Optional<Failure.Place> thrownAt(CheckReport check) {
+        return check.message().flatMap(message -> message.failure().place());
     }
 
     private String shortText(CheckReport check, String reason) {

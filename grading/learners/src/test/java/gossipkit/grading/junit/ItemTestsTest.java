@@ -11,6 +11,7 @@ import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Sources;
 import gossipkit.grading.core.submission.SubjectLoader;
+import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import java.nio.file.Path;
@@ -18,6 +19,8 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.DynamicTest;
@@ -87,6 +90,21 @@ class ItemTestsTest {
             assertThat(outcomes.get(0)).isInstanceOf(CheckFailure.class).hasMessageStartingWith("not written yet");
             assertThat(outcomes.stream().skip(1)).isNotEmpty().hasOnlyElementsOfType(TestAbortedException.class);
         }
+    }
+
+    @Test
+    void aLineThatThrowsFailsOneTestOfItsTask() {
+        SubjectLoader throwing = starter -> {
+            SortedMap<String, String> files = new TreeMap<>(starter.base().files());
+            files.replaceAll((name, text) ->
+                    text.replaceFirst("class GossipProtocol [^{]*\\{", "$0 int broken = Integer.parseInt(\"x\");"));
+            return new Subjects().load(new SubjectSources(starter.name(), starter.lab(), files));
+        };
+
+        List<Throwable> outcomes = outcomes(testsOf(throwing), "bootstrap", false);
+
+        assertThat(outcomes.get(0)).isInstanceOf(CheckFailure.class).hasMessageContaining("NumberFormatException");
+        assertThat(outcomes.stream().skip(1)).isNotEmpty().hasOnlyElementsOfType(TestAbortedException.class);
     }
 
     @Test

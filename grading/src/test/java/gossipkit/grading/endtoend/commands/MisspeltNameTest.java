@@ -39,6 +39,7 @@ class MisspeltNameTest {
     @Test
     void anyOtherNameOnlyWarns() {
         assertIgnored(batch(ROSTER, "eve@example.org"));
+        assertIgnored(batch(ROSTER + "Li Wei,s1001,\nOla Berg,s1002,\n", "s1003"));
     }
 
     @Test

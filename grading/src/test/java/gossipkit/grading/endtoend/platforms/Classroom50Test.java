@@ -64,7 +64,12 @@ class Classroom50Test {
 
     @Test
     void pointsAreWholeNumbersThatAddUp() throws Exception {
-        OutputFolder sources = new OutputFolder(new KitFolder(checkout).exercise(Labs.of("rumour")));
+        new Subjects()
+                .find("rumour")
+                .files()
+                .forEach(new OutputFolder(new KitFolder(checkout).exercise(Labs.of("rumour")))::write);
+        // A web upload puts the learner's files into the top folder, and leaves the starter where it is.
+        OutputFolder sources = new OutputFolder(checkout);
         KnownMutant classic = KnownMutants.of(
                         Labs.of("rumour"), Equipment.ofKit().mutants().get())
                 .get(0);

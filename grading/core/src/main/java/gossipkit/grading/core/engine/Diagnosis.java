@@ -89,7 +89,10 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
         if (!isAssertion || found.outcome() != Outcome.FAILED) {
             return found;
         }
-        String message = Objects.requireNonNullElse(thrown.getMessage(), "an assertion failed");
+        Throwable first = thrown instanceof MultipleFailuresError all && all.hasFailures()
+                ? all.getFailures().get(0)
+                : thrown;
+        String message = Objects.requireNonNullElse(first.getMessage(), "an assertion failed");
         return check.assertedClause()
                 .map(clause -> ofRule(FailedAssertion.of(clause, check.method().getName(), message)))
                 .orElse(found);

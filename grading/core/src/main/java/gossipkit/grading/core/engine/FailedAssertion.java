@@ -19,6 +19,9 @@ final class FailedAssertion {
                     "Expecting size of:\\n.*\\n(?<claim>to be [^\\n]*) but was:? (?<found>\\d+)",
                     "the number of %s %s"),
             new Form("Expected size: (?<claim>\\d+) but was: (?<found>\\d+) in:.*", "the number of %s to be %s"),
+            new Form(
+                    "Expected size (?<claim>to be between:? \\d+ and \\d+) but was: (?<found>\\d+) in:.*",
+                    "the number of %s %s"),
             new Form("expected: <(?<claim>.*)> but was: <(?<found>.*)>", "%s to be %s"),
             new Form("expected:\\s(?<claim>.*)\\n but was:\\s(?<found>.*)", "%s to be %s"),
             new Form("Expecting value (?<claim>to be \\w+) but was (?<found>\\w+)", "%s %s"),
@@ -33,7 +36,8 @@ final class FailedAssertion {
 
     /** A message in any other form stays whole, and the name of the check says what was expected. */
     static RuleBroken of(String clause, String method, String message) {
-        String text = message.replace("\r\n", "\n");
+        // A soft assertion ends with its place.
+        String text = message.replace("\r\n", "\n").replaceFirst("\nat \\S+\\)$", "");
         Matcher labelled = LABEL.matcher(text);
         Optional<String> label = labelled.matches() ? Optional.of(labelled.group(1)) : Optional.empty();
         String rest = (label.isPresent() ? labelled.group(2) : text).strip();

@@ -8,6 +8,7 @@ import gossipkit.tests.RuleBroken;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -37,6 +38,18 @@ class FailedAssertionTest {
                 reads(() -> assertThat(List.of()).as("100%").isNotEmpty(), "100% not to be empty", "empty"),
                 reads(() -> assertThat(List.of(1)).contains(2), "the value to contain [2]", "[1]"),
                 reads(() -> assertThat(Optional.of(1)).contains(2), "the value to contain 2", "Optional[1]"),
+                reads(
+                        () -> assertThat(List.of()).hasSizeBetween(1, 2),
+                        "the number of elements to be between: 1 and 2",
+                        "0"),
+                reads(
+                        () -> {
+                            SoftAssertions softly = new SoftAssertions();
+                            softly.assertThat(true).isFalse();
+                            throw softly.assertionErrorsCollected().get(0);
+                        },
+                        "the value to be false",
+                        "true"),
                 reads(() -> assertEquals(1, 2), "the value to be 1", "2"),
                 reads(
                         () -> assertThat(1).withFailMessage("two\nPings").isZero(),

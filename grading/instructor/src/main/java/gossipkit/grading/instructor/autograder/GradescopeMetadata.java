@@ -47,7 +47,8 @@ record GradescopeMetadata(JsonNode root) {
         BigDecimal stated =
                 coverage.terms().autograderPoints().orElse(total.multiply(BigDecimal.valueOf(coverage.points(), 2)));
         BigDecimal most = autograderWeight()
-                .filter(weight -> weight.compareTo(total) < 0)
+                .or(() ->
+                        Optional.of(total).filter(any -> root.path("assignment").hasNonNull("total_points")))
                 .map(stated::min)
                 .orElse(stated);
         return most.multiply(BigDecimal.valueOf(mark.tenths(), 1))

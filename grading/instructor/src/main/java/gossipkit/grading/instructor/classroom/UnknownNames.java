@@ -67,7 +67,12 @@ public final class UnknownNames {
                     .filter(form -> !form.isEmpty())
                     .forEach(form -> spellings.put(key(form), form));
         }
-        return NearestNames.misspelt(key(name), spellings.keySet()).map(spellings::get);
+        Optional<String> meant =
+                NearestNames.misspelt(key(name), spellings.keySet()).map(spellings::remove);
+        // Among ids that are numbered through, each unknown one is close to several.
+        boolean isInSeries = name.matches(".*\\d.*")
+                && NearestNames.misspelt(key(name), spellings.keySet()).isPresent();
+        return meant.filter(any -> !isInSeries);
     }
 
     /** A shared domain or file ending would make all names look alike. */

@@ -14,7 +14,6 @@ import time
 import zipfile
 from pathlib import Path
 
-SOURCES = Path("exercise/src/main/java/gossipkit/exercise/@lab@")
 RESULT = Path("result.json")
 RELEASE_BODY = Path("release-body.md")
 # Passed, not passed, not gradable. Any other exit status is a fault of the grader, and nobody's score.
@@ -46,7 +45,7 @@ def grade(scratch):
             jars.extractall(packed.parent)
     reports = scratch / "reports"
     # GitHub's runners allow no sandbox, and there is nothing secret in this kit.
-    command = ["bash", scratch / "gossip-kit/grade.sh", SOURCES if SOURCES.is_dir() else ".", reports, "--unsafe"]
+    command = ["bash", scratch / "gossip-kit/grade.sh", ".", reports, "--unsafe"]
     status = subprocess.call(command, env={**os.environ, "GOSSIPKIT_MARK": "yes"})
     if status not in STATUSES_WITH_REPORT:
         raise RuntimeError(f"grade.sh ended with exit code {status}")
