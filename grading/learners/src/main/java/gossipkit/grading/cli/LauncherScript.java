@@ -1,5 +1,6 @@
 package gossipkit.grading.cli;
 
+import gossipkit.grading.core.base.DaemonThread;
 import gossipkit.grading.core.base.OperatingSystem;
 import java.time.Duration;
 import java.util.Optional;
@@ -25,12 +26,7 @@ final class LauncherScript {
     /** Ends this process when the script is gone: a script cannot pass on {@code kill -9}. Windows gives an orphan no new parent, so there it cannot be seen. */
     static void follow() {
         Optional<Long> script = STATUS_OFFSET == 0 || OperatingSystem.WINDOWS.isCurrent() ? Optional.empty() : parent();
-        if (script.isEmpty()) {
-            return;
-        }
-        Thread watcher = new Thread(() -> haltAfter(script.get()), "launcher-watch");
-        watcher.setDaemon(true);
-        watcher.start();
+        script.ifPresent(pid -> new DaemonThread("launcher-watch", () -> haltAfter(pid)).start());
     }
 
     private static void haltAfter(long script) {

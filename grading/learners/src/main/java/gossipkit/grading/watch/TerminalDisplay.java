@@ -1,5 +1,6 @@
 package gossipkit.grading.watch;
 
+import gossipkit.grading.core.base.DaemonThread;
 import gossipkit.grading.report.text.Paint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -54,9 +55,7 @@ public final class TerminalDisplay implements Display {
         // Left to itself, it would end this process on the spot, with the terminal as it is now.
         terminal.handle(Terminal.Signal.INT, signal -> listener.accept(new Event.Pressed(Key.QUIT)));
         terminal.handle(Terminal.Signal.WINCH, signal -> listener.accept(new Event.Resized()));
-        Thread keys = new Thread(() -> readKeys(listener), "keys");
-        keys.setDaemon(true);
-        keys.start();
+        new DaemonThread("keys", () -> readKeys(listener)).start();
     }
 
     private void readKeys(Consumer<Event> listener) {

@@ -1,5 +1,6 @@
 package gossipkit.grading.watch;
 
+import gossipkit.grading.core.base.DaemonThread;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
@@ -36,7 +37,7 @@ public final class Watch {
     private final long seed;
     private final UnaryOperator<GradeReport> remember;
     private final BlockingQueue<Happened> events = new LinkedBlockingQueue<>();
-    private final ExecutorService worker = Executors.newSingleThreadExecutor(Watch::daemon);
+    private final ExecutorService worker = Executors.newSingleThreadExecutor(work -> new DaemonThread("watch", work));
     private Standing standing = Standing.START;
     private Optional<Job> job = Optional.empty();
     private Thread follower;
@@ -69,7 +70,7 @@ public final class Watch {
 
     /** Tells of each change of the sources, on a thread of its own. */
     public void follow(SourceWatch sources) {
-        follower = daemon(() -> tellOfChanges(sources));
+        follower = new DaemonThread("watch", () -> tellOfChanges(sources));
         follower.start();
     }
 
@@ -143,12 +144,6 @@ public final class Watch {
     private void show(Event event, Display display) {
         standing = standing.after(event);
         display.show(event, standing.withReport(remember));
-    }
-
-    private static Thread daemon(Runnable work) {
-        Thread thread = new Thread(work, "watch");
-        thread.setDaemon(true);
-        return thread;
     }
 
     /** Carries out one plan on the sources as they are now, unless it is abandoned before the end. */

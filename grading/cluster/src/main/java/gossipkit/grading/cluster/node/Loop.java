@@ -1,5 +1,6 @@
 package gossipkit.grading.cluster.node;
 
+import gossipkit.grading.core.base.DaemonThread;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +20,7 @@ final class Loop implements Executor, AutoCloseable {
 
     private final Consumer<Throwable> onFault;
     private final ScheduledExecutorService thread = new ScheduledThreadPoolExecutor(
-            1, work -> Transport.daemon("loop", work), new ThreadPoolExecutor.DiscardPolicy());
+            1, work -> new DaemonThread("node-loop", work), new ThreadPoolExecutor.DiscardPolicy());
 
     /** @param onFault hears of what is thrown: a task that threw would not be repeated, and nobody would know why */
     Loop(Consumer<Throwable> onFault) {

@@ -7,6 +7,7 @@ import gossipkit.grading.cluster.memberlist.Packet;
 import gossipkit.grading.cluster.memberlist.Packet.Exchange;
 import gossipkit.grading.cluster.memberlist.PacketReader;
 import gossipkit.grading.cluster.memberlist.PacketWriter;
+import gossipkit.grading.core.base.DaemonThread;
 import gossipkit.net.Address;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -79,7 +80,7 @@ final class Network implements Transport.Inbound, AutoCloseable {
                 1,
                 TimeUnit.MINUTES,
                 new LinkedBlockingQueue<>(STREAMS_WAITING_MAX),
-                work -> Transport.daemon("stream", work));
+                work -> new DaemonThread("node-stream", work));
         transport = settings.tls().isPresent()
                 ? new TlsTransport(settings.address(), settings.tls().get(), traffic)
                 : new PlainTransport(settings.address(), traffic, streamThreads);

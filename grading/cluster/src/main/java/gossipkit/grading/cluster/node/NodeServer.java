@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import gossipkit.grading.cluster.memberlist.IpAddress;
+import gossipkit.grading.core.base.DaemonThread;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Templates;
 import gossipkit.net.Address;
@@ -38,7 +39,7 @@ public final class NodeServer implements AutoCloseable {
     private final HttpServer server;
     private final EventStream events = new EventStream();
     private final ExecutorService threads =
-            Executors.newFixedThreadPool(THREADS, work -> Transport.daemon("http", work));
+            Executors.newFixedThreadPool(THREADS, work -> new DaemonThread("node-http", work));
 
     /** @throws IOException if it cannot have that port */
     public NodeServer(Node node, Address address) throws IOException {

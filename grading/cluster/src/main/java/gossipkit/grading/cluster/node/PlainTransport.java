@@ -1,6 +1,7 @@
 package gossipkit.grading.cluster.node;
 
 import gossipkit.grading.cluster.memberlist.IpAddress;
+import gossipkit.grading.core.base.DaemonThread;
 import gossipkit.net.Address;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -39,8 +40,8 @@ final class PlainTransport implements Transport {
 
     @Override
     public void start(Inbound inbound) {
-        Transport.daemon("datagrams", () -> readDatagrams(inbound)).start();
-        Transport.daemon("streams", () -> acceptStreams(inbound)).start();
+        new DaemonThread("node-datagrams", () -> readDatagrams(inbound)).start();
+        new DaemonThread("node-streams", () -> acceptStreams(inbound)).start();
     }
 
     private void readDatagrams(Inbound inbound) {

@@ -3,6 +3,7 @@ package gossipkit.grading.cluster.node;
 import gossipkit.grading.cluster.memberlist.Frame;
 import gossipkit.grading.cluster.memberlist.IpAddress;
 import gossipkit.grading.cluster.tls.MutualTls;
+import gossipkit.grading.core.base.DaemonThread;
 import gossipkit.net.Address;
 import java.io.IOException;
 import java.net.Socket;
@@ -28,7 +29,7 @@ final class TlsLink {
             1,
             TimeUnit.MINUTES,
             new ArrayBlockingQueue<>(WAITING_MAX),
-            work -> Transport.daemon("tls-out", work));
+            work -> new DaemonThread("node-tls-out", work));
 
     /** Only the writer's thread uses it. */
     private Socket secure;

@@ -6,6 +6,7 @@ import gossipkit.grading.cluster.memberlist.Malformed;
 import gossipkit.grading.cluster.memberlist.Mismatch;
 import gossipkit.grading.cluster.tls.Handshakes;
 import gossipkit.grading.cluster.tls.MutualTls;
+import gossipkit.grading.core.base.DaemonThread;
 import gossipkit.net.Address;
 import gossipkit.net.Bytes;
 import java.io.ByteArrayInputStream;
@@ -52,7 +53,7 @@ final class TlsTransport implements Transport {
 
     @Override
     public void start(Inbound inbound) {
-        Transport.daemon("tls", () -> acceptAll(inbound)).start();
+        new DaemonThread("node-tls", () -> acceptAll(inbound)).start();
     }
 
     private void acceptAll(Inbound inbound) {
@@ -61,7 +62,7 @@ final class TlsTransport implements Transport {
                 Socket connection = server.accept();
                 handshakes.add(connection);
                 handshakes.closeAfter(connection, PATIENCE_MILLIS);
-                Transport.daemon("tls-in", () -> serve(connection, inbound)).start();
+                new DaemonThread("node-tls-in", () -> serve(connection, inbound)).start();
             } catch (IOException e) {
                 // The port is closed, or the peer went away again.
             }

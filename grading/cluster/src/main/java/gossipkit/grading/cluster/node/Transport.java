@@ -30,11 +30,4 @@ interface Transport extends Closeable {
 
     /** Never waits for the receiver. */
     void send(Address to, byte... datagram) throws IOException;
-
-    /** A thread that does not keep the JVM running. */
-    static Thread daemon(String name, Runnable work) {
-        Thread thread = new Thread(work, "node-" + name);
-        thread.setDaemon(true);
-        return thread;
-    }
 }

@@ -1,5 +1,6 @@
 package gossipkit.grading.cluster.node;
 
+import gossipkit.grading.core.base.DaemonThread;
 import gossipkit.net.Address;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -33,7 +34,7 @@ public final class TypedCommands {
 
     /** Reads standard input from now on. */
     public void start() {
-        Transport.daemon("typed", this::read).start();
+        new DaemonThread("node-typed", this::read).start();
     }
 
     private void read() {

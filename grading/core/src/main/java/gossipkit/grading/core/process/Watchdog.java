@@ -1,6 +1,7 @@
 package gossipkit.grading.core.process;
 
 import gossipkit.grading.core.base.AwakeClock;
+import gossipkit.grading.core.base.DaemonThread;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
@@ -61,9 +62,7 @@ final class Watchdog implements AutoCloseable {
         this.clock = new AwakeClock(nanoTime, limit.dividedBy(2));
         this.lifeNanos = life.toNanos();
         this.limitNanos = limit.toNanos();
-        Thread thread = new Thread(this::watch, "watchdog");
-        thread.setDaemon(true);
-        thread.start();
+        new DaemonThread("watchdog", this::watch).start();
     }
 
     /** What the process has computed so far does not count. Returns the part of it that nobody has taken yet. */

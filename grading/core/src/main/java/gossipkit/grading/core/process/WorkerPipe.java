@@ -1,5 +1,6 @@
 package gossipkit.grading.core.process;
 
+import gossipkit.grading.core.base.DaemonThread;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.WireText;
 import gossipkit.grading.remote.wire.Decoder;
@@ -39,9 +40,7 @@ public final class WorkerPipe {
     /** Answers each request. It never returns: the process ends with its input, even in the middle of a job. */
     public <T> void serve(Class<T> type, Function<T, Record> answers) throws IOException, InterruptedException {
         BlockingQueue<Decoder> requests = new LinkedBlockingQueue<>();
-        Thread reader = new Thread(() -> readInto(requests), "requests");
-        reader.setDaemon(true);
-        reader.start();
+        new DaemonThread("requests", () -> readInto(requests)).start();
         out.write(READY);
         while (true) {
             send(answers.apply(decode(requests.take(), type)));

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.sandbox;
 
+import gossipkit.grading.core.base.DaemonThread;
 import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.process.ChildProcess;
 import gossipkit.grading.core.submission.Budget;
@@ -16,11 +17,7 @@ public final class SpareHost implements Hosts, Hosting {
     private final Hosts hosts;
 
     /** It lives as long as they do: a box ends a process when the thread ends that has started it. */
-    private final ExecutorService starter = Executors.newSingleThreadExecutor(work -> {
-        Thread thread = new Thread(work, "hosts");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService starter = Executors.newSingleThreadExecutor(work -> new DaemonThread("hosts", work));
 
     private CompletableFuture<ChildProcess> spare;
 
