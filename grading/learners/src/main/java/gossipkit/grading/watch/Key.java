@@ -13,9 +13,6 @@ enum Key {
     ALL('a'),
     QUIT('q');
 
-    /** What each key does, in a line. */
-    static final String LEGEND = legend("  h next hint");
-
     private final char letter;
 
     Key(char letter) {
@@ -29,12 +26,9 @@ enum Key {
                 .findFirst();
     }
 
-    /** The {@link #LEGEND} without a key that does nothing in that course. */
+    /** What each key does, in a line. It leaves out a key that does nothing in that course. */
     static String legend(CourseTerms terms) {
-        return terms.allowsHint(2) ? LEGEND : legend("");
-    }
-
-    private static String legend(String hint) {
+        String hint = terms.allowsHint(2) ? "  h next hint" : "";
         return "q quit" + hint + "  m more  n/p next, previous failure  a grade all again";
     }
 }

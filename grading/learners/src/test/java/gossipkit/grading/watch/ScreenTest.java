@@ -34,7 +34,7 @@ class ScreenTest {
                 .contains("  failure 1 of 3\n  ping_ack.a  FAILED\n    found     something else\n")
                 .contains("    hint      first hint of ping_ack.a\n")
                 .doesNotContain("ping_ack.b", "before this save")
-                .endsWith("\n  " + Key.LEGEND);
+                .endsWith("\n  " + Key.legend(Standing.START.terms()));
     }
 
     @Test
@@ -116,7 +116,7 @@ class ScreenTest {
                 .anyMatch(line -> line.contains("hint      first"))
                 .noneMatch(line -> line.contains("leave"))
                 .last()
-                .isEqualTo("  " + Key.LEGEND);
+                .isEqualTo("  " + Key.legend(Standing.START.terms()));
         assertThat(lines(TWO_FAIL, 10, 100)).hasSize(10).anyMatch(line -> line.endsWith("press m for more"));
     }
 
