@@ -30,12 +30,11 @@ public final class QuizJson {
         ArrayNode open = root.putArray("open");
         report.open().forEach(open::add);
         ArrayNode questions = root.putArray("questions");
-        report.entries().forEach(entry -> questions.add(tree(entry)));
+        report.entries().forEach(entry -> putEntry(questions.addObject(), entry));
         return JsonText.of(root);
     }
 
-    private static ObjectNode tree(QuizReport.Entry entry) {
-        ObjectNode node = JsonNodeFactory.instance.objectNode();
+    private static void putEntry(ObjectNode node, QuizReport.Entry entry) {
         node.put("number", entry.question().number());
         node.put("title", entry.question().title());
         entry.letter().ifPresent(letter -> node.put("answer", letter));
@@ -45,6 +44,5 @@ public final class QuizJson {
             ObjectNode why = node.putObject("why");
             new TreeMap<>(key.why()).forEach(why::put);
         });
-        return node;
     }
 }

@@ -122,22 +122,19 @@ public final class JsonReport {
 
     private static void putItems(ObjectNode node, List<ItemReport> reports) {
         ArrayNode items = node.putArray("items");
-        reports.forEach(item -> items.add(tree(item)));
+        reports.forEach(item -> putItem(items.addObject(), item));
     }
 
-    private static ObjectNode tree(ItemReport report) {
-        ObjectNode item = JsonNodeFactory.instance.objectNode();
+    private static void putItem(ObjectNode item, ItemReport report) {
         item.put("id", report.item().id());
         item.put("category", report.item().category());
         item.put("points", report.points().value());
         item.put("maxPoints", report.item().points());
         ArrayNode checks = item.putArray("checks");
-        report.checks().forEach(check -> checks.add(tree(check)));
-        return item;
+        report.checks().forEach(check -> putCheck(checks.addObject(), check));
     }
 
-    private static ObjectNode tree(CheckReport report) {
-        ObjectNode check = JsonNodeFactory.instance.objectNode();
+    private static void putCheck(ObjectNode check, CheckReport report) {
         check.put("id", report.id());
         check.put("essential", report.essential());
         report.worth().ifPresent(points -> check.put("maxPoints", points.value()));
@@ -153,7 +150,6 @@ public final class JsonReport {
         putIfPresent(check, "replay", report.replay());
         putIfPresent(
                 check, "trace", report.diagram().map(Diagram::withoutPrinted).map(Diagram::text));
-        return check;
     }
 
     private static void putIfPresent(ObjectNode node, String key, Optional<String> value) {
