@@ -69,10 +69,9 @@ public final class DebuggedRun {
         CallLog.Call stop = chosen.get();
         String last = result.passed() ? "the last call" : "the failing call";
         String which = number == FAILING_CALL ? last : "call " + number;
-        return stop(
-                token,
-                which + ": " + stop.name() + " of " + stop.object(),
-                new CallLog(call -> stopIf(call.number() == stop.number())));
+        announce(which + ": " + stop.name() + " of " + stop.object());
+        replay(token, new CallLog(call -> stopIf(call.number() == stop.number())));
+        return DebugStop.takeLine();
     }
 
     private Optional<StackTraceElement> stopInTest(Token token, int number) throws Ungradable {
@@ -97,12 +96,6 @@ public final class DebuggedRun {
 
     private static void announce(String call) {
         System.out.println("  The debugger will stop in " + call + ". Ctrl-C cancels.");
-    }
-
-    private Optional<StackTraceElement> stop(Token token, String call, CallLog log) throws Ungradable {
-        announce(call);
-        replay(token, log);
-        return DebugStop.takeLine();
     }
 
     private static void stopIf(boolean due) {
