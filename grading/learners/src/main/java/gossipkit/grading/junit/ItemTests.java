@@ -165,8 +165,7 @@ public final class ItemTests {
         if (report.verdict() != Verdict.GRADED) {
             throw failure(NotGraded.text(report));
         }
-        CheckReport result = Stream.concat(
-                        report.items().stream().flatMap(item -> item.checks().stream()), report.guarantees().stream())
+        CheckReport result = report.allChecks()
                 .filter(one -> one.id().equals(check.id()))
                 .findFirst()
                 .orElseThrow();
@@ -203,7 +202,7 @@ public final class ItemTests {
     }
 
     private String command(CheckReport check) {
-        KitCommand kit = Paint.onTerminal(false).kit();
+        KitCommand kit = KitCommand.ON_TERMINAL;
         return check.replayedByName()
                 .replayCommand(kit, starter.argument())
                 .orElseGet(() -> kit.line("grade", starter.argument(), "--all-failures"));
