@@ -5,6 +5,7 @@ import gossipkit.grading.cluster.simulation.Scenario;
 import gossipkit.grading.cluster.simulation.ScenarioKey;
 import gossipkit.sim.Sites;
 import gossipkit.sim.Sites.Site;
+import gossipkit.tests.protocol.Nodes;
 import gossipkit.tests.simulation.SimulatedLab;
 import gossipkit.tests.story.Names;
 import gossipkit.tests.swim.simulation.PoolSimulation;
@@ -47,7 +48,7 @@ public record CrashDrill(String id, String title, Scenario scenario) {
     }
 
     private static CrashDrill of(String id, String what, List<Integer> nodes, SimulatedLab<?> lab, List<Said> said) {
-        List<String> names = nodes.stream().map(node -> "node" + node).toList();
+        List<String> names = nodes.stream().map(Nodes::name).toList();
         List<Said> all = new ArrayList<>(said);
         all.removeIf(one -> one.key().isRepeatable());
         all.add(new Said(ScenarioKey.FOR, LENGTH.toSeconds() + "s", what));

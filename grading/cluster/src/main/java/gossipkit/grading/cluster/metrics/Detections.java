@@ -1,5 +1,6 @@
 package gossipkit.grading.cluster.metrics;
 
+import gossipkit.tests.protocol.Nodes;
 import gossipkit.tests.swim.simulation.Belief;
 import gossipkit.tests.swim.simulation.ClusterState;
 import gossipkit.tests.swim.simulation.ProcessState;
@@ -52,7 +53,7 @@ final class Detections implements ClusterState.Follower {
     @Override
     public void process(long atMillis, int member, ProcessState now) {
         if (now == ProcessState.CRASHED) {
-            open.put(member, new Crash("node" + (member + 1), atMillis, new EnumMap<>(Stage.class)));
+            open.put(member, new Crash(Nodes.name(member + 1), atMillis, new EnumMap<>(Stage.class)));
             all.add(open.get(member));
         } else if (now == ProcessState.RUNNING) {
             reach(member, Stage.RESTARTED, atMillis);

@@ -3,6 +3,7 @@ package gossipkit.grading.cluster.metrics;
 import gossipkit.grading.cluster.metrics.Round.Doubt;
 import gossipkit.sim.TraceEvent;
 import gossipkit.swim.MemberState;
+import gossipkit.tests.protocol.Nodes;
 import gossipkit.tests.swim.simulation.Belief;
 import gossipkit.tests.swim.simulation.ClusterState;
 import java.util.Comparator;
@@ -38,7 +39,7 @@ final class SwimCount {
         return state.members()
                 .filter(member -> state.wrongAbout(member) > 0)
                 .mapToObj(member -> new Doubt(
-                        "node" + (member + 1),
+                        Nodes.name(member + 1),
                         state.believers(member, Belief.SUSPECT),
                         state.believers(member, Belief.DEAD)))
                 .filter(doubt -> doubt.suspecting() + doubt.burying() > 0)

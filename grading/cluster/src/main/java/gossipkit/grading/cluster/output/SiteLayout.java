@@ -2,6 +2,7 @@ package gossipkit.grading.cluster.output;
 
 import gossipkit.grading.cluster.simulation.Scenario;
 import gossipkit.sim.Sites;
+import gossipkit.tests.protocol.Nodes;
 import gossipkit.tests.swim.simulation.PoolSimulation;
 import java.util.List;
 
@@ -24,6 +25,6 @@ record SiteLayout(String name, List<String> members, List<String> bridges) {
     }
 
     private static List<String> names(List<Integer> nodes) {
-        return nodes.stream().map(node -> "node" + node).toList();
+        return nodes.stream().map(Nodes::name).toList();
     }
 }

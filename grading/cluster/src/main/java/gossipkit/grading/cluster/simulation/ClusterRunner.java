@@ -7,6 +7,7 @@ import gossipkit.sim.Cluster;
 import gossipkit.sim.Invariant;
 import gossipkit.sim.Step;
 import gossipkit.sim.TraceEvent;
+import gossipkit.tests.protocol.Nodes;
 import gossipkit.tests.simulation.SimulatedLab;
 import gossipkit.tests.simulation.Watcher;
 import java.time.Duration;
@@ -65,9 +66,7 @@ public final class ClusterRunner<P> {
 
     /** The names of so many members, in the order of their numbers. */
     public static List<String> names(int members) {
-        return IntStream.rangeClosed(1, members)
-                .mapToObj(number -> "node" + number)
-                .toList();
+        return IntStream.rangeClosed(1, members).mapToObj(Nodes::name).toList();
     }
 
     /** Call this before the run: the recording then takes it down, on another thread. */
