@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Legible;
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.Mismatch;
 import gossipkit.grading.core.result.Outcome;
@@ -77,7 +78,9 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
         if (thrown instanceof InvariantBroken broken) {
             return of(Outcome.FAILED, Failure.of(safe(broken.getMessage())), broken.invariant());
         }
-        return thrown instanceof TestAbortedException ? aborted(thrown) : byOrigin(thrown);
+        return thrown instanceof TestAbortedException
+                ? of(Outcome.NOT_RUN, Failure.of("not run: the check gave up"), "aborted")
+                : byOrigin(thrown);
     }
 
     /** As {@link #of(Throwable)}, but a failed assertion of a check with one rule blames that rule. */
@@ -162,6 +165,10 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
         return new Diagnosis(outcome, failure.after(calls), kind, fault);
     }
 
+    CheckResult resultOf(CheckInfo check) {
+        return CheckResult.of(check, outcome, failure);
+    }
+
     /** Whether that is of the same kind, and was thrown at the same place. */
     boolean isSameMistake(Diagnosis other) {
         return outcome == other.outcome
@@ -177,10 +184,6 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
     /** Whether another failure like it would take long to come: no smaller run is looked for. */
     public boolean isCostly() {
         return isLoss() || kind.equals(ENDLESS) || kind.equals(FORBIDDEN);
-    }
-
-    private static Diagnosis aborted(Throwable thrown) {
-        return of(Outcome.NOT_RUN, Failure.of("not run: the check gave up"), "aborted");
     }
 
     private static Diagnosis of(Outcome outcome, Failure failure, String kind) {

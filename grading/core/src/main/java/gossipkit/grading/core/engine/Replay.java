@@ -95,11 +95,7 @@ public final class Replay {
                 PlainRun run = new PlainRun(check, SuiteSettings.explaining().shrinkTriesMax(), recorder);
                 Optional<Diagnosis> diagnosis = run.on(subject, token.seed(), killSwitch);
                 if (diagnosis.filter(RunKind.of(check.lab())::losesCalls).isPresent()) {
-                    return CheckResult.of(
-                                    check,
-                                    diagnosis.get().outcome(),
-                                    diagnosis.get().failure())
-                            .withToken(token);
+                    return diagnosis.get().resultOf(check).withToken(token);
                 }
                 Run story = run.story().orElseGet(recorder::finish);
                 return result(check, new Ran(diagnosis, story, run.prints(), run.calls(), Optional.empty()))
@@ -111,8 +107,7 @@ public final class Replay {
             return result(check, ran).withToken(token);
         } catch (TimedOut e) {
             subject.abandonRun();
-            return CheckResult.of(check, Outcome.TIMED_OUT, Failure.of(e.getMessage()))
-                    .withToken(token);
+            return Diagnosis.hung(e).resultOf(check).withToken(token);
         }
     }
 

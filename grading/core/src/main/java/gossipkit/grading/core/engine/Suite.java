@@ -143,7 +143,7 @@ public final class Suite {
                     .orElseGet(() -> CheckResult.passed(check));
         } catch (TimedOut e) {
             subject.abandonRun();
-            return settings.explain() ? timedOut(check, e).withToken(token) : timedOut(check, e);
+            return failed(subject, check, Diagnosis.hung(e), token);
         }
     }
 
@@ -165,7 +165,7 @@ public final class Suite {
             return CheckResult.passed(check);
         }
         if (run.timeOut().isPresent()) {
-            CheckResult result = timedOut(check, run.timeOut().get());
+            CheckResult result = Diagnosis.hung(run.timeOut().get()).resultOf(check);
             return settings.explain() ? result.withToken(token(check, seed, run.sample())) : result;
         }
         if (run.failure().isPresent()) {
@@ -177,17 +177,13 @@ public final class Suite {
         return CheckResult.of(check, Outcome.NOT_RUN, Failure.of(why));
     }
 
-    private static CheckResult timedOut(CheckInfo check, TimedOut timeOut) {
-        return CheckResult.of(check, Outcome.TIMED_OUT, Failure.of(timeOut.getMessage()));
-    }
-
     private CheckResult failed(LoadedSubject subject, CheckInfo check, Diagnosis first, Token token) {
         first.fault().ifPresent(fault -> {
             throw fault instanceof GraderFault known
                     ? known
                     : new GraderFault("the check " + check.id() + " crashed: " + fault, fault);
         });
-        CheckResult asFirstSeen = CheckResult.of(check, first.outcome(), first.failure());
+        CheckResult asFirstSeen = first.resultOf(check);
         if (!settings.explain() || first.outcome() == Outcome.NOT_RUN) {
             return asFirstSeen;
         }
@@ -198,8 +194,7 @@ public final class Suite {
         if (again.outcome() == Outcome.PASSED || again.outcome() == Outcome.NOT_RUN) {
             String note = "This did not happen again when the run was repeated: does your class depend on"
                     + " anything but its constructor arguments and its calls?";
-            return CheckResult.of(check, first.outcome(), first.failure().withNote(note))
-                    .withToken(token);
+            return first.withNote(note).resultOf(check).withToken(token);
         }
         return again.after(first.failure().calls());
     }

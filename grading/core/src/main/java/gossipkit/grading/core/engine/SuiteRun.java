@@ -1,7 +1,6 @@
 package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.lab.CheckInfo;
-import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.remote.testrunner.Engines;
 import java.lang.reflect.Method;
@@ -89,8 +88,7 @@ final class SuiteRun implements TestExecutionListener {
         PropertyExecutionResult result = property.execute();
         CheckRun run = runs.get(context.targetMethod());
         run.ended(result);
-        run.failure()
-                .ifPresent(first -> progress.tested(CheckResult.of(run.check(), first.outcome(), first.failure())));
+        run.failure().ifPresent(first -> progress.tested(first.resultOf(run.check())));
         oneMoreDone();
         return result;
     }

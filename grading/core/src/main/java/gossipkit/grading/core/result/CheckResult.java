@@ -33,8 +33,7 @@ public record CheckResult(
 
     /** The check has that outcome, and there is nothing more to say. */
     public static CheckResult of(CheckInfo check, Outcome outcome) {
-        return new CheckResult(
-                check, outcome, Optional.empty(), Optional.empty(), Optional.empty(), List.of(), List.of(), List.of());
+        return of(check, outcome, Optional.empty());
     }
 
     /** The check held. */
@@ -44,15 +43,12 @@ public record CheckResult(
 
     /** The check did not pass, and there is no run to show. */
     public static CheckResult of(CheckInfo check, Outcome outcome, Failure failure) {
+        return of(check, outcome, Optional.of(failure));
+    }
+
+    private static CheckResult of(CheckInfo check, Outcome outcome, Optional<Failure> failure) {
         return new CheckResult(
-                check,
-                outcome,
-                Optional.of(failure),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                List.of());
+                check, outcome, failure, Optional.empty(), Optional.empty(), List.of(), List.of(), List.of());
     }
 
     /** This, with the name of its failing run. */
