@@ -152,16 +152,14 @@ public final class Grader {
                     bonus.problem(),
                     all.printed(),
                     Optional.empty());
-            GradeReport shown = states.addTo(report, subject, both(checks, ofBonus));
-            return suspects.addTo(shown, subject, both(checks, ofBonus), all.passed());
+            List<CheckResult> both =
+                    Stream.concat(checks.stream(), ofBonus.stream()).toList();
+            GradeReport shown = states.addTo(report, subject, both);
+            return suspects.addTo(shown, subject, both, all.passed());
         } catch (GraderFault fault) {
             String reason = told(fault);
             return withoutGrade(subject.name(), subject.isolation(), seed, item, Verdict.GRADER_ERROR, reason);
         }
-    }
-
-    private static <T> List<T> both(List<T> ofBase, List<T> ofBonus) {
-        return Stream.concat(ofBase.stream(), ofBonus.stream()).toList();
     }
 
     /** Those that were asked for; of the bonus only if there is one. */
