@@ -15,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
+import org.apache.commons.lang3.StringUtils;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
@@ -66,7 +67,8 @@ final class ReportReader {
                 case "report.json" -> json(WireText.read(content, JsonNode.class));
                 case "report.txt" -> printed(content, TEXT_SCORE, TEXT_ITEM);
                 case "report.md" -> printed(beforeCode(content), MARKDOWN_SCORE, MARKDOWN_ITEM);
-                case "report.html" -> printed(beforeBonus(content), HTML_SCORE, HTML_ITEM);
+                case "report.html" ->
+                    printed(StringUtils.substringBefore(content, "<h2 id=\"bonus\""), HTML_SCORE, HTML_ITEM);
                 case "junit.xml" -> junit(document(content));
                 case "gradescope.json" -> gradescope(WireText.read(content, JsonNode.class));
                 case "classroom.json" -> classroom(WireText.read(content, JsonNode.class));
@@ -92,11 +94,6 @@ final class ReportReader {
 
     private static String beforeCode(String markdown) {
         return markdown.substring(0, markdown.indexOf("```"));
-    }
-
-    private static String beforeBonus(String page) {
-        int bonus = page.indexOf("<h2 id=\"bonus\"");
-        return bonus < 0 ? page : page.substring(0, bonus);
     }
 
     private static Told printed(String content, Pattern score, Pattern item) {

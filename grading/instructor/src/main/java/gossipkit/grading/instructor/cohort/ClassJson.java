@@ -7,8 +7,6 @@ import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.instructor.cohort.ClassReport.Row;
-import java.util.List;
-import java.util.function.Function;
 
 /** {@code class.json}: its keys and their order are a contract. No times: the same grades give the same bytes. */
 final class ClassJson {
@@ -31,13 +29,14 @@ final class ClassJson {
         root.set("scores", tree(report.setting().lab(), report.scores()));
         root.put("graded", report.graded());
         root.putPOJO("shared", report.shared());
-        root.set("items", array(report.items(), ClassJson::tree));
-        root.set("bonus", array(report.bonus(), standing -> tree(standing).put("tried", standing.graded())));
-        root.set("rules", array(report.rules(), ClassJson::tree));
+        root.putPOJO("items", report.items().stream().map(ClassJson::tree).toList());
+        ArrayNode bonus = root.putArray("bonus");
+        report.bonus().forEach(standing -> bonus.add(tree(standing).put("tried", standing.graded())));
+        root.putPOJO("rules", report.rules().stream().map(ClassJson::tree).toList());
         report.withoutMutants().ifPresent(why -> root.put("withoutMutants", why));
         root.putPOJO("mutants", report.mutants());
         root.putPOJO("similar", schema == ClassSchema.FIRST ? SimilarPairs.of(report) : report.alike());
-        root.set("submissions", array(report.rows(), ClassJson::tree));
+        root.putPOJO("submissions", report.rows().stream().map(ClassJson::tree).toList());
         return JsonText.of(root);
     }
 
@@ -96,11 +95,5 @@ final class ClassJson {
 
     private static ObjectNode object() {
         return JsonNodeFactory.instance.objectNode();
-    }
-
-    private static <T> ArrayNode array(List<T> all, Function<T, ObjectNode> tree) {
-        ArrayNode array = JsonNodeFactory.instance.arrayNode();
-        all.forEach(one -> array.add(tree.apply(one)));
-        return array;
     }
 }

@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.cohort;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.Points;
 import java.math.BigDecimal;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
@@ -37,8 +38,8 @@ public record ItemStanding(Item item, int graded, long tenths, int full, int zer
                 item,
                 points.size(),
                 points.stream().mapToLong(Points::tenths).sum(),
-                (int) points.stream().filter(Points.of(item.points())::equals).count(),
-                (int) points.stream().filter(Points.ZERO::equals).count());
+                Collections.frequency(points, Points.of(item.points())),
+                Collections.frequency(points, Points.ZERO));
     }
 
     private double success() {
