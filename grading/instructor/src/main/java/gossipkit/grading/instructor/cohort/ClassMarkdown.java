@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.cohort;
 
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.instructor.cohort.Likeness.Near;
+import gossipkit.grading.report.text.MarkdownText;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -159,7 +160,7 @@ final class ClassMarkdown {
     }
 
     private void row(Object... cells) {
-        line(List.of(cells).stream().map(Object::toString).collect(Collectors.joining(" | ", "| ", " |")));
+        text.append(MarkdownText.row(cells));
     }
 
     private void line(String line) {

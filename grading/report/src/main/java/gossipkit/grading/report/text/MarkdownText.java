@@ -1,11 +1,18 @@
 package gossipkit.grading.report.text;
 
 import gossipkit.grading.core.lab.CourseTerms;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Puts an instructor's words into Markdown pages. */
 public final class MarkdownText {
 
     private MarkdownText() {}
+
+    /** A row of a table, with its line end. The cells are Markdown already. */
+    public static String row(Object... cells) {
+        return Stream.of(cells).map(Object::toString).collect(Collectors.joining(" | ", "| ", " |\n"));
+    }
 
     /** Escapes each character that Markdown would interpret. */
     public static String escape(String words) {

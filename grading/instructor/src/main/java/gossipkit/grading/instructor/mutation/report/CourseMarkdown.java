@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.mutation.report;
 
+import gossipkit.grading.report.text.MarkdownText;
 import java.util.List;
 
 /** The {@code report.md} at the top: a table of all labs, one lab in full, and the others folded. */
@@ -33,16 +34,15 @@ final class CourseMarkdown {
     }
 
     private static String row(InstructorReport report) {
-        List<String> cells = List.of(
+        return MarkdownText.row(
                 report.lab().id(),
-                report.score().toString(),
+                report.score(),
                 report.pit().reference().text(),
                 report.pit().variantsText(),
                 report.openSurvivorsText(),
                 report.unguardedText(),
                 report.changesText(),
-                report.matrix().firstFailures().toString(),
-                report.matrix().suspects().toString());
-        return "| " + String.join(" | ", cells) + " |\n";
+                report.matrix().firstFailures(),
+                report.matrix().suspects());
     }
 }

@@ -90,17 +90,16 @@ public final class InstructorMarkdown {
     }
 
     private static String row(ExplainedMutant mutant) {
-        List<String> cells = List.of(
+        return MarkdownText.row(
                 "`" + mutant.id() + "`",
                 MarkdownText.escape(mutant.result().mutant().title()),
-                mutant.result().score().toString(),
+                mutant.result().score(),
                 MarkdownText.escape(mutant.verdict().text()),
                 mutant.killerText()
                         + mutant.verdict()
                                 .killer()
                                 .map(killer -> " (`" + killer.method() + "`)")
                                 .orElse(""));
-        return "| " + String.join(" | ", cells) + " |\n";
     }
 
     private static String suggested(SuggestedTests tests) {
@@ -174,7 +173,6 @@ public final class InstructorMarkdown {
 
     private static String row(CheckKills check) {
         String rules = String.join(", ", check.rules());
-        return "| " + check.check() + " | " + rules + " | " + check.kills().size() + " | "
-                + String.join(", ", check.alone()) + " |\n";
+        return MarkdownText.row(check.check(), rules, check.kills().size(), String.join(", ", check.alone()));
     }
 }
