@@ -134,14 +134,16 @@ public final class LabCard {
     }
 
     private void addClause(String id, CardNode clause, List<Rule> rules) {
-        Rule rule = rules.stream()
-                .filter(one -> one.id().equals(RuleBroken.ruleOf(id)))
-                .findFirst()
+        Rule rule = rule(RuleBroken.ruleOf(id), rules)
                 .orElseThrow(() -> clause.wrong("must begin with one of the rules above it, as in RULE.name"));
         String sentence = id.equals(rule.id())
                 ? clause.find("says").map(CardNode::text).orElse(rule.sentence())
                 : clause.get("says").text();
         clauses.put(id, new Clause(id, sentence, clause.get("hints").texts()));
+    }
+
+    private static Optional<Rule> rule(String id, List<Rule> rules) {
+        return rules.stream().filter(rule -> rule.id().equals(id)).findFirst();
     }
 
     private static List<String> methods(CardNode names, Class<?> type) {
@@ -156,7 +158,7 @@ public final class LabCard {
     private static Part.Determinism determinism(CardNode node, List<Rule> rules) {
         CardNode rule = node.get("rule");
         CardNode check = node.get("check");
-        if (rules.stream().map(Rule::id).noneMatch(RuleBroken.ruleOf(rule.text())::equals)) {
+        if (rule(RuleBroken.ruleOf(rule.text()), rules).isEmpty()) {
             throw rule.wrong("is not among the rules: " + rule.text());
         }
         return new Part.Determinism(rule.text(), check.text());
@@ -198,8 +200,7 @@ public final class LabCard {
 
     private List<String> rulesOrClauses(CardNode ids, Part exercise) {
         for (String id : ids.oneOrMoreTexts()) {
-            if (!clauses.containsKey(id)
-                    && exercise.rules().stream().map(Rule::id).noneMatch(id::equals)) {
+            if (!clauses.containsKey(id) && rule(id, exercise.rules()).isEmpty()) {
                 throw ids.wrongKey("names \"" + id + "\", which is neither a rule nor a clause");
             }
         }
@@ -214,10 +215,8 @@ public final class LabCard {
 
     private static ClassicMistake mistake(String letter, CardNode mistake, Part exercise) {
         CardNode id = mistake.get("rule");
-        Rule broken = exercise.rules().stream()
-                .filter(rule -> rule.id().equals(id.text()))
-                .findFirst()
-                .orElseThrow(() -> id.wrong("is not among the rules: " + id.text()));
+        Rule broken =
+                rule(id.text(), exercise.rules()).orElseThrow(() -> id.wrong("is not among the rules: " + id.text()));
         Optional<CardNode> marking = mistake.find("symptomIn");
         if (marking.isPresent() && mistake.find("checks").isPresent()) {
             throw mistake.wrong("has both symptomIn and checks: keep one");
