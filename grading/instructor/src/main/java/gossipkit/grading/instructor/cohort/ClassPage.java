@@ -71,12 +71,12 @@ public record ClassPage(ClassReport report) {
 
     /** How high the column of a bin is, in percent of the highest. */
     public String height(Scores.Bin bin) {
-        return Share.percent(bin.count(), Math.max(1, report.scores().highest()));
+        return Share.percent(bin.count(), report.scores().highest());
     }
 
     /** How much of the column of a bin stands for submissions that passed, in percent. */
     public String passedHeight(Scores.Bin bin) {
-        return Share.percent(bin.passed(), Math.max(1, bin.count()));
+        return Share.percent(bin.passed(), bin.count());
     }
 
     /** What an item's bar says: by the pass mark, as if it were the whole. */

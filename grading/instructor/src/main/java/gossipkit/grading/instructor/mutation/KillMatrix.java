@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.result.GradeReport;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -44,11 +45,11 @@ public record KillMatrix(long seed, int seeds, GradeReport reference, List<Mutan
 
     /** The share of the written mutants that is killed. */
     public Score score() {
-        return new Score(
-                (int) written().stream()
-                        .filter(result -> result.status() == MutantResult.Status.KILLED)
-                        .count(),
-                written().size());
+        return score(written(), result -> result.status() == MutantResult.Status.KILLED);
+    }
+
+    private static Score score(List<MutantResult> all, Predicate<MutantResult> counts) {
+        return new Score((int) all.stream().filter(counts).count(), all.size());
     }
 
     /** The mutants that no check caught. */
@@ -60,8 +61,7 @@ public record KillMatrix(long seed, int seeds, GradeReport reference, List<Mutan
 
     /** The share of the mutants whose first failure names the rule in their header. */
     public Score firstFailures() {
-        int named = (int) withRule().count();
-        return new Score(named - misleading().size(), named);
+        return score(withRule().toList(), MutantResult::leadsToItsRule);
     }
 
     /** Those of an imported lab may name none. */
@@ -71,8 +71,7 @@ public record KillMatrix(long seed, int seeds, GradeReport reference, List<Mutan
 
     /** The share of the mutants with a changed line among their suspects, if their grades have explained failures. */
     public Score suspects() {
-        return new Score(
-                (int) mutants.stream().filter(MutantResult::leadsToItsLine).count(), mutants.size());
+        return score(mutants, MutantResult::leadsToItsLine);
     }
 
     /** The mutants whose first failure does not name their rule. */
