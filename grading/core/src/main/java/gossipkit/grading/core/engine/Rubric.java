@@ -80,7 +80,8 @@ public final class Rubric {
                 .toList();
     }
 
-    private static List<ItemReport> items(Lab lab, List<CheckResult> results, List<Item> items) {
+    /** The reports of those tasks. */
+    public static List<ItemReport> items(Lab lab, List<CheckResult> results, List<Item> items) {
         return items.stream()
                 .map(item -> item(lab, item, ofItem(results, item)))
                 .toList();

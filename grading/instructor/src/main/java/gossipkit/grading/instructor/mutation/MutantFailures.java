@@ -13,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * What the checks found in one mutant with one seed. It has no points, so it stays true when these change.
@@ -64,11 +63,7 @@ public record MutantFailures(
     List<ItemReport> items(CheckCatalogue catalogue) {
         List<CheckResult> results =
                 catalogue.checks().stream().map(this::result).toList();
-        return Stream.of(
-                        Rubric.items(catalogue.lab(), results, Optional.empty()),
-                        Rubric.bonus(catalogue.lab(), results))
-                .flatMap(List::stream)
-                .toList();
+        return Rubric.items(catalogue.lab(), results, catalogue.lab().items());
     }
 
     private CheckResult result(CheckInfo check) {
