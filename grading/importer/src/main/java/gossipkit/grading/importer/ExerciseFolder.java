@@ -2,6 +2,7 @@ package gossipkit.grading.importer;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.Reachable;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.CourseFolder;
 import java.io.IOException;

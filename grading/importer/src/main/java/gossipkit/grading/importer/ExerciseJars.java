@@ -1,8 +1,11 @@
 package gossipkit.grading.importer;
 
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.Reachable;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.submission.TestLibrary;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -21,9 +24,6 @@ import java.util.zip.ZipFile;
 
 /** The jars that an exercise needs beside the kit's own test libraries. */
 final class ExerciseJars {
-    /** The packages of the kit's own test libraries, and what is packed with JUnit's console. */
-    private static final Pattern OF_KIT = Pattern.compile(
-            "(junit|org/(junit|hamcrest|opentest4j|apiguardian|assertj/core)|net/jqwik/(api|engine)|com/google/common/truth)/.*");
 
     private static final Pattern CLASS_NAME = Pattern.compile("[a-z][\\w$]*+(?:/[\\w$]++)++");
 
@@ -60,9 +60,7 @@ final class ExerciseJars {
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             return zip.stream()
                     .map(ZipEntry::getName)
-                    .filter(name -> name.endsWith(".class")
-                            && !name.contains("-")
-                            && !OF_KIT.matcher(name).matches())
+                    .filter(name -> name.endsWith(".class") && !name.contains("-") && !TestLibrary.provides(name))
                     .map(name -> name.replace(".class", ""))
                     .collect(Collectors.toSet());
         } catch (IOException e) {
@@ -101,11 +99,10 @@ final class ExerciseJars {
     }
 
     private static boolean names(Source source, String type) {
-        int dot = type.lastIndexOf('.');
-        String packageName = type.substring(0, Math.max(0, dot));
-        return source.words().contains(type.substring(dot + 1))
+        String packageName = ClassFiles.packageName(type);
+        return source.words().contains(ClassFiles.simpleName(type))
                 && (source.packageName().equals(packageName)
-                        || dot > 0 && source.text().contains(packageName + "."));
+                        || !packageName.isEmpty() && source.text().contains(packageName + "."));
     }
 
     private List<Path> neededBy(Path jar) {

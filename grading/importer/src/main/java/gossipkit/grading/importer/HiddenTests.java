@@ -5,6 +5,8 @@ import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
+import gossipkit.grading.core.base.Reachable;
+import gossipkit.grading.remote.testrunner.TestMethods;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
@@ -62,10 +64,11 @@ final class HiddenTests {
         if (symbol.getKind() != ElementKind.METHOD) {
             return false;
         }
-        return Annotation.on(symbol).anyMatch(mark -> mark.is("Test|TestFactory|TestTemplate|Property|Theory"))
+        return Annotation.on(symbol)
+                        .anyMatch(mark -> TestMethods.ANNOTATIONS.stream().anyMatch(mark::is))
                 || symbol.getSimpleName().toString().startsWith("test")
                         && withSupertypes((TypeElement) symbol.getEnclosingElement())
-                                .anyMatch(type -> type.toString().equals("junit.framework.TestCase"));
+                                .anyMatch(type -> type.toString().equals(TestMethods.TEST_CASE));
     }
 
     /** Whether an engine would run tests of that class: its own, inherited or nested ones. */

@@ -23,7 +23,6 @@ import java.io.Writer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -221,19 +220,10 @@ record JavaText(String text, CompilationUnitTree unit, JavacTask task) {
         return new Edit(start(node), end(node), replacement);
     }
 
-    /** The text after those edits, which do not overlap. All other lines keep their numbers. */
-    String with(List<Edit> edits) {
-        StringBuilder edited = new StringBuilder(text);
-        edits.stream()
-                .sorted(Comparator.comparingInt(Edit::start)
-                        .thenComparingInt(Edit::end)
-                        .reversed())
-                .forEach(edit -> {
-                    int lost = lineAt(edit.end())
-                            - lineAt(edit.start())
-                            - edit.replacement().replaceAll("[^\n]", "").length();
-                    edited.replace(edit.start(), edit.end(), edit.replacement() + "\n".repeat(Math.max(0, lost)));
-                });
-        return edited.toString();
+    /** The text after that edit. All other lines keep their numbers. */
+    String with(Edit edit) {
+        int added = edit.replacement().replaceAll("[^\n]", "").length();
+        String lostLines = "\n".repeat(Math.max(0, lineAt(edit.end()) - lineAt(edit.start()) - added));
+        return text.substring(0, edit.start()) + edit.replacement() + lostLines + text.substring(edit.end());
     }
 }

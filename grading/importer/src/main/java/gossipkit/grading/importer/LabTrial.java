@@ -3,6 +3,7 @@ package gossipkit.grading.importer;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.Reachable;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.imported.CheckSandbox;
@@ -186,9 +187,9 @@ public final class LabTrial {
     }
 
     private static String reason(Ending ending, CheckInfo check) {
-        String place = ending.testPlace().isEmpty()
+        String place = ending.testPlace().text().isEmpty()
                 ? check.type().getSimpleName() + ".java, in " + check.method().getName()
-                : ending.testPlace();
+                : ending.testPlace().text();
         return Harmless.line(ending.message().strip().replaceAll("\\s+", " "), MESSAGE_CHARS_MAX) + " (at "
                 + Harmless.line(place, MESSAGE_CHARS_MAX) + ")";
     }

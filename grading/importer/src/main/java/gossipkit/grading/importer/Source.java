@@ -1,15 +1,20 @@
 package gossipkit.grading.importer;
 
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.SourceCode;
-import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.imported.ProjectSources;
+import gossipkit.grading.core.submission.Outline;
+import gossipkit.grading.core.submission.References;
+import gossipkit.grading.core.submission.TestLibrary;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -19,26 +24,32 @@ import java.util.stream.Stream;
  * @param types the simple names of its top-level types, first the one that the file is named after
  * @param words the tokens of its text
  */
-record Source(Path file, String path, String packageName, List<String> types, String text, Set<String> words) {
-    private static final Pattern TEST_MARK = Pattern.compile(
-            "@ ?[\\w.]*(Test|TestFactory|TestTemplate|Property|Example|Theory)\\b|extends\\s+[\\w.]*TestCase\\b");
-    private static final Pattern TEST_LIBRARY = Pattern.compile(
-            "\\b(org\\.(junit|assertj|hamcrest|mockito)|junit\\.framework|de\\.tum\\.in\\.test|net\\.jqwik|com\\.google\\.common\\.truth)\\.|extends\\s+[\\w.]*TestCase\\b");
-
+record Source(
+        Path file,
+        String path,
+        String packageName,
+        List<String> types,
+        String text,
+        Set<String> words,
+        References references) {
     /** A file with a syntax error counts as one type with the file's name. */
     static Source read(String path, Path file) {
-        String text = TextFile.read(file).replace("\r\n", "\n").replace('\r', '\n');
+        String text = ProjectSources.text(file);
         String name = file.getFileName().toString().replace(".java", "");
-        List<String> tokens = JavaLexer.tokens(text);
         List<String> types = JavaText.parse(text).stream()
                 .flatMap(whole -> whole.types().stream())
                 .map(type -> type.getSimpleName().toString())
                 .sorted(Comparator.comparing(type -> !type.equals(name)))
                 .toList();
-        int keyword = tokens.indexOf("package");
-        String packageName = keyword < 0 ? "" : String.join(".", JavaLexer.dottedName(tokens, keyword + 1));
+        String packageName = Outline.of(text).packageName();
         return new Source(
-                file, path, packageName, types.isEmpty() ? List.of(name) : types, text, new HashSet<>(tokens));
+                file,
+                path,
+                packageName,
+                types.isEmpty() ? List.of(name) : types,
+                text,
+                wordsIn(text),
+                new References(text));
     }
 
     static Set<String> wordsIn(String text) {
@@ -58,7 +69,7 @@ record Source(Path file, String path, String packageName, List<String> types, St
     }
 
     private String qualified(String type) {
-        return packageName.isEmpty() ? type : packageName + "." + type;
+        return ClassFiles.qualified(packageName, type);
     }
 
     /** The folders above those of its package, such as {@code src/main/java/}. */
@@ -79,11 +90,19 @@ record Source(Path file, String path, String packageName, List<String> types, St
     }
 
     boolean usesTestLibrary() {
-        return TEST_LIBRARY.matcher(text).find();
+        return extendsTestCase() || references.qualified().stream().anyMatch(TestLibrary::isTestImport);
     }
 
     boolean declaresTests() {
-        return usesTestLibrary() && TEST_MARK.matcher(SourceCode.ofJava(text)).find();
+        return extendsTestCase() || usesTestLibrary() && references.mayDeclareTests();
+    }
+
+    private boolean extendsTestCase() {
+        List<String> tokens = JavaLexer.tokens(text);
+        return IntStream.range(0, tokens.size())
+                .filter(i -> tokens.get(i).equals("extends"))
+                .anyMatch(i ->
+                        String.join(".", JavaLexer.dottedName(tokens, i + 1)).endsWith("TestCase"));
     }
 
     /** Whether its code names a type of that file. */
@@ -92,13 +111,9 @@ record Source(Path file, String path, String packageName, List<String> types, St
     }
 
     private boolean sees(Source other, String type) {
-        boolean isImported = !other.packageName.isEmpty()
-                && (text.contains(other.qualified(type)) || text.contains(other.packageName + ".*"));
-        return isImported
-                || packageName.equals(other.packageName)
-                        && !Pattern.compile("import\\s+[\\w.]+\\." + Pattern.quote(type) + "\\s*;")
-                                .matcher(text)
-                                .find();
+        return references.qualified().contains(other.qualified(type))
+                || references.importedPackages().contains(other.packageName)
+                || packageName.equals(other.packageName) && !references.importsType(type);
     }
 
     /** Whether a string in it names that type, as one for {@code Class.forName} does. */

@@ -122,7 +122,7 @@ final class SourceMutations {
                                 around(node, MethodTree.class)
                                         .map(method -> method.getName().toString())
                                         .orElse(""),
-                                source.with(List.of(edit)))))
+                                source.with(edit))))
                 .toList();
     }
 

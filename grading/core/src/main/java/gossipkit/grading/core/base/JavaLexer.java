@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,15 +26,23 @@ public final class JavaLexer {
         this.text = text;
     }
 
+    /** A token, with the index of its first character and the index after its last. */
+    public record Token(String text, int start, int end) {}
+
     /** The tokens of that source. */
     public static List<String> tokens(String text) {
+        return scan(text).stream().map(Token::text).toList();
+    }
+
+    /** The tokens of that source with their positions, for a caller that edits it. */
+    public static List<Token> scan(String text) {
         JavaLexer lexer = new JavaLexer(text);
-        List<String> tokens = new ArrayList<>();
+        List<Token> tokens = new ArrayList<>();
         while (lexer.position < text.length()) {
             int start = lexer.position;
             if (!lexer.skipSpaceOrComment()) {
                 lexer.skipToken();
-                tokens.add(text.substring(start, lexer.position));
+                tokens.add(new Token(text.substring(start, lexer.position), start, lexer.position));
             }
         }
         return tokens;
@@ -66,6 +75,45 @@ public final class JavaLexer {
             }
         }
         return words;
+    }
+
+    /**
+     * Replaces the {@code package} or {@code import} declarations with a matching name, such as {@code java.util.*}.
+     * Lines keep their numbers.
+     */
+    public static String replaceDeclarations(String text, String keyword, Predicate<String> name, String replacement) {
+        List<Token> tokens = scan(text);
+        List<String> words = tokens.stream().map(Token::text).toList();
+        StringBuilder edited = new StringBuilder();
+        int copied = 0;
+        int first = -1;
+        for (int i = 0; i < words.size(); i++) {
+            if (words.get(i).equals(keyword)) {
+                first = i;
+            } else if (first >= 0 && words.get(i).equals(";")) {
+                int nameStart = first + (words.get(first + 1).equals("static") ? 2 : 1);
+                if (name.test(String.join("", words.subList(nameStart, i)))) {
+                    int start = tokens.get(first).start();
+                    edited.append(text, copied, start).append(replacement);
+                    copied = tokens.get(i).end();
+                    edited.append(text.substring(start, copied).replaceAll("[^\r\n]+", ""));
+                }
+                first = -1;
+            }
+        }
+        return edited + text.substring(copied);
+    }
+
+    /** Renames an identifier wherever it does not follow a dot. Comments and literals stay as they are. */
+    public static String rename(String text, String name, String newName) {
+        StringBuilder edited = new StringBuilder();
+        Token last = new Token("", 0, 0);
+        for (Token token : scan(text)) {
+            boolean isMeant = token.text().equals(name) && !last.text().equals(".");
+            edited.append(text, last.end(), token.start()).append(isMeant ? newName : token.text());
+            last = token;
+        }
+        return edited + text.substring(last.end());
     }
 
     private static boolean isWordPart(char character) {

@@ -1,9 +1,7 @@
 package gossipkit.grading.core.base;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +13,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -56,18 +53,16 @@ public final class SourceCode {
                 }
             }
         });
-        Deque<String> users = code.keySet().stream()
+        List<String> users = code.keySet().stream()
                 .filter(path -> path.startsWith("gossipkit/tests/") && !unused.containsKey(path))
-                .collect(Collectors.toCollection(ArrayDeque::new));
-        while (!users.isEmpty()) {
-            Set<String> words = wordsIn(code.get(users.pop()));
-            List<String> used = unused.keySet().stream()
+                .toList();
+        Set<String> used = Reachable.from(users, user -> {
+            Set<String> words = wordsIn(code.get(user));
+            return unused.keySet().stream()
                     .filter(path -> words.containsAll(unused.get(path)))
                     .toList();
-            used.forEach(unused::remove);
-            users.addAll(used);
-        }
-        code.keySet().removeAll(unused.keySet());
+        });
+        code.keySet().removeIf(path -> unused.containsKey(path) && !used.contains(path));
         return code;
     }
 

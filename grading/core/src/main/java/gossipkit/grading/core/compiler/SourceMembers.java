@@ -12,6 +12,7 @@ import com.sun.source.util.SourcePositions;
 import com.sun.source.util.Trees;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.JavaLexer;
+import gossipkit.grading.remote.testrunner.TestMethods;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -30,12 +31,8 @@ import javax.tools.ToolProvider;
 /** Where the imports, classes, fields and methods of a source file are. It need not compile. */
 public final class SourceMembers {
 
-    private static final Pattern MARKS_A_TEST =
-            Pattern.compile("(.*\\.)?(Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate|Property|Example)");
-
     private static final Pattern TRAILING_COMMENT = Pattern.compile("\\h*(//.*|/\\*.*?\\*/)");
-    private static final Pattern COMMENT_OR_CODE = Pattern.compile(
-            "(?s)//[^\\n]*|/\\*.*?\\*/|(?<code>\"\"\".*?\"\"\"|\"(?:[^\"\\\\]++|\\\\.)*+\"|'\\\\?.'|\\S)");
+
     private static final Pattern WORKS_UNNAMED =
             Pattern.compile(".*(Override|Before\\w*|After\\w*|Rule|Extension|DataPoints?)");
 
@@ -141,8 +138,8 @@ public final class SourceMembers {
 
     private static boolean isTest(MethodTree method) {
         return method.getModifiers().getAnnotations().stream()
-                .anyMatch(one ->
-                        MARKS_A_TEST.matcher(one.getAnnotationType().toString()).matches());
+                .map(one -> ClassFiles.simpleName(one.getAnnotationType().toString()))
+                .anyMatch(TestMethods.ANNOTATIONS::contains);
     }
 
     private Span span(Tree tree) {
@@ -191,11 +188,8 @@ public final class SourceMembers {
 
     /** Widens a member to the comments before it, and to one at the end of its last line. */
     private Span withComments(Span member) {
-        int start = 0;
-        Matcher part = COMMENT_OR_CODE.matcher(text).region(0, member.start());
-        while (part.find()) {
-            start = part.group("code") == null ? start : part.end();
-        }
+        List<JavaLexer.Token> before = JavaLexer.scan(text.substring(0, member.start()));
+        int start = before.isEmpty() ? 0 : before.get(before.size() - 1).end();
         Matcher after = TRAILING_COMMENT.matcher(text).region(Math.max(member.start(), member.end()), text.length());
         return new Span(start, after.lookingAt() ? after.end() : after.regionStart());
     }

@@ -3,6 +3,7 @@ package gossipkit.grading.core.engine;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.Reachable;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.SourceCode;
 import gossipkit.grading.core.base.TextFile;
@@ -10,8 +11,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -95,15 +94,9 @@ public final class SourceHashes {
     /** What all labs share, the lab's own packages, and those of other labs that any of these name. */
     private SortedMap<String, String> usedBy(String lab) {
         SortedMap<String, String> used = new TreeMap<>();
-        Set<String> seen = new TreeSet<>();
-        Deque<String> open = new ArrayDeque<>(List.of(SHARED, "gossipkit." + lab, "gossipkit.tests." + lab));
-        while (!open.isEmpty()) {
-            String next = open.pop();
-            if (seen.add(next) && packages.containsKey(next)) {
-                used.putAll(packages.get(next));
-                open.addAll(references.getOrDefault(next, Set.of()));
-            }
-        }
+        List<String> start = List.of(SHARED, "gossipkit." + lab, "gossipkit.tests." + lab);
+        Reachable.from(start, name -> references.getOrDefault(name, Set.of()))
+                .forEach(name -> used.putAll(packages.getOrDefault(name, new TreeMap<>())));
         return used;
     }
 

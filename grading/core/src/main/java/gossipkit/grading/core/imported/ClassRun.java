@@ -7,6 +7,7 @@ import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.testrunner.CallLimits;
 import gossipkit.grading.remote.testrunner.CheckAnswer;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
+import gossipkit.grading.remote.testrunner.CheckAnswer.TestPlace;
 import gossipkit.grading.remote.testrunner.CheckProgress.SlowCall;
 import gossipkit.grading.remote.testrunner.CheckRequest;
 import gossipkit.tests.Subject;
@@ -138,10 +139,8 @@ public final class ClassRun {
                 .filter(call -> !call.isEmpty())
                 .map(". It spent the most time in "::concat)
                 .orElse("");
-        return CheckAnswer.of(CheckAnswer.Ending.of(
-                Kind.HUNG,
-                gone.getMessage() + where,
-                slow.map(SlowCall::testPlace).orElse("")));
+        TestPlace line = new TestPlace(slow.map(SlowCall::testPlace).orElse(""), "");
+        return CheckAnswer.of(CheckAnswer.Ending.of(Kind.HUNG, gone.getMessage() + where, line));
     }
 
     /** It holds a hash of the grade's seed, from which no other check's seed follows. */

@@ -112,7 +112,8 @@ public final class ImportedRun implements RunKind {
         if (found.failure().todo().isPresent()) {
             return found;
         }
-        Failure quoted = found.failure().withStatement(TestStatement.of(check, ending.testPlace()));
+        Failure quoted = found.failure()
+                .withStatement(TestStatement.of(check, ending.testPlace().line()));
         return new Diagnosis(found.outcome(), quoted, found.kind(), found.fault());
     }
 
@@ -134,8 +135,8 @@ public final class ImportedRun implements RunKind {
 
     /** What an ending means for its check; empty if it has passed. */
     public static Optional<Diagnosis> diagnosis(Ending ending) {
-        String text =
-                TestFailure.text(ending.message(), ending.testPlace().isEmpty() ? "" : "at " + ending.testPlace());
+        String place = ending.testPlace().text();
+        String text = TestFailure.text(ending.message(), place.isEmpty() ? "" : "at " + place);
         return switch (ending.kind()) {
             case PASSED -> Optional.empty();
             case SKIPPED -> Optional.of(TestFailure.SKIPPED);

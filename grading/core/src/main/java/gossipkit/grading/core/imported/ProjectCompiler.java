@@ -2,6 +2,7 @@ package gossipkit.grading.core.imported;
 
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.compiler.CompilerMessages;
 import gossipkit.grading.core.compiler.Javac;
@@ -12,6 +13,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.Outline;
 import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.TestLibrary;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.SubmissionLoader;
 import gossipkit.grading.remote.testrunner.NotCompiled;
@@ -22,17 +24,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /** Compiles a submission for an imported lab together with the given files. It sees no test and no test library. */
 final class ProjectCompiler {
 
     /** Stands before the name of each given file. No package has a space in its name. */
     static final String GIVEN = "given files/";
-
-    /** Editors add such imports by mistake, and a project with one class path compiles with them. */
-    private static final Pattern TEST_IMPORT = Pattern.compile(
-            "(?m)^\\h*import\\h+(static\\h+)?(junit|org\\.(junit|assertj|hamcrest|mockito)|net\\.jqwik)\\.[\\w.*]+;");
 
     private final Javac javac;
     private final SubjectSources sources;
@@ -77,11 +74,11 @@ final class ProjectCompiler {
         }
     }
 
-    /** Returns whether there was any. */
+    /** Returns whether there was any. Editors add them by mistake, and a project with one class path compiles with them. */
     private static boolean removeTestImports(Map<String, String> files) {
-        boolean found = files.values().stream().anyMatch(TEST_IMPORT.asPredicate());
-        files.replaceAll((name, text) -> TEST_IMPORT.matcher(text).replaceAll(""));
-        return found;
+        Map<String, String> before = Map.copyOf(files);
+        files.replaceAll((name, text) -> JavaLexer.replaceDeclarations(text, "import", TestLibrary::isTestImport, ""));
+        return !files.equals(before);
     }
 
     /** The search skips such files, but only javac knows the package of one that is written with Unicode escapes. */

@@ -3,6 +3,7 @@ package gossipkit.grading.core.imported;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.FileErrors;
+import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.SourceCode;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /** Collects the files of an imported lab for its build. */
 public final class ProjectSources implements BundledLab {
@@ -108,8 +108,7 @@ public final class ProjectSources implements BundledLab {
                 .toList();
         for (String type : own) {
             if (declared.containsKey(ClassFiles.qualified(outline.mainPackage(), type))) {
-                Pattern name = Pattern.compile("(?<![\\w.\"])" + Pattern.quote(type) + "\\b");
-                texts.replaceAll((file, text) -> name.matcher(text).replaceAll(CourseFolder.NAMESAKE + "$0"));
+                texts.replaceAll((file, text) -> JavaLexer.rename(text, type, CourseFolder.NAMESAKE + type));
             }
         }
         Relocation relocation = Relocation.ofChecks(lab, outline);

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.imported;
 
 import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.ProjectOutline;
 import gossipkit.grading.core.submission.Outline;
@@ -111,22 +112,21 @@ public final class Relocation {
         String head = (target.isEmpty() ? "" : "package " + target + ";") + imports(moved, file, target);
         return file.packageName().isEmpty()
                 ? head + " " + moved
-                : moved.replaceFirst(
-                        "\\bpackage\\s+" + Pattern.quote(file.packageName()) + "\\s*;", Matcher.quoteReplacement(head));
+                : JavaLexer.replaceDeclarations(moved, "package", file.packageName()::equals, head);
     }
 
     /** A type of the old package that has no fixed place is taken to be beside the main class. */
     private String withoutPackage(String old, String text, String target) {
         String main = project.mainPackage();
         String all = main.isEmpty() || main.equals(target) ? "" : "import " + main + ".*;";
-        // A string that begins with the teacher's package may be part of an answer.
+        // Names in strings move too, for reflection. But one that begins with the teacher's package may be an answer.
         String notAfter = old.startsWith("gossipkit.") ? "(?<![\\w.])" : "(?<![\\w.\"])";
-        return Pattern.compile(notAfter + Pattern.quote(old) + "\\.(\\p{Lu}[\\p{L}\\w]*)")
-                .matcher(text.replaceAll("\\bimport\\s+" + Pattern.quote(old) + "\\.\\*\\s*;", all))
+        String moved = Pattern.compile(notAfter + Pattern.quote(old) + "\\.(\\p{Lu}[\\p{L}\\w]*)")
+                .matcher(JavaLexer.replaceDeclarations(text, "import", (old + ".*")::equals, all))
                 .replaceAll(type -> Matcher.quoteReplacement(
-                        names.getOrDefault(type.group(1), ClassFiles.qualified(main, type.group(1)))))
-                // Nothing can be imported from the unnamed package.
-                .replaceAll("\\bimport\\s+\\p{Lu}\\w*\\s*;", "");
+                        names.getOrDefault(type.group(1), ClassFiles.qualified(main, type.group(1)))));
+        // Nothing can be imported from the unnamed package.
+        return JavaLexer.replaceDeclarations(moved, "import", name -> name.matches("\\p{Lu}\\w*"), "");
     }
 
     /** Imports types one by one: with a star, the project's {@code Stack} would clash with that of {@code java.util.*}. */

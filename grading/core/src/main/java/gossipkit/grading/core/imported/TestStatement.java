@@ -18,10 +18,10 @@ final class TestStatement {
 
     private TestStatement() {}
 
-    /** @param place begins with a file and a line, as stack traces write them */
+    /** @param place a file and a line, as stack traces write them */
     static Optional<String> of(CheckInfo check, String place) {
         Matcher found = PLACE.matcher(place);
-        if (check.hidden() || !found.lookingAt()) {
+        if (check.hidden() || !found.matches()) {
             return Optional.empty();
         }
         Map<String, String> sources = check.lab().project().tests(false);

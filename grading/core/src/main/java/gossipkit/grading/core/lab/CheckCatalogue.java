@@ -1,7 +1,7 @@
 package gossipkit.grading.core.lab;
 
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.remote.testrunner.Junit4Tests;
+import gossipkit.grading.remote.testrunner.TestMethods;
 import gossipkit.grading.remote.testrunner.TestName;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
@@ -17,8 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.platform.commons.annotation.Testable;
-import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 
@@ -229,12 +227,7 @@ public final class CheckCatalogue {
 
     /** Whether a method is a check, if its class is marked {@link Checks}. */
     public static boolean isCheck(Method method) {
-        return method.isAnnotationPresent(Check.class) || isTest(method);
-    }
-
-    /** Whether a test engine would run the method. */
-    public static boolean isTest(Method method) {
-        return AnnotationSupport.isAnnotated(method, Testable.class) || Junit4Tests.isTest(method);
+        return method.isAnnotationPresent(Check.class) || TestMethods.isTest(method);
     }
 
     private static boolean mayHoldChecks(Class<?> nested) {

@@ -1,7 +1,7 @@
 package gossipkit.grading.core.lab;
 
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.remote.testrunner.Junit4Tests;
+import gossipkit.grading.remote.testrunner.TestMethods;
 import gossipkit.grading.remote.testrunner.TestName;
 import gossipkit.tests.Check;
 import gossipkit.tests.RuleBroken;
@@ -106,7 +106,7 @@ public record CheckInfo(
         if (isOfJqwik()) {
             return "jqwik";
         }
-        return Junit4Tests.isTest(method) ? "junit-vintage" : "junit-jupiter";
+        return TestMethods.isVintage(method) ? "junit-vintage" : "junit-jupiter";
     }
 
     /** Whether it is a property or an example of jqwik. */

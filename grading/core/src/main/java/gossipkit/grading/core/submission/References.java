@@ -1,6 +1,7 @@
 package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.base.JavaLexer;
+import gossipkit.grading.remote.testrunner.TestMethods;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -24,7 +25,9 @@ public final class References {
     private final Deque<Scope> scopes = new ArrayDeque<>(List.of(new Scope()));
     private final Set<String> qualified = new HashSet<>();
     private final Set<String> importedPackages = new TreeSet<>();
+    private final Set<String> importedTypes = new HashSet<>();
     private int depth;
+    private boolean mayDeclareTests;
 
     /** The names in a block, and the types that it declares. */
     private record Scope(Set<String> used, Set<String> declared) {
@@ -64,6 +67,16 @@ public final class References {
         return importedPackages;
     }
 
+    /** Whether it imports a type with that simple name, without a star. */
+    public boolean importsType(String name) {
+        return importedTypes.contains(name);
+    }
+
+    /** Whether an annotation looks like a test's. Courses compose their own, such as {@code PublicTest}. */
+    public boolean mayDeclareTests() {
+        return mayDeclareTests;
+    }
+
     /** Returns how many tokens it has read. */
     private int read(int index) {
         String token = tokens.get(index);
@@ -97,6 +110,7 @@ public final class References {
             importedPackages.add(String.join(".", name));
         } else if (!isStatic && !name.isEmpty()) {
             scopes.getLast().declared().add(name.get(name.size() - 1));
+            importedTypes.add(name.get(name.size() - 1));
         }
         return start - index + Math.max(0, 2 * name.size() - 1);
     }
@@ -110,6 +124,8 @@ public final class References {
         if (!isMethod || mayBeNestedPattern) {
             scopes.getFirst().used().add(name.get(0));
         }
+        mayDeclareTests |=
+                before.equals("@") && TestMethods.ANNOTATIONS.stream().anyMatch(name.get(name.size() - 1)::endsWith);
         addQualified(name);
         return 2 * name.size() - 1;
     }

@@ -53,12 +53,31 @@ public enum TestLibrary {
                     ? List.of(PLATFORM)
                     : List.of(PLATFORM, ASSERTJ);
 
+    /** The kit has these packages whole. Of AssertJ and jqwik it lacks the extensions, which a lab brings itself. */
+    private static final String OF_KIT = "org/(junit|hamcrest)|com/google/common/truth";
+
+    private static final Pattern IMPORTED = Pattern.compile(
+            "(" + OF_KIT
+                    + "|junit/(framework|extensions|runner|textui)|org/(assertj|mockito)|net/jqwik|de/tum/in/test)(/[\\w/*]+)?|junit/\\*");
+    private static final Pattern BUNDLED = Pattern.compile(
+            "(" + OF_KIT + "|junit|org/(assertj/core|opentest4j|apiguardian)|net/jqwik/(api|engine))/.*");
+
     private final Pattern users;
     private final List<String> classOfEachJar;
 
     TestLibrary(List<String> neededBy, String... classOfEachJar) {
         this.users = Pattern.compile(String.join("|", neededBy));
         this.classOfEachJar = List.of(classOfEachJar);
+    }
+
+    /** Whether a name such as {@code org.junit.*} is of a test library: one of these, Mockito or Ares. */
+    public static boolean isTestImport(String qualifiedName) {
+        return IMPORTED.matcher(qualifiedName.replace('.', '/')).matches();
+    }
+
+    /** Whether the kit's own test libraries replace that entry of a jar. */
+    public static boolean provides(String entry) {
+        return BUNDLED.matcher(entry).matches();
     }
 
     /** The libraries that the checks of an imported lab need; all of them until it is built. */

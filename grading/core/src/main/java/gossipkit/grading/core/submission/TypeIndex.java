@@ -1,12 +1,10 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.base.Reachable;
 import gossipkit.grading.core.lab.Lab;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -53,15 +51,7 @@ public final class TypeIndex<F> {
 
     /** The start files, and all files that they use, directly or not. */
     public Set<F> reachedFrom(Collection<F> start, Map<F, String> sources) {
-        Set<F> reached = new HashSet<>();
-        Deque<F> next = new ArrayDeque<>(start);
-        while (!next.isEmpty()) {
-            F file = next.remove();
-            if (reached.add(file)) {
-                next.addAll(filesUsedBy(sources.getOrDefault(file, "")));
-            }
-        }
-        return reached;
+        return Reachable.from(start, file -> filesUsedBy(sources.getOrDefault(file, "")));
     }
 
     /** The full names of the types in this index that a file in that package needs in order to compile. */

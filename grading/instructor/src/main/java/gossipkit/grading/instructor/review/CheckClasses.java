@@ -7,6 +7,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
+import gossipkit.grading.remote.testrunner.TestMethods;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import java.lang.reflect.Method;
@@ -106,7 +107,7 @@ final class CheckClasses {
         if (check == null || check.rules().length == 0 && !ofGuarantee && noRules.isPresent()) {
             return noRules;
         }
-        if (!CheckCatalogue.isTest(method)) {
+        if (!TestMethods.isTest(method)) {
             return Optional.of("a check needs @Example, @Property, @Test or @ParameterizedTest");
         }
         return Stream.of(check.rules())

@@ -6,6 +6,7 @@ import gossipkit.grading.core.owntests.TestResults;
 import gossipkit.grading.core.owntests.TestRunner;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.search.Subjects;
+import gossipkit.grading.core.submission.References;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.authoring.Finding;
@@ -18,13 +19,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 
 /** The test at the end of the instructions works as a learner's own test. */
 final class ExampleTestReview {
 
     private static final String PROMISE = "the example test passes on correct solutions and fails on a trivial one";
-    private static final Pattern TEST = Pattern.compile("@(Test|ParameterizedTest|Property|Example)\\b");
     private static final String FILE = "Example.java";
 
     private final Subjects subjects;
@@ -39,7 +38,7 @@ final class ExampleTestReview {
 
     Finding review(IsolatedTests isolated) {
         Optional<MatchResult> example = page.blocks("java").stream()
-                .filter(block -> TEST.matcher(block.group(1)).find())
+                .filter(block -> new References(block.group(1)).mayDeclareTests())
                 .reduce((earlier, later) -> later);
         if (example.isEmpty()) {
             return Finding.of(PROMISE, LabReview.NONE, List.of());

@@ -13,7 +13,7 @@ public record CheckAnswer(Ending ending, Rows rows, Usage usage, byte[] printed,
 
     /** The answer for a check that has not run. */
     public static CheckAnswer of(Kind kind, String message) {
-        return of(Ending.of(kind, message, ""));
+        return of(Ending.of(kind, message, TestPlace.NONE));
     }
 
     /** The answer for a check of which only the ending is known. */
@@ -44,7 +44,6 @@ public record CheckAnswer(Ending ending, Rows rows, Usage usage, byte[] printed,
     /**
      * How the run ended.
      *
-     * @param testPlace the line of the test, and the case if it has several; or empty
      * @param file the file of the submission that threw, or empty
      * @param exception the simple name of what the submission threw
      * @param copy the failure as {@code ThrownCopy} writes it, if it names a rule or a guarantee
@@ -52,14 +51,23 @@ public record CheckAnswer(Ending ending, Rows rows, Usage usage, byte[] printed,
     public record Ending(
             Kind kind,
             String message,
-            String testPlace,
+            TestPlace testPlace,
             String file,
             int line,
             Optional<String> exception,
             Optional<byte[]> copy) {
         /** An ending without a line of the submission. */
-        public static Ending of(Kind kind, String message, String testPlace) {
+        public static Ending of(Kind kind, String message, TestPlace testPlace) {
             return new Ending(kind, message, testPlace, "", 0, Optional.empty(), Optional.empty());
+        }
+    }
+
+    /** The line of a test as stack traces write it, and the case if it has several. Each may be empty. */
+    public record TestPlace(String line, String testCase) {
+        public static final TestPlace NONE = new TestPlace("", "");
+
+        public String text() {
+            return line + (testCase.isEmpty() ? "" : ", in the case " + testCase);
         }
     }
 

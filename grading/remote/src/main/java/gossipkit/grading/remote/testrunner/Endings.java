@@ -5,6 +5,7 @@ import gossipkit.grading.remote.host.ForbiddenCall;
 import gossipkit.grading.remote.host.ThrownCopy;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
+import gossipkit.grading.remote.testrunner.CheckAnswer.TestPlace;
 import gossipkit.grading.remote.testrunner.CheckProgress.SlowCall;
 import java.util.Arrays;
 import java.util.List;
@@ -32,20 +33,20 @@ record Endings(TestLoader loader) {
                     .map(Endings::place)
                     .orElse(lastLine);
             String inCase = sample.isEmpty() ? testCase : Arrays.deepToString(sample.toArray());
-            return describe(thrown, cut(line + (inCase.isEmpty() ? "" : ", in the case " + inCase)));
+            return describe(thrown, new TestPlace(cut(line), cut(inCase)));
         } catch (Throwable hostile) {
             return sample.isEmpty()
                     ? Ending.of(
                             Kind.CRASHED,
                             "the test ended with " + thrown.getClass().getName() + ", which cannot be printed",
-                            lastLine)
+                            new TestPlace(lastLine, ""))
                     : of(thrown, lastLine, testCase, List.of());
         }
     }
 
-    private Ending describe(Throwable thrown, String testPlace) throws Throwable {
+    private Ending describe(Throwable thrown, TestPlace testPlace) throws Throwable {
         if (thrown instanceof ForbiddenCall) {
-            return Ending.of(Kind.FORBIDDEN, thrown.getMessage(), "");
+            return Ending.of(Kind.FORBIDDEN, thrown.getMessage(), TestPlace.NONE);
         } else if (thrown instanceof NotCompiled) {
             return Ending.of(Kind.NOT_COMPILED, cut(String.valueOf(thrown.getMessage())), testPlace);
         } else if (thrown instanceof EndlessCall endless) {

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.engine.DiscoveryIssue;
 import org.junit.platform.engine.UniqueId;
@@ -51,7 +50,7 @@ final class FoundTests implements LauncherDiscoveryListener {
         }
         Stream.of(type.getDeclaredMethods())
                 .filter(method -> !method.isSynthetic())
-                .filter(method -> AnnotationSupport.isAnnotated(method, Testable.class) || Junit4Tests.isTest(method))
+                .filter(TestMethods::isTest)
                 .sorted(Comparator.comparing(Method::toString))
                 .forEach(method -> tests.found.add(test("", type, method).withProblem(whyNotFound(method))));
         return tests.found;
@@ -112,7 +111,7 @@ final class FoundTests implements LauncherDiscoveryListener {
     private static String whyNotFound(Method method) {
         boolean ofJqwik = AnnotationSupport.isAnnotated(method, Property.class);
         boolean factory = AnnotationSupport.isAnnotated(method, TestFactory.class);
-        if (Junit4Tests.isTest(method)) {
+        if (TestMethods.isVintage(method)) {
             return "JUnit 3 and 4 run only public methods, in a public class that is neither abstract nor inner";
         } else if (Modifier.isPrivate(method.getModifiers())) {
             return "a private method never runs: remove the word private";

@@ -4,7 +4,6 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.UniqueId;
@@ -16,30 +15,18 @@ import org.junit.platform.launcher.TestIdentifier;
  * Finds and selects tests of JUnit 3 and 4. Their engine has no id for all rows of a method, and to list the rows it
  * would call the class under test. This class goes by names, since most graders lack that library.
  */
-public final class Junit4Tests {
+final class Junit4Tests {
 
     static final String ENGINE = "junit-vintage";
 
     private Junit4Tests() {}
-
-    /** Whether a method is such a test. */
-    public static boolean isTest(Method method) {
-        return Stream.of(method.getAnnotations())
-                        .anyMatch(one -> one.annotationType().getName().matches("org\\.junit\\.(Test|.*\\.Theory)"))
-                || method.getName().startsWith("test")
-                        && Modifier.isPublic(method.getModifiers())
-                        && method.getParameterCount() == 0
-                        && method.getReturnType() == void.class
-                        && Stream.<Class<?>>iterate(method.getDeclaringClass(), Objects::nonNull, Class::getSuperclass)
-                                .anyMatch(type -> type.getName().equals("junit.framework.TestCase"));
-    }
 
     /** The tests that run in that class, in JUnit's order. */
     static List<Method> in(Class<?> type) {
         boolean byName =
                 Stream.of(type.getAnnotations()).anyMatch(one -> one.toString().contains("NAME_ASCENDING"));
         return Stream.of(type.getMethods())
-                .filter(method -> isTest(method) && !Modifier.isAbstract(type.getModifiers()))
+                .filter(method -> TestMethods.isVintage(method) && !Modifier.isAbstract(type.getModifiers()))
                 .sorted(Comparator.comparing(
                                 (Method method) -> byName ? 0 : method.getName().hashCode())
                         .thenComparing(Method::getName))

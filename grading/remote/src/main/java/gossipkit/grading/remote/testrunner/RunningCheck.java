@@ -4,6 +4,7 @@ import gossipkit.grading.remote.host.Coverage;
 import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
+import gossipkit.grading.remote.testrunner.CheckAnswer.TestPlace;
 import java.io.ByteArrayOutputStream;
 import java.util.BitSet;
 import java.util.List;
@@ -115,7 +116,8 @@ final class RunningCheck {
     }
 
     CheckAnswer answer() {
-        Ending ending = badEnding.orElse(Ending.of(passedRows > 0 && !skipped ? Kind.PASSED : Kind.SKIPPED, "", ""));
+        Ending ending = badEnding.orElse(
+                Ending.of(passedRows > 0 && !skipped ? Kind.PASSED : Kind.SKIPPED, "", TestPlace.NONE));
         return new CheckAnswer(
                 ending,
                 new CheckAnswer.Rows(endedRows, passedRows),

@@ -1,4 +1,4 @@
-package gossipkit.grading.importer;
+package gossipkit.grading.core.base;
 
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** A search in a directed graph. */
-final class Reachable {
+public final class Reachable {
     private Reachable() {}
 
     /** The nodes of the start, and all that edges lead to from them. */
-    static <T> Set<T> from(Collection<T> start, Function<T, Collection<T>> successors) {
+    public static <T> Set<T> from(Collection<T> start, Function<T, Collection<T>> successors) {
         Set<T> reached = new LinkedHashSet<>();
         Deque<T> next = new ArrayDeque<>(start);
         while (!next.isEmpty()) {
