@@ -24,12 +24,11 @@ final class BrokenMutant extends RuntimeException {
     /** The same for a file with that text, with the line if one is to blame. */
     UsageError in(Path file, String text) {
         int last = text.lines().map(line -> line.startsWith(lineStart)).toList().lastIndexOf(true);
-        return new UsageError(
-                file + (lineStart.isEmpty() || last < 0 ? "" : ", line " + (last + 1)) + ": " + getMessage());
+        return new UsageError(file.toString(), lineStart.isEmpty() ? 0 : last + 1, getMessage());
     }
 
     /** The same for the user, who has to know which diff it is. */
     UsageError in(String id) {
-        return new UsageError(id + MutantCatalogue.EXTENSION + ": ", getMessage());
+        return new UsageError(id + MutantCatalogue.EXTENSION, 0, getMessage());
     }
 }

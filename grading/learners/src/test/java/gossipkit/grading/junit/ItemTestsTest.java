@@ -13,7 +13,6 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Sources;
 import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.core.submission.SubjectSources;
-import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import java.nio.file.Path;
 import java.util.Iterator;

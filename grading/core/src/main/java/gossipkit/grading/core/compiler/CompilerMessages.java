@@ -1,6 +1,7 @@
 package gossipkit.grading.core.compiler;
 
 import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.base.SourceError;
 import gossipkit.grading.core.lab.Lab;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticListener;
@@ -36,11 +36,11 @@ public final class CompilerMessages implements DiagnosticListener<JavaFileObject
 
     private final String available;
     private final JavaRelease release;
-    private final List<String> errors = new ArrayList<>();
+    private final List<SourceError> errors = new ArrayList<>();
     private final List<Located> located = new ArrayList<>();
 
     /** The place of the first error with each cause. */
-    private final Map<String, String> causes = new LinkedHashMap<>();
+    private final Map<String, SourceError> causes = new LinkedHashMap<>();
 
     /** @param available what sources can import, in words */
     public CompilerMessages(String available, Lab lab) {
@@ -51,7 +51,7 @@ public final class CompilerMessages implements DiagnosticListener<JavaFileObject
     @Override
     public void report(Diagnostic<? extends JavaFileObject> diagnostic) {
         if (diagnostic.getKind() == Diagnostic.Kind.ERROR) {
-            errors.add(place(diagnostic) + sentence(diagnostic) + excerpt(diagnostic));
+            errors.add(at(diagnostic, sentence(diagnostic) + excerpt(diagnostic)));
             String message = diagnostic.getMessage(Locale.ENGLISH);
             Optional<String> newerJava = NewerJava.causeOf(message, lineOf(diagnostic), release);
             if (diagnostic.getSource() instanceof SourceText source) {
@@ -61,17 +61,15 @@ public final class CompilerMessages implements DiagnosticListener<JavaFileObject
             }
             newerJava
                     .or(() -> missingPackage(message))
-                    .ifPresent(cause -> causes.putIfAbsent(cause, place(diagnostic)));
+                    .ifPresent(cause -> causes.putIfAbsent(cause, at(diagnostic, cause)));
         }
     }
 
     /** The same sources compile for that release. This replaces the causes that were only recognised. */
     void blame(JavaRelease newer) {
         causes.clear();
-        causes.put(
-                "the submission needs a newer Java: it compiles for Java " + newer.number()
-                        + ", but the kit compiles Java " + release.number(),
-                "");
+        addCause("the submission needs a newer Java: it compiles for Java " + newer.number()
+                + ", but the kit compiles Java " + release.number());
     }
 
     private Optional<String> missingPackage(String message) {
@@ -119,7 +117,7 @@ public final class CompilerMessages implements DiagnosticListener<JavaFileObject
 
     /** Adds a sentence that stands before the errors. */
     public void addCause(String cause) {
-        causes.putIfAbsent(cause, "");
+        causes.putIfAbsent(cause, SourceError.of(cause));
     }
 
     public List<Located> located() {
@@ -131,19 +129,16 @@ public final class CompilerMessages implements DiagnosticListener<JavaFileObject
     }
 
     /** The causes that are known; then the first errors, each with its file, line and source, and how many more there are. */
-    String text() {
-        Stream<String> shown = Stream.concat(
-                causes.entrySet().stream().limit(CAUSES_SHOWN).map(cause -> cause.getValue() + cause.getKey()),
-                errors.stream().limit(ERRORS_SHOWN));
-        int more = errors.size() - ERRORS_SHOWN;
-        return Stream.concat(shown, more > 0 ? Stream.of("... and " + more + " more") : Stream.empty())
-                .collect(Collectors.joining("\n"));
+    List<SourceError> shown() {
+        return Stream.concat(
+                        causes.values().stream().limit(CAUSES_SHOWN), SourceError.first(ERRORS_SHOWN, errors).stream())
+                .toList();
     }
 
-    private static String place(Diagnostic<? extends JavaFileObject> diagnostic) {
+    private static SourceError at(Diagnostic<? extends JavaFileObject> diagnostic, String text) {
         return diagnostic.getSource() instanceof SourceText source
-                ? source.fileName() + ":" + diagnostic.getLineNumber() + ": "
-                : "";
+                ? new SourceError(source.fileName(), (int) diagnostic.getLineNumber(), text)
+                : SourceError.of(text);
     }
 
     /** On one line, and without the class that the error is in: file and line say that. */

@@ -112,7 +112,7 @@ public final class Javac {
 
     private static void stopAtErrors(SubjectSources sources, CompilerMessages messages) throws Ungradable {
         if (!messages.isEmpty()) {
-            throw new Ungradable(Verdict.NOT_COMPILED, sources.name(), messages.text());
+            throw new Ungradable(Verdict.NOT_COMPILED, sources.name(), messages.shown());
         }
     }
 

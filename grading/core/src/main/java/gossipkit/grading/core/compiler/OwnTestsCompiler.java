@@ -1,6 +1,7 @@
 package gossipkit.grading.core.compiler;
 
 import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.SourceError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;
@@ -107,11 +108,9 @@ public final class OwnTestsCompiler {
         all.putAll(tests.classes());
         List<Violation> violations = scope.gate().violations(all);
         if (!violations.isEmpty()) {
-            throw new Ungradable(
-                    Verdict.FORBIDDEN,
-                    tests.name(),
-                    SubjectCompiler.listed(violations, Violation::place) + "\n" + KitFolder.page(lab, "TESTS.md")
-                            + " lists what tests may use");
+            List<SourceError> errors = new ArrayList<>(SubjectCompiler.listed(violations, Violation::use));
+            errors.add(SourceError.of(KitFolder.page(lab, "TESTS.md") + " lists what tests may use"));
+            throw new Ungradable(Verdict.FORBIDDEN, tests.name(), errors);
         }
     }
 

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.compiler;
 
 import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.base.SourceError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.SubjectSources;
@@ -8,7 +9,6 @@ import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.tests.purity.Violation;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
@@ -52,7 +52,7 @@ public final class SubjectCompiler {
                     .filter(newer -> compilesFor(newer, sources))
                     .findFirst()
                     .ifPresent(messages::blame);
-            throw new Ungradable(why.verdict(), sources.name(), messages.text());
+            throw new Ungradable(why.verdict(), sources.name(), messages.shown());
         }
     }
 
@@ -86,9 +86,11 @@ public final class SubjectCompiler {
     }
 
     /** The first violations, a line each. */
-    public static String listed(List<Violation> violations, Function<Violation, String> line) {
-        int more = violations.size() - VIOLATIONS_SHOWN;
-        return violations.stream().limit(VIOLATIONS_SHOWN).map(line).collect(Collectors.joining("\n"))
-                + (more > 0 ? "\n... and " + more + " more" : "");
+    public static List<SourceError> listed(List<Violation> violations, Function<Violation, String> text) {
+        return SourceError.first(
+                VIOLATIONS_SHOWN,
+                violations.stream()
+                        .map(one -> new SourceError(one.file(), one.line(), text.apply(one)))
+                        .toList());
     }
 }

@@ -6,11 +6,12 @@ import gossipkit.grading.core.diagram.RecordedCall;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.KillSwitch;
 import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.engine.TestFailure;
 import gossipkit.grading.core.result.CheckResult;
-import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.sandbox.HostGone;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.remote.testrunner.CheckAnswer;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Trace;
 import gossipkit.grading.remote.testrunner.CheckRequest;
 import gossipkit.grading.remote.testrunner.CheckRunner;
@@ -53,11 +54,12 @@ public record ImportedCalls(LoadedSubject subject, KillSwitch killSwitch) {
         }
         try {
             CheckAnswer again = repeat(shown);
-            boolean same = ImportedRun.diagnosis(again.ending())
-                    .map(found -> shown.failure()
-                            .filter(first -> text(first).startsWith(text(found.failure())))
-                            .isPresent())
-                    .orElse(shown.passed());
+            Ending first = ((LinkedSubject) subject.instances())
+                    .lastEndings()
+                    .get(shown.check().id());
+            boolean same = first != null
+                    && text(first).equals(text(again.ending()))
+                    && shown.passed() == (again.ending().kind() == CheckAnswer.Kind.PASSED);
             return same && again.trace().lines().size() <= Trace.LINES_MAX ? again.trace() : Trace.NONE;
         } catch (HostGone givenUp) {
             return Trace.NONE;
@@ -89,7 +91,7 @@ public record ImportedCalls(LoadedSubject subject, KillSwitch killSwitch) {
     }
 
     /** Tracing renumbers the local variables, which the JVM names in a NullPointerException. */
-    private static String text(Failure failure) {
-        return failure.found().replaceAll("<local\\d+>", "");
+    private static String text(Ending ending) {
+        return TestFailure.text(ending.message(), ending.testPlace().text()).replaceAll("<local\\d+>", "");
     }
 }

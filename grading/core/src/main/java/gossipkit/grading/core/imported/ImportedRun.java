@@ -77,6 +77,7 @@ public final class ImportedRun implements RunKind {
         LinkedSubject subject = (LinkedSubject) loaded.instances();
         int factor = subject.classes().limitFactor();
         ClassRun run = classRun(check, subject, seed, killSwitch);
+        subject.lastEndings().remove(check.id());
         CheckAnswer answer;
         try {
             subject.observations().requireAllowed();
@@ -93,6 +94,7 @@ public final class ImportedRun implements RunKind {
         }
         loaded.budget()
                 .spendSteps(answer.usage().steps() / factor, answer.usage().stepsOfCallMax() / factor);
+        subject.lastEndings().put(check.id(), answer.ending());
         GuardedObject.addCalls(answer.usage().calls());
         Coverage.add(BitSet.valueOf(answer.probes()));
         // A submission could print the arguments of a hidden check into its report.

@@ -6,6 +6,7 @@ import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.remote.host.Observations;
 import gossipkit.grading.remote.testrunner.CheckAnswer;
+import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
 import gossipkit.grading.remote.testrunner.CheckProgress;
 import gossipkit.grading.remote.testrunner.CheckRequest;
 import gossipkit.grading.remote.testrunner.LinkedClasses;
@@ -25,6 +26,7 @@ public final class LinkedSubject implements Instances {
     private final CompiledSubject compiled;
     private final Optional<Sandbox> sandbox;
     private final Map<CheckRequest, CheckAnswer> answers = new HashMap<>();
+    private final Map<String, Ending> lastEndings = new HashMap<>();
     private LinkedSubject relinked;
     private long seedOfAnswers;
     private Observations observations = Observations.NONE;
@@ -81,6 +83,11 @@ public final class LinkedSubject implements Instances {
             seedOfAnswers = seed;
         }
         return answers;
+    }
+
+    /** How the last run of each check has ended, by the check's id. */
+    Map<String, Ending> lastEndings() {
+        return lastEndings;
     }
 
     /** Empty if it runs in this process. */

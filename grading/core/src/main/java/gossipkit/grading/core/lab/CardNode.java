@@ -247,8 +247,7 @@ public final class CardNode {
     }
 
     private UsageError error(Node at, String what) {
-        String line =
-                at.getStartMark().map(mark -> ", line " + (mark.getLine() + 1)).orElse("");
-        return new UsageError(file + line + ": " + what);
+        return new UsageError(
+                file, at.getStartMark().map(mark -> mark.getLine() + 1).orElse(0), what);
     }
 }

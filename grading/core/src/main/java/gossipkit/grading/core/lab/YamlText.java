@@ -144,6 +144,6 @@ public final class YamlText {
     }
 
     private UsageError error(int line, String what) {
-        return new UsageError(file + ", line " + (line + 1) + ": not YAML: " + what);
+        return new UsageError(file, line + 1, "not YAML: " + what);
     }
 }

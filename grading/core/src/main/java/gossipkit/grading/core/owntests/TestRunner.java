@@ -2,6 +2,7 @@ package gossipkit.grading.core.owntests;
 
 import static java.util.function.Predicate.not;
 
+import gossipkit.grading.core.base.SourceError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.compiler.LabKind;
 import gossipkit.grading.core.engine.Progress;
@@ -187,9 +188,11 @@ public final class TestRunner {
                 .filter(one -> one.test().isPresent())
                 .findFirst()
                 .orElse(leftOut.get(0));
-        int more = leftOut.size() - REASONS_SHOWN;
-        String reasons =
-                leftOut.stream().limit(REASONS_SHOWN).map(LeftOut::text).collect(Collectors.joining("\n"));
-        return new Ungradable(first.cause(), sources.name(), reasons + (more > 0 ? "\n... and " + more + " more" : ""));
+        List<SourceError> reasons = leftOut.stream()
+                .map(one -> one.test().isPresent()
+                        ? SourceError.of(one.text())
+                        : new SourceError(one.file(), one.line(), one.reason()))
+                .toList();
+        return new Ungradable(first.cause(), sources.name(), SourceError.first(REASONS_SHOWN, reasons));
     }
 }

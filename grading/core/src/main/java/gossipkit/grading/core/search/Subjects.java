@@ -158,7 +158,10 @@ public final class Subjects implements SubjectLoader {
         List<Violation> violations = LabKind.of(compiled.lab()).violations(compiled);
         if (!violations.isEmpty()) {
             throw new Ungradable(
-                    Verdict.FORBIDDEN, compiled.name(), SubjectCompiler.listed(violations, Violation::toString));
+                    Verdict.FORBIDDEN,
+                    compiled.name(),
+                    SubjectCompiler.listed(
+                            violations, one -> one.use() + ": " + one.category().because()));
         }
     }
 

@@ -2,7 +2,10 @@ package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.archive.UnpackException;
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.SourceError;
 import gossipkit.grading.core.base.Verdict;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** A subject that cannot be graded, through a fault of its own or of the grader. */
 public final class Ungradable extends Exception {
@@ -11,6 +14,7 @@ public final class Ungradable extends Exception {
 
     private final Verdict verdict;
     private final String subject;
+    private final transient List<SourceError> errors;
 
     /**
      * @param verdict why: anything but {@link Verdict#GRADED}
@@ -18,13 +22,23 @@ public final class Ungradable extends Exception {
      * @param reason what was wrong, where, and what to do; the first line says it all
      */
     public Ungradable(Verdict verdict, String subject, String reason) {
-        super(reason);
+        this(verdict, subject, List.of(SourceError.of(reason)));
+    }
+
+    /** The reason has a line for each error. */
+    public Ungradable(Verdict verdict, String subject, List<SourceError> errors) {
+        super(errors.stream().map(SourceError::toString).collect(Collectors.joining("\n")));
+        this.errors = errors;
         this.verdict = verdict;
         this.subject = subject;
     }
 
     public Ungradable(String subject, UnpackException refused) {
         this(Verdict.UNREADABLE, subject, refused.getMessage());
+    }
+
+    public List<SourceError> errors() {
+        return errors;
     }
 
     /** Why. */

@@ -80,12 +80,22 @@ final class ClassesReview {
             return List.of(new Flaw(file, "this file is missing; lab.yaml names the class"));
         }
         try (LoadedSubject loaded = subjects.load(subjects.find(lab, folder))) {
-            return loaded.bonus().problem().map(why -> Flaw.parse(folder, why)).orElse(List.of());
+            return loaded.bonus().problem().isPresent() ? flawsOfBonus(folder) : List.of();
         } catch (Ungradable why) {
             why.requireSubjectAtFault();
-            return Flaw.parse(folder, why.reason()).stream()
+            return Flaw.of(folder, why.errors()).stream()
                     .map(flaw -> flaw.file().equals(folder) && Files.exists(file) ? new Flaw(file, flaw.text()) : flaw)
                     .toList();
+        }
+    }
+
+    private List<Flaw> flawsOfBonus(Path folder) {
+        try {
+            subjects.loadBonus(subjects.compileTogether(subjects.find(lab, folder)))
+                    .close();
+            return List.of();
+        } catch (Ungradable why) {
+            return Flaw.of(folder, why.errors());
         }
     }
 }

@@ -136,6 +136,6 @@ public final class CourseReview {
     }
 
     private static UsageError refusal(Flaw flaw) {
-        return new UsageError(flaw.file() + (flaw.line() > 0 ? ", line " + flaw.line() : "") + ": " + flaw.text());
+        return new UsageError(flaw.file().toString(), flaw.line(), flaw.text());
     }
 }

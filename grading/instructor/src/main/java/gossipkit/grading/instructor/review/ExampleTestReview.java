@@ -55,7 +55,7 @@ final class ExampleTestReview {
             return Finding.of(PROMISE, "line " + line + " of README.md", flaws);
         } catch (Ungradable why) {
             why.requireSubjectAtFault();
-            List<Flaw> flaws = Flaw.parse(page.path().resolveSibling(FILE), why.reason()).stream()
+            List<Flaw> flaws = Flaw.of(page.path().resolveSibling(FILE), why.errors()).stream()
                     .map(flaw -> new Flaw(page.path(), Math.max(line, flaw.line()), flaw.text()))
                     .toList();
             return Finding.of(PROMISE, "", flaws);

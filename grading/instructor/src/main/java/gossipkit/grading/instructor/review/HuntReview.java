@@ -43,7 +43,7 @@ final class HuntReview {
         try {
             bugs = Bug.all(equipment.kit(), lab);
         } catch (UsageError misfit) {
-            return Finding.of(PROMISE, "", Flaw.parse(file.path(), misfit.getMessage()));
+            return Finding.of(PROMISE, "", Flaw.of(file.path(), List.of(misfit.error())));
         }
         Grader grader = equipment.outcomes(lab);
         List<Flaw> flaws = new ArrayList<>();

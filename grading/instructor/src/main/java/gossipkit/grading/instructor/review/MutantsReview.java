@@ -41,7 +41,7 @@ final class MutantsReview {
         try {
             all = catalogue.get();
         } catch (UsageError unreadable) {
-            return Finding.of(PROMISE, "", Flaw.parse(kit.diffs(lab).getParent(), unreadable.getMessage()));
+            return Finding.of(PROMISE, "", Flaw.of(kit.diffs(lab).getParent(), List.of(unreadable.error())));
         }
         List<KnownMutant> mutants = KnownMutants.of(lab, all);
         List<Flaw> flaws = new ArrayList<>();
