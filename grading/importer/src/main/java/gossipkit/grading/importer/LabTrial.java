@@ -93,6 +93,9 @@ public final class LabTrial {
 
     /** Repeats the trial of a lab of the course. */
     public static Result repeat(Lab lab, KitFolder kit) throws IOException {
+        if (!lab.isImported()) {
+            throw new UsageError(lab + " is not an imported lab");
+        }
         SortedMap<String, String> reference = new TreeMap<>();
         CodeSources.filesIn(kit.solution(lab)).forEach((path, file) -> reference.put(path, TextFile.read(file)));
         try {

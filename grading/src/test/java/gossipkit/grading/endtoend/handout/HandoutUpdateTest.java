@@ -13,6 +13,7 @@ import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.instructor.publish.Handout;
 import gossipkit.grading.instructor.publish.HandoutRepository;
+import gossipkit.grading.instructor.publish.HandoutUpdate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code kit handout --update}, on a handout of release 64d0339f. */
 @Tag("slow")
@@ -74,7 +77,7 @@ class HandoutUpdateTest {
         Path fresh = folder.resolve("fresh");
         handout().write(fresh);
 
-        HandoutRepository.Update update = update();
+        HandoutUpdate.Result update = update();
 
         assertThat(update.commit()).contains(head());
         assertThat(git(course, "rev-parse", "HEAD^")).isEqualTo(before);
@@ -133,6 +136,17 @@ class HandoutUpdateTest {
         assertThat(new HandoutRepository(course).labs()).containsExactly(Labs.of("swim"));
     }
 
+    @ParameterizedTest
+    @CsvSource({Starters.FILE + ", %s=0abc", "README.md, [class](exercise/src/main/java/gossipkit/exercise/%s/A.java)"})
+    void labsKeepTheOrderOfTheirChecksumsOrElseOfTheLinksToTheirStarters(String file, String line) throws Exception {
+        OutputFolder.writeFile(course.resolve("exercise/src/main/java/gossipkit/exercise/versions/A.java"), "");
+        OutputFolder.writeFile(course.resolve(file), line.formatted("versions") + "\n" + line.formatted("swim"));
+        git(course, "add", "--all");
+        git(course, "commit", "--amend", "--no-edit");
+
+        assertThat(new HandoutRepository(course).labs()).containsExactly(Labs.of("versions"), Labs.of("swim"));
+    }
+
     @Test
     void changesThatAreNotCommittedAreNotOverwritten() throws IOException {
         Files.writeString(course.resolve("README.md"), "half done");
@@ -171,7 +185,7 @@ class HandoutUpdateTest {
         return new Handout(Checkout.KIT.root(), List.of(Labs.of("swim")), () -> text -> Optional.empty());
     }
 
-    private HandoutRepository.Update update() {
+    private HandoutUpdate.Result update() {
         return handout().update(new HandoutRepository(course));
     }
 

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.base;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.LocalDateTime;
@@ -8,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
 /** Packs files into a jar. The same files always give the same bytes. */
@@ -35,6 +37,17 @@ public final class JarBytes {
             }
         }
         return jar.toByteArray();
+    }
+
+    /** The files in a jar or zip, by path. */
+    public static SortedMap<String, byte[]> entriesOf(byte[] jar) throws IOException {
+        SortedMap<String, byte[]> entries = new TreeMap<>();
+        try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(jar))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                entries.put(entry.getName(), zip.readAllBytes());
+            }
+        }
+        return entries;
     }
 
     /** Whoever looks for classes in a package finds none if its folder is not in the jar. */

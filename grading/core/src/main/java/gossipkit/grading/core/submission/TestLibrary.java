@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.platform.commons.support.ReflectionSupport;
@@ -52,6 +53,17 @@ public enum TestLibrary {
             TestLibrary.class.getResource("/org/assertj/core/api/Assertions.class") == null
                     ? List.of(PLATFORM)
                     : List.of(PLATFORM, ASSERTJ);
+
+    /** The groups of the jars that a pom names, by artifact. Maven finds the other jars through these. */
+    public static final Map<String, String> MAVEN_GROUPS = Map.of(
+            "junit-jupiter-params", "org.junit.jupiter",
+            "junit-jupiter-engine", "org.junit.jupiter",
+            "junit-vintage-engine", "org.junit.vintage",
+            "jqwik-api", "net.jqwik",
+            "jqwik-engine", "net.jqwik",
+            "assertj-core", "org.assertj",
+            "hamcrest", "org.hamcrest",
+            "truth", "com.google.truth");
 
     private final Pattern users;
     private final List<String> classOfEachJar;

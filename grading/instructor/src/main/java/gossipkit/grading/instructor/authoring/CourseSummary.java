@@ -47,7 +47,7 @@ public record CourseSummary(Lab lab, Lab card) {
         dropped().forEach(item -> lines.add("dropped: task " + item.task() + ", " + item.id()));
         lab.terms().hints().ifPresent(count -> lines.add("hints for each failure: " + count));
         // A visible class of an imported lab may have hidden tests.
-        List<Class<?>> shown = card.isImported() ? CheckCatalogue.shownClasses(card) : List.of();
+        List<Class<?>> shown = card.project().hasHiddenTests() ? CheckCatalogue.shownClasses(card) : List.of();
         List<CheckInfo> checks = new CheckCatalogue(card, shown, CheckCatalogue.hiddenClasses(card)).checks();
         for (CheckInfo check : checks.stream().filter(CheckInfo::hidden).toList()) {
             boolean runs = !lab.terms().drops(check.item().id());

@@ -40,7 +40,7 @@ public record Finding(String promise, boolean kept, String detail, List<Flaw> fl
     }
 
     /** The same with that flaw, unless the promise is kept. */
-    Finding blaming(Path file, String advice) {
+    public Finding blaming(Path file, String advice) {
         return kept ? this : new Finding(promise, false, detail, List.of(new Flaw(file, advice)));
     }
 }

@@ -1,2 +1,2 @@
-/** Creates a new lab, and verifies that the labs keep their promises. */
+/** Creates a new lab or course, and has the findings that its author is shown. */
 package gossipkit.grading.instructor.authoring;

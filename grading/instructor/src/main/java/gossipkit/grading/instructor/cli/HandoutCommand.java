@@ -4,7 +4,6 @@ import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -17,7 +16,9 @@ import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.authoring.CourseSummary;
 import gossipkit.grading.instructor.mutation.GradedMutants;
 import gossipkit.grading.instructor.publish.Handout;
+import gossipkit.grading.instructor.publish.HandoutForm;
 import gossipkit.grading.instructor.publish.HandoutRepository;
+import gossipkit.grading.instructor.publish.HandoutUpdate;
 import gossipkit.grading.instructor.publish.KitSecrets;
 import gossipkit.grading.instructor.publish.Secrets;
 import java.nio.file.Path;
@@ -94,7 +95,7 @@ final class HandoutCommand extends Subcommand {
         List<Lab> labs = Stream.concat(earlier.labs().stream(), added.stream()).toList();
         Handout handout = handout(labs);
         added.forEach(this::requireStarter);
-        HandoutRepository.Update done = handout.update(earlier);
+        HandoutUpdate.Result done = handout.update(earlier);
         handout.notes().forEach(terminal::println);
         String changed = done.changed() + (done.changed() == 1 ? " file changed" : " files changed");
         terminal.println("handout: " + folder + ", " + (done.commit().isPresent() ? changed : "already up to date"));
@@ -139,28 +140,20 @@ final class HandoutCommand extends Subcommand {
                         .loader()
                         .load(equipment.subjects().starter(lab).sources())) {
             GradeReport report = equipment.outcomes(lab).grade(exercise, 1, Optional.empty(), progress);
-            if (lab.isProject()) {
-                requireUnsolved(report);
-            } else if (report.verdict() != Verdict.GRADED || !report.score().equals(Points.ZERO)) {
-                throw noStarter(lab, "it gets " + report.score() + " points");
+            Optional<String> problem = HandoutForm.of(lab).problemOfStarter(report);
+            if (problem.isPresent()) {
+                throw noStarter(lab, problem.get());
+            }
+            if (!report.score().equals(Points.ZERO)) {
+                terminal.println("note on " + lab + ": the starter already gets " + report.score() + " points");
             }
             if (!report.bonusItems().isEmpty() || report.bonusProblem().isPresent()) {
                 throw noStarter(lab, "its bonus has been begun");
             }
         } catch (Ungradable why) {
-            // A teacher's starter may lack a class, or not compile.
-            if (!lab.isProject() || !why.verdict().hasScore()) {
+            if (!HandoutForm.of(lab).accepts(why)) {
                 throw noStarter(lab, why.reason());
             }
-        }
-    }
-
-    private void requireUnsolved(GradeReport starter) {
-        if (starter.isPerfect()) {
-            throw noStarter(starter.lab(), "it gets all points");
-        }
-        if (!starter.score().equals(Points.ZERO)) {
-            terminal.println("note on " + starter.lab() + ": the starter already gets " + starter.score() + " points");
         }
     }
 

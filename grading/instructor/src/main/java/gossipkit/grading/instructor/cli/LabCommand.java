@@ -8,7 +8,6 @@ import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseFolder;
-import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.importer.ImportOptions;
@@ -140,11 +139,7 @@ final class LabCommand extends Subcommand {
             hidden = true,
             description = "Repeat the trial run of an imported lab, and write its result as JSON.")
     int tryImported(@Parameters(index = "0") String name, @Parameters(index = "1") Path result) throws IOException {
-        Lab lab = Labs.of(name);
-        if (!lab.isImported()) {
-            throw new UsageError(name + " is not an imported lab");
-        }
-        new ObjectMapper().writeValue(result.toFile(), LabTrial.repeat(lab, equipment.kit()));
+        new ObjectMapper().writeValue(result.toFile(), LabTrial.repeat(Labs.of(name), equipment.kit()));
         return ExitStatus.OK.code();
     }
 

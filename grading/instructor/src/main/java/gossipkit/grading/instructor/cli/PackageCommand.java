@@ -75,7 +75,7 @@ final class PackageCommand extends Subcommand {
         }
         if (chosen == Platform.CLASSROOM50
                 && equipment.checks().apply(graded).checks().stream().anyMatch(CheckInfo::hidden)
-                && graded.isImported()) {
+                && graded.project().hasHiddenTests()) {
             terminal.notice("learners can read this package, so it has no hidden tests: they count only in kit batch."
                     + " A task that has no others earns nothing on the platform");
         }

@@ -3,7 +3,7 @@ package gossipkit.grading.instructor.cli;
 import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.lab.Labs;
-import gossipkit.grading.instructor.authoring.Soak;
+import gossipkit.grading.instructor.review.Soak;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -57,9 +57,7 @@ public final class OwnTestsGrader {
         this.points = MutantPoints.of(kit);
         this.known = mutants.stream().filter(points::counts).toList();
         this.implementations = new Implementations(kit, lab);
-        if (known.isEmpty() && !lab.isProject()) {
-            throw new UsageError("the lab " + lab + " has no mutants to grade tests by: see kit mutants -h");
-        }
+        GradedMutants.requireEnough(lab, known);
     }
 
     /**

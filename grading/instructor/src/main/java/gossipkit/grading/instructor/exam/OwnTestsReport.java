@@ -193,6 +193,11 @@ public record OwnTestsReport(
         return wrong() + results.testsLeftOut() == 0 && !lab.isImported();
     }
 
+    /** Whether the kit saw the mutants of that rule answer the tests that count as the reference does. */
+    boolean isUntouched(RuleScore rule) {
+        return !rule.isTouched() && !lab.isImported();
+    }
+
     /** How many mutants are not killed only because tests contradict each other. */
     public long disputed() {
         return mutants.stream()

@@ -6,6 +6,7 @@ import gossipkit.grading.core.owntests.Fault;
 import gossipkit.grading.core.owntests.OwnTest;
 import gossipkit.grading.instructor.exam.OwnTestsReport.MutantScore;
 import gossipkit.grading.instructor.exam.OwnTestsReport.RuleScore;
+import gossipkit.grading.instructor.mutation.GradedMutants;
 import gossipkit.grading.report.text.LeftOutText;
 import gossipkit.grading.report.text.Paint;
 import java.util.ArrayList;
@@ -64,11 +65,9 @@ public final class OwnTestsText {
 
     /** What the mutants are worth. */
     public static String points(OwnTestsReport report) {
-        if (report.lab().isProject()) {
-            return "only mutants that the given tests miss earn points"
-                    + (report.lacksMutants() ? ", and this lab has none" : ", in equal shares");
-        }
-        return isWeighted(report) ? MutantPoints.RULE : EQUAL_SHARES;
+        return GradedMutants.restriction(report.lab())
+                .map(rule -> rule + (report.lacksMutants() ? ", and this lab has none" : ", in equal shares"))
+                .orElse(isWeighted(report) ? MutantPoints.RULE : EQUAL_SHARES);
     }
 
     /** What to write next, in sentences. */
@@ -80,13 +79,12 @@ public final class OwnTestsText {
         } else if (report.tests().stream().anyMatch(test -> !test.faults().isEmpty())) {
             advice.add("Fix the wrong tests and rows first: they kill no mutant.");
         }
-        String untouched = ids(report, rule -> !rule.isTouched());
+        String untouched = ids(report, report::isUntouched);
         if (!untouched.isEmpty() && report.knowsAllAnswers()) {
             advice.add("No test touches " + untouched + ": on your calls, their mutants answer like the reference."
                     + " Write tests with other calls.");
-        } else if (!untouched.isEmpty()
-                && !report.lab().isImported()
-                && report.wrong() < report.tests().size()) {
+        } else if (!untouched.isEmpty() && report.wrong() < report.tests().size()) {
+
             advice.add("The tests that count do not touch " + untouched + ".");
         }
         String reached = ids(report, rule -> rule.onlyReached() > 0);

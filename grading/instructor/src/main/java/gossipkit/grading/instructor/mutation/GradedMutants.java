@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.mutation;
 
+import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
@@ -50,9 +51,16 @@ public record GradedMutants(KitFolder kit, Lab lab) {
                 && !record.failed(mutant, hidden).isEmpty());
     }
 
-    /** Whether tests can run in this lab, but earn nothing. */
-    private boolean isNoneLeft() {
-        return lab.isProject() && stream().findAny().isEmpty();
+    /** What learners are told if not all mutants count. */
+    public static Optional<String> restriction(Lab lab) {
+        return lab.isProject() ? Optional.of("only mutants that the given tests miss earn points") : Optional.empty();
+    }
+
+    /** In a project, tests can run although they earn nothing. */
+    public static void requireEnough(Lab lab, List<KnownMutant> known) {
+        if (known.isEmpty() && !lab.isProject()) {
+            throw new UsageError("the lab " + lab + " has no mutants to grade tests by: see kit mutants -h");
+        }
     }
 
     /** What a teacher must know before learners write tests for this lab. */
@@ -64,6 +72,6 @@ public record GradedMutants(KitFolder kit, Lab lab) {
                     "if you grade learners' own tests, a copy of the visible tests earns points, since an earlier"
                             + " release imported this lab. After kit lab import --update, it earns none");
         }
-        return isNoneLeft() ? Optional.of(NONE_LEFT) : Optional.empty();
+        return stream().findAny().isEmpty() ? Optional.of(NONE_LEFT) : Optional.empty();
     }
 }

@@ -21,19 +21,16 @@ final class CardDefaults {
                 .put("exercise_slug", lab.id());
         describe(deploy.withObject("metadata"), lab);
         deploy.put("command", KitCommand.IN_FILES.line("grade", "SUBJECT", "--json"));
-        deploy.withObject("files")
+        ObjectNode files = deploy.withObject("files")
                 .put(Card.path(kit, kit.instructions(lab).resolve("README.md")), "the instructions")
                 .put(
                         Card.path(kit, kit.exercise(lab).resolve(lab.exercise().file())),
-                        "the starter: the one file to hand in")
-                .put("exercise/src/main/java/" + lab.vocabulary().replace('.', '/'), "the API types")
-                .put("tests/src/main/java/gossipkit/tests/" + lab, "the checks, a class for each task")
+                        "the starter: the one file to hand in");
+        HandoutForm.of(lab).apiFolder().ifPresent(folder -> files.put(folder, "the API types"));
+        files.put("tests/src/main/java/gossipkit/tests/" + lab, "the checks, a class for each task")
                 .put(Card.path(kit, kit.solution(lab)), "the reference")
                 .put(Card.path(kit, kit.variants(lab)), "correct implementations unlike the reference")
                 .put(KitCommand.SCRIPT, "the command line");
-        if (lab.api().isEmpty()) {
-            deploy.withObject("files").remove("exercise/src/main/java/gossipkit/" + lab);
-        }
         ObjectNode reference = Card.expect(card, "pass", Subject.Reference.argumentFor(lab));
         reference.put("score", 100.0);
         lab.bonus().ifPresent(bonus -> reference.put("bonus", 100.0));

@@ -2,7 +2,6 @@ package gossipkit.grading.instructor.publish;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.course.ActiveCourse;
-import gossipkit.grading.core.imported.ProjectFolder;
 import gossipkit.grading.core.lab.CourseSettings;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
@@ -30,23 +29,11 @@ record CourseClasses(KitFolder kit, Collection<Lab> labs) {
         modules.get("gossipkit-exercise").putAll(entries(ActiveCourse.vocabularies(), "exercise"));
         SortedMap<String, byte[]> checks = modules.get("gossipkit-tests");
         checks.putAll(entries(ActiveCourse.checks(), "tests"));
-        for (Lab lab : labs) {
-            if (lab.isImported()) {
-                checks.putAll(withHidden ? lab.project().entries() : publicEntries(lab));
-            }
-        }
+        labs.forEach(lab -> checks.putAll(HandoutForm.of(lab).graderEntries(kit, withHidden)));
         checks.keySet().removeIf(path -> !withHidden && Contents.isHidden(path));
         if (ActiveCourse.settings().isPresent()) {
             checks.put(ActiveCourse.SETTINGS, CourseSettings.textFor(labs).getBytes(StandardCharsets.UTF_8));
         }
-    }
-
-    private SortedMap<String, byte[]> publicEntries(Lab lab) {
-        SortedMap<String, byte[]> entries = new PublicProject(lab).entries();
-        if (lab.isProject()) {
-            new PrivateTypes(new ProjectFolder(kit.rootOf(lab))).requireNoneIn(entries);
-        }
-        return entries;
     }
 
     private SortedMap<String, byte[]> entries(Optional<Path> jar, String module) throws IOException {

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -20,8 +19,6 @@ import java.util.stream.Stream;
  * @param only the one lab to which a workflow is limited
  */
 public record GradedLabs(List<String> names, int java, Optional<String> only) {
-
-    private static final Pattern RELEASE = Pattern.compile("compiler\\.release>(\\d\\d)<");
 
     static GradedLabs of(Lab lab) {
         return new GradedLabs(List.of(lab.id()), lab.java().number(), Optional.empty());
@@ -40,11 +37,12 @@ public record GradedLabs(List<String> names, int java, Optional<String> only) {
         Stream<String> inModules = CourseFolder.labsIn(folder.resolve("exercise")).stream()
                 .filter(name ->
                         !name.equals("docs") && Files.exists(folder.resolve("exercise/" + name + "/README.md")));
-        IntStream ofPoms = Stream.of("pom.xml", Contents.POM_BESIDE_PROJECT)
+        IntStream ofPoms = Stream.of("pom.xml", HandoutModules.POM_BESIDE_PROJECT)
                 .map(folder::resolve)
                 .filter(Files::exists)
-                .flatMap(pom -> RELEASE.matcher(TextFile.read(pom)).results())
-                .mapToInt(release -> Integer.parseInt(release.group(1)));
+                .flatMap(pom -> ProjectPom.values(TextFile.read(pom), ".*compiler\\.release").stream())
+                .filter(release -> release.matches("\\d\\d"))
+                .mapToInt(Integer::parseInt);
         return Optional.of(new GradedLabs(
                 Stream.concat(inModules, projects.keySet().stream()).toList(),
                 IntStream.concat(ofPoms, projects.values().stream().mapToInt(ProjectPlace::java))

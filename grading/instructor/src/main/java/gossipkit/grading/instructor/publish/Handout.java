@@ -23,7 +23,7 @@ public final class Handout {
 
     private static final List<String> EXECUTABLES = List.of(KitCommand.SCRIPT, KitCommand.SCRIPT + ".cmd");
 
-    private final Path kit;
+    private final KitFolder kit;
     private final List<Lab> labs;
     private final Supplier<Secrets.Search> secrets;
     private final List<String> notes = new ArrayList<>();
@@ -44,7 +44,7 @@ public final class Handout {
      */
     public Handout(Path kit, List<Lab> labs, Supplier<Secrets.Search> secrets) {
         Contents.requireIn(kit);
-        this.kit = kit;
+        this.kit = new KitFolder(kit);
         this.labs = List.copyOf(labs);
         this.secrets = secrets;
     }
@@ -59,8 +59,7 @@ public final class Handout {
         requireEmpty(folder);
         Path target = folder.toAbsolutePath().normalize();
         try (TemporaryFolder unfinished = beside(target)) {
-            SortedMap<String, byte[]> files =
-                    filesWithoutSecrets(new Projects(new KitFolder(kit), labs, Optional.empty()));
+            SortedMap<String, byte[]> files = filesWithoutSecrets(new Projects(kit, labs, Optional.empty()));
             write(files, unfinished.path());
             Optional<String> commit =
                     Git.isInstalled() ? Optional.of(commitFirst(unfinished.path(), files)) : Optional.empty();
@@ -77,10 +76,10 @@ public final class Handout {
      *
      * @throws UsageError if git cannot merge it, or a secret would be in it
      */
-    public HandoutRepository.Update update(HandoutRepository earlier) {
+    public HandoutUpdate.Result update(HandoutRepository earlier) {
         try {
-            Projects projects = new Projects(new KitFolder(kit), labs, Optional.of(earlier));
-            return earlier.update(filesWithoutSecrets(projects), projects.edited(), labs);
+            Projects projects = new Projects(kit, labs, Optional.of(earlier));
+            return new HandoutUpdate(earlier).commit(filesWithoutSecrets(projects), projects.edited(), labs);
         } catch (IOException e) {
             throw new UsageError("cannot update the handout: " + e.getMessage(), e);
         }

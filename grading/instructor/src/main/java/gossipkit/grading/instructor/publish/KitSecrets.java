@@ -36,14 +36,14 @@ public final class KitSecrets {
             SortedMap<String, String> everybodys = texts(kit.root(), kit.root().resolve("tests/src/main/java"));
             everybodys.keySet().removeIf(Contents::isHidden);
             List<CheckInfo> hidden = new ArrayList<>();
-            // Roles decide what is secret in a project, whose names and lines may well be in the kit too.
-            for (Lab lab : Labs.all().stream().filter(one -> !one.isProject()).toList()) {
-                texts(kit.solution(lab), kit.solution(lab))
-                        .forEach((file, text) -> references.merge(file, text + "\n", String::concat));
-                everybodys.putAll(whatEveryClassHas(kit, lab));
-                checks.apply(Labs.whole(lab.id())).checks().stream()
-                        .filter(check -> check.hidden() && !ActiveCourse.has(check.type()))
-                        .forEach(hidden::add);
+            for (Lab lab : Labs.all()) {
+                for (Path folder : HandoutForm.of(lab).secretSources(kit)) {
+                    texts(folder, folder).forEach((file, text) -> references.merge(file, text + "\n", String::concat));
+                    everybodys.putAll(whatEveryClassHas(kit, lab));
+                    checks.apply(Labs.whole(lab.id())).checks().stream()
+                            .filter(check -> check.hidden() && !ActiveCourse.has(check.type()))
+                            .forEach(hidden::add);
+                }
             }
             // A course's checks and diffs are never copied, and their names may be common words.
             List<KnownMutant> ofKit = mutants.stream()

@@ -1,52 +1,64 @@
 package gossipkit.grading.instructor.publish;
 
+import static gossipkit.grading.instructor.publish.HandoutModules.POM_BESIDE_PROJECT;
+
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.report.text.MarkdownText;
-import java.nio.charset.StandardCharsets;
-import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What the first page of a handout says of the labs in it. */
-final class Overview {
+record Overview(HandoutFiles files) {
 
-    private Overview() {}
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
 
-    /**
-     * The page, with what is said of the labs in place of the names in braces.
-     *
-     * @param page the text for all labs
-     * @param files those of the handout, by path
-     */
-    static String fill(String page, Collection<Lab> labs, SortedMap<String, byte[]> files) {
-        Lab first = labs.iterator().next();
+    /** Fills in the names in braces. If a teacher's page is the first one, the kit's gets another name. */
+    void write(List<Lab> labs, Projects projects) {
+        Lab first = labs.get(0);
         Item task = first.exercise().items().get(0);
-        String start = guide(first, files).orElse("[the instructions](exercise/" + first + "/README.md)");
+        String start = guide(first).orElse("[the instructions](exercise/" + first + "/README.md)");
         String documents = Stream.concat(labs.stream().map(Lab::id), Stream.of("docs"))
-                .flatMap(folder -> documents("exercise/" + folder + "/", files))
+                .flatMap(folder -> documents("exercise/" + folder + "/"))
                 .collect(Collectors.joining("\n"));
-        String text = page.replace("{lab}", first.id())
-                .replace("{start}", start)
-                .replace("{item}", task.id())
-                .replace("{test}", TaskTests.nameOf(task))
-                .replace("{labs}", labs.stream().map(lab -> row(lab, files)).collect(Collectors.joining("\n")))
-                .replace("{documents}", documents);
+        String maven = files.ofKit().containsKey(POM_BESIDE_PROJECT)
+                ? "mvn -f " + POM_BESIDE_PROJECT + " -Dsurefire.failIfNoSpecifiedTests=false"
+                : "mvn";
+        String licence = files.ofTeachers().isEmpty()
+                ? "[MIT](LICENSE)"
+                : "[MIT](grading/LICENSE), except for your instructor's own labs.";
+        String others =
+                projects.byLab().isEmpty() ? "" : "\nThese labs are projects of their own:\n\n" + projects.overview();
+        Map<String, String> values = Map.of(
+                "lab", first.id(),
+                "start", start,
+                "item", task.id(),
+                "test", TaskTests.nameOf(task),
+                "labs", labs.stream().map(this::row).collect(Collectors.joining("\n")),
+                "projects", others,
+                "mvn", maven,
+                "documents", documents,
+                "licence", licence);
+        String text = PLACEHOLDER
+                .matcher(files.text(Contents.README))
+                .replaceAll(name -> Matcher.quoteReplacement(values.getOrDefault(name.group(1), name.group())));
         String title = first.terms().course().map(MarkdownText::escape).orElse(heading(text));
-        return text.replaceFirst("(?m)^# .*", Matcher.quoteReplacement("# " + title));
+        String page = files.ofTeachers().containsKey(Contents.README) ? "LABS.md" : Contents.README;
+        files.add(page, text.replaceFirst("(?m)^# .*", Matcher.quoteReplacement("# " + title)));
     }
 
-    private static Optional<String> guide(Lab lab, Map<String, byte[]> files) {
+    private Optional<String> guide(Lab lab) {
         return Optional.of("exercise/" + lab + "/GUIDE.md")
-                .filter(files::containsKey)
+                .filter(files.ofKit()::containsKey)
                 .map("[the guide](%s)"::formatted);
     }
 
-    private static String row(Lab lab, Map<String, byte[]> files) {
+    private String row(Lab lab) {
         String file = lab.exercise().file();
         return "| `%s` | [%s](exercise/%1$s/README.md)%5$s%6$s | [`%s`](exercise/src/main/java/gossipkit/exercise/%1$s/%3$s) | %4$s |"
                 .formatted(
@@ -58,15 +70,14 @@ final class Overview {
                                 .deadline()
                                 .map(time -> ", due **" + MarkdownText.escape(time) + "**")
                                 .orElse(""),
-                        guide(lab, files).map("; start with "::concat).orElse(""));
+                        guide(lab).map("; start with "::concat).orElse(""));
     }
 
     /** A row for each page in that folder, with its title. */
-    private static Stream<String> documents(String folder, SortedMap<String, byte[]> files) {
-        return files.keySet().stream()
+    private Stream<String> documents(String folder) {
+        return files.ofKit().keySet().stream()
                 .filter(path -> path.startsWith(folder) && path.endsWith(".md"))
-                .map(path -> "| [`%s`](%1$s) | %s |"
-                        .formatted(path, heading(new String(files.get(path), StandardCharsets.UTF_8))));
+                .map(path -> "| [`%s`](%1$s) | %s |".formatted(path, heading(files.text(path))));
     }
 
     private static String heading(String document) {

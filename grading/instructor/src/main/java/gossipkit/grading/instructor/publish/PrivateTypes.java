@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.publish;
 
 import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.base.JarBytes;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.imported.ProjectFolder;
@@ -50,7 +51,7 @@ final class PrivateTypes {
         }
         if (path.matches("(?i).*\\.(jar|zip)") && depth < DEPTH_MAX) {
             try {
-                BuiltGrader.unpacked(content).forEach((entry, bytes) -> search(file, entry, bytes, depth + 1));
+                JarBytes.entriesOf(content).forEach((entry, bytes) -> search(file, entry, bytes, depth + 1));
             } catch (IOException e) {
                 throw new UsageError(
                         "nothing written: " + file + " cannot be searched for private classes (" + e.getMessage()

@@ -6,12 +6,17 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.lab.Project;
 import gossipkit.grading.core.submission.TestLibrary;
+import java.io.StringReader;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
 import org.apache.commons.io.FilenameUtils;
 
 /**
@@ -21,29 +26,46 @@ import org.apache.commons.io.FilenameUtils;
  */
 record ProjectPom(Lab lab, ProjectLayout layout, String folder) {
 
-    private static final Pattern LOCAL_PATH = Pattern.compile(
-            "<(?:relativePath|systemPath|module|sourceDirectory)>\\s*(?:\\$\\{(?:project\\.)?basedir}/?|\\./|\\.(?=<))?+([^<]*?)/?\\s*<");
-
-    /** The groups of the kit's test libraries, by artifact. Maven finds the other jars through these. */
-    private static final Map<String, String> GROUPS = Map.of(
-            "junit-jupiter-params", "org.junit.jupiter",
-            "junit-jupiter-engine", "org.junit.jupiter",
-            "junit-vintage-engine", "org.junit.vintage",
-            "jqwik-api", "net.jqwik",
-            "jqwik-engine", "net.jqwik",
-            "assertj-core", "org.assertj",
-            "hamcrest", "org.hamcrest",
-            "truth", "com.google.truth");
+    private static final Pattern BASE_FOLDER = Pattern.compile("^(\\$\\{(project\\.)?basedir}/?|\\./|\\.$)");
 
     /** The first parent, module, jar or source folder that a pom names and that is not among the files. */
     static Optional<String> missingPath(String pom, Set<String> files) {
-        return LOCAL_PATH
-                .matcher(pom.replaceAll("(?s)<!--.*?-->", ""))
-                .results()
-                .map(found -> found.group(1).replace('\\', '/'))
+        return values(pom, "relativePath|systemPath|module|sourceDirectory").stream()
+                .map(path -> BASE_FOLDER
+                        .matcher(path)
+                        .replaceFirst("")
+                        .replaceFirst("/$", "")
+                        .replace('\\', '/'))
                 .filter(path -> !path.isEmpty() && !path.contains("${"))
                 .filter(path -> files.stream().noneMatch(file -> (file + "/").startsWith(path + "/")))
                 .findFirst();
+    }
+
+    /** The texts of the elements whose names match. Entities stay unresolved: Maven knows more of them than XML does. */
+    static List<String> values(String pom, String names) {
+        XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+        factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+        factory.setProperty(XMLInputFactory.IS_REPLACING_ENTITY_REFERENCES, false);
+        factory.setProperty(XMLInputFactory.IS_NAMESPACE_AWARE, false);
+        List<String> values = new ArrayList<>();
+        try {
+            XMLStreamReader xml = factory.createXMLStreamReader(new StringReader(pom.strip()));
+            StringBuilder text = new StringBuilder();
+            for (; xml.hasNext(); xml.next()) {
+                if (xml.isEndElement() && xml.getLocalName().matches(names)) {
+                    values.add(text.toString().strip());
+                }
+                if (xml.isCharacters()) {
+                    text.append(xml.getText());
+                } else if (xml.hasName()) {
+                    text.setLength(0);
+                }
+            }
+            return values;
+        } catch (XMLStreamException malformed) {
+            // The kit grades without the pom, so a broken one stops no handout. Maven names the error.
+            return values;
+        }
     }
 
     String text() {
@@ -83,9 +105,10 @@ record ProjectPom(Lab lab, ProjectLayout layout, String folder) {
         StringBuilder xml = new StringBuilder();
         boolean usesJqwik = lab.project().tests(false).values().stream().anyMatch(text -> text.contains("net.jqwik"));
         for (Path jar : TestLibrary.jars(TestLibrary.of(lab))) {
-            String[] name = BuiltGrader.artifactAndVersion(jar);
-            if (GROUPS.containsKey(name[0]) && (usesJqwik || !name[0].startsWith("jqwik"))) {
-                xml.append(dependency(GROUPS.get(name[0]), name[0], name[1], ""));
+            Artifact artifact = Artifact.of(jar);
+            String group = TestLibrary.MAVEN_GROUPS.get(artifact.name());
+            if (group != null && (usesJqwik || !group.equals("net.jqwik"))) {
+                xml.append(dependency(group, artifact.name(), artifact.version(), ""));
             }
         }
         for (String path : lab.project().entries().keySet()) {

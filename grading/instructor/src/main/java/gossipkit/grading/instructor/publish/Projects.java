@@ -40,8 +40,14 @@ final class Projects {
                     earlier.map(handout -> handout.places().get(lab.id()));
             boolean isNew =
                     earlier.filter(handout -> handout.labs().contains(lab)).isEmpty();
-            if (lab.isProject() && (isNew || place.isPresent())) {
-                projects.put(lab, new ProjectFiles(kit, lab, labs.size() == 1, place));
+            if (isNew || place.isPresent()) {
+                HandoutForm.of(lab)
+                        .standalone(kit, labs.size() == 1, place)
+                        .ifPresent(files -> projects.put(lab, files));
+            }
+            if (place.isPresent() && !projects.containsKey(lab)) {
+                String why = "it has the lab " + lab + " as a project, and this course has another lab of that name";
+                throw earlier.orElseThrow().refusal(why);
             }
         }
     }

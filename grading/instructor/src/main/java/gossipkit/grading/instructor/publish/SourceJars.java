@@ -5,6 +5,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -21,14 +22,12 @@ final class SourceJars {
     private final SortedMap<String, SortedMap<String, byte[]>> jars = new TreeMap<>();
 
     /**
-     * @param kit its root
      * @param labs what is handed out: the sources of other labs stay here
      * @param version of the jars with the classes
      */
-    SourceJars(Path kit, Collection<Lab> labs, String version) throws IOException {
-        List<Path> roots = Stream.concat(
-                        Stream.of(kit),
-                        labs.stream().filter(lab -> !lab.isProject()).map(new KitFolder(kit)::rootOf))
+    SourceJars(KitFolder kit, Collection<Lab> labs, String version) throws IOException {
+        List<Path> roots = Stream.concat(Stream.of(kit.root()), labs.stream().map(kit::rootOf))
+                .filter(root -> Files.isDirectory(root.resolve("exercise")))
                 .distinct()
                 .toList();
         for (String module : MODULES) {
@@ -41,7 +40,7 @@ final class SourceJars {
                     }
                 }
             }
-            jars.put(BuiltGrader.pathOf("gossipkit-" + module, version) + "-sources.jar", sources);
+            jars.put(new Artifact("gossipkit-" + module, version).path("-sources.jar"), sources);
         }
     }
 

@@ -32,11 +32,8 @@ final class ClassesReview {
     Finding starterAndReference() {
         List<Flaw> flaws = new ArrayList<>(flawsOf(kit.exercise(lab)));
         flaws.addAll(flawsOf(kit.solution(lab)));
-        if (lab.api().isEmpty()) {
-            return Finding.of("starter and reference compile", lab.exercise().className(), flaws);
-        }
-        return Finding.of(
-                "starter and reference fit the interface", lab.exercise().type().getName(), flaws);
+        LabStandard standard = LabStandard.of(lab);
+        return Finding.of("starter and reference " + standard.demandOnClasses(), standard.calledType(), flaws);
     }
 
     /** Whether a submission in a process of its own can be called as one at home is. */
@@ -67,7 +64,7 @@ final class ClassesReview {
             folders.forEach(folder -> flaws.addAll(flawsOf(folder)));
             count += folders.size();
         }
-        String promise = "variants and trivial classes " + (lab.api().isPresent() ? "fit the interface" : "compile");
+        String promise = "variants and trivial classes " + LabStandard.of(lab).demandOnClasses();
         return count == 0 && flaws.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Finding.of(promise, count + " classes", flaws));

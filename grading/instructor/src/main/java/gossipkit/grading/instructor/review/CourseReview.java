@@ -55,7 +55,7 @@ public final class CourseReview {
     }
 
     private Stream<Class<?>> hiddenClasses(Lab lab) {
-        if (lab.isImported()) {
+        if (lab.project().hasHiddenTests()) {
             return lab.project().listed().classes(true).stream()
                     .filter(type -> type.getEnclosingClass() == null
                             && kit.sourceOf(type).startsWith(course.checks()));

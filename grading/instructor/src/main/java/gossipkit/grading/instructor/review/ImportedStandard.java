@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.review;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.TestFailure;
 import gossipkit.grading.core.imported.CheckSandbox;
 import gossipkit.grading.core.lab.CheckCatalogue;
@@ -9,6 +10,7 @@ import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.KitFolder;
@@ -18,6 +20,7 @@ import gossipkit.grading.instructor.authoring.Flaw;
 import gossipkit.grading.instructor.mutation.GradedMutants;
 import gossipkit.grading.quiz.Quiz;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,11 +38,28 @@ record ImportedStandard(Lab lab) implements LabStandard {
         return shown + hidden > 0 ? Optional.empty() : Optional.of("the task " + task.id() + " has no test class");
     }
 
+    @Override
+    public String demandOnClasses() {
+        return "compile";
+    }
+
+    @Override
+    public String calledType() {
+        return lab.exercise().className();
+    }
+
+    @Override
+    public Finding starter(GradeReport report, Path folder) {
+        boolean fails = report.verdict() == Verdict.GRADED && !report.passed();
+        return new Finding("the starter does not pass", fails, "it gets " + report.score())
+                .blaming(folder, "take code out of it, or raise the pass mark");
+    }
+
     /** Only the imports of earlier releases have copied the points into the instructions. */
     @Override
     public List<Finding> texts(KitFolder kit, Optional<CheckCatalogue> checks) {
         List<Finding> findings = new ArrayList<>();
-        if (lab.project().isConverted()) {
+        if (Files.isDirectory(kit.instructions(lab))) {
             findings.add(InstructionsReview.reviewPoints(kit, lab));
         }
         if (new Quiz(kit, lab).exists()) {

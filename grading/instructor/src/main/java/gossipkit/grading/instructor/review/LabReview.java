@@ -6,7 +6,6 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.instructor.authoring.Finding;
-import gossipkit.grading.instructor.authoring.Verification;
 import java.util.Optional;
 import java.util.function.Consumer;
 

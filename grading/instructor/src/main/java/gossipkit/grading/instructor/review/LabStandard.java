@@ -4,14 +4,16 @@ import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.authoring.Finding;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** What {@code verify} demands of a lab, as far as that depends on whether it was written for the kit or imported. */
-sealed interface LabStandard permits WrittenStandard, ImportedStandard {
+public sealed interface LabStandard permits WrittenStandard, ImportedStandard {
 
     static LabStandard of(Lab lab) {
         return lab.isImported() ? new ImportedStandard(lab) : new WrittenStandard(lab);
@@ -22,6 +24,15 @@ sealed interface LabStandard permits WrittenStandard, ImportedStandard {
 
     /** What is wrong with a task that has so many visible and hidden classes of checks. */
     Optional<String> problemOfTask(Item task, long shown, long hidden);
+
+    /** What the lab's own implementations must do, as the end of a promise. */
+    String demandOnClasses();
+
+    /** The name of the type that the checks call. */
+    String calledType();
+
+    /** Reviews the grade of the starter in that folder. */
+    Finding starter(GradeReport report, Path folder);
 
     /** Reviews what learners read. The checks are empty if they cannot be listed. */
     List<Finding> texts(KitFolder kit, Optional<CheckCatalogue> checks);

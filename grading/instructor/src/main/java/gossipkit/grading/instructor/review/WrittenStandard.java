@@ -4,9 +4,11 @@ import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.authoring.Finding;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -22,6 +24,25 @@ record WrittenStandard(Lab lab) implements LabStandard {
     public Optional<String> problemOfTask(Item task, long shown, long hidden) {
         String what = "the task %s needs one class with @Checks(\"%1$s\") in gossipkit.tests.%s, and has %d";
         return shown == 1 ? Optional.empty() : Optional.of(what.formatted(task.id(), lab, shown));
+    }
+
+    @Override
+    public String demandOnClasses() {
+        return "fit the interface";
+    }
+
+    @Override
+    public String calledType() {
+        return lab.exercise().type().getName();
+    }
+
+    @Override
+    public Finding starter(GradeReport report, Path folder) {
+        String promise = "the starter gets 0.0" + (lab.bonus().isPresent() ? " and bonus 0.0" : "");
+        boolean kept = Verification.isNothing(report, List.of());
+        Path file = folder.resolve(lab.exercise().file());
+        return new Finding(promise, kept, kept ? "no check passes" : Soak.told(report))
+                .blaming(file, "each method must throw, and each check must call one");
     }
 
     @Override

@@ -1,2 +1,2 @@
-/** The part of {@code kit verify} that compares the files of a lab with each other, and names those to change. */
+/** {@code kit verify}: checks that a lab keeps its promises, and names the files to change. */
 package gossipkit.grading.instructor.review;

@@ -3,7 +3,10 @@ package gossipkit.grading.instructor.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.submission.ProjectPlace;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -48,10 +52,23 @@ class ProjectLayoutTest {
             <sourceDirectory>./src/</sourceDirectory>,
             <sourceDirectory>.</sourceDirectory>,
             <!-- <module>old</module> --><relativePath/>,
+            <module><![CDATA[solution]]></module>, solution
+            <module ><!-- ours -->q&amp;a</module>, q&a
+            <name>S&oslash;ren</name><module>solution</module>, solution
+            <module><name>app</name></module>,
+            <module>solution</module><unclosed>, solution
             """)
     void aPomMayNeedAPathThatLearnersLack(String pom, String missing) {
-        assertThat(ProjectPom.missingPath(pom, Set.of("lib/a.jar", "src/A.java")))
+        assertThat(ProjectPom.missingPath("<project>" + pom + "</project>", Set.of("lib/a.jar", "src/A.java")))
                 .isEqualTo(Optional.ofNullable(missing));
+    }
+
+    @Test
+    void aPomCannotIncludeAnotherFile(@TempDir Path folder) throws IOException {
+        Path other = Files.writeString(folder.resolve("other.txt"), "included");
+        String pom = "<!DOCTYPE project [<!ENTITY other SYSTEM '%s'>]><project><module>a&other;</module></project>";
+
+        assertThat(ProjectPom.values(pom.formatted(other.toUri()), "module")).containsExactly("a");
     }
 
     private static String placed(String teachers, Optional<ProjectPlace> earlier) {

@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.mutation.report;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.instructor.mutation.PitOutcome;
 import gossipkit.grading.instructor.mutation.Score;
+import gossipkit.grading.instructor.review.LabStandard;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,8 +33,12 @@ public record MinimumScore(BigDecimal percent) {
         if (!report.matrix().reference().failures().isEmpty()) {
             found.add("the reference fails a check, so every mutant seems killed");
         }
-        if (report.score().of() > 0 || !report.lab().isImported()) {
+        if (report.score().of() > 0) {
             compare("written mutants", report.score(), found);
+        } else {
+            LabStandard.of(report.lab())
+                    .unlessOptional(report.score())
+                    .ifPresent(none -> compare("written mutants", none, found));
         }
         for (PitOutcome outcome : List.of(report.pit().reference(), report.pit().ofVariants())) {
             String what = "PIT on the " + outcome.name();

@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.authoring;
+package gossipkit.grading.instructor.review;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +13,7 @@ import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.instructor.authoring.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

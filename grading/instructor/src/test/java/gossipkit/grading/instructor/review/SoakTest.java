@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.authoring;
+package gossipkit.grading.instructor.review;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

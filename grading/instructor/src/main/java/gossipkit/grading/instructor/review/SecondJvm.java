@@ -1,9 +1,10 @@
-package gossipkit.grading.instructor.authoring;
+package gossipkit.grading.instructor.review;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.process.Program;
+import gossipkit.grading.instructor.authoring.KitProcess;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.authoring;
+package gossipkit.grading.instructor.review;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import gossipkit.grading.core.base.GraderFault;

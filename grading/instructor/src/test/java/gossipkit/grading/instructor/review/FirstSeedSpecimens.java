@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.authoring;
+package gossipkit.grading.instructor.review;
 
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.tests.Check;

@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.authoring;
+package gossipkit.grading.instructor.review;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -21,10 +21,10 @@ import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.mutation.Samples;
 import gossipkit.grading.report.platform.ReportFiles;
 import gossipkit.grading.report.text.JsonReport;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -135,20 +135,8 @@ public final class Verification {
 
     private Finding starter() {
         doing.accept("the starter");
-        Path starterFile = subjects.kit().exercise(lab).resolve(lab.exercise().file());
         GradeReport report = outcomes.grade(load(starter), SEED, Optional.empty());
-        if (lab.isImported()) {
-            return new Finding(
-                            "the starter does not pass",
-                            report.verdict() == Verdict.GRADED && !report.passed(),
-                            "it gets " + report.score())
-                    .blaming(subjects.kit().exercise(lab), "take code out of it, or raise the pass mark");
-        }
-        return new Finding(
-                        "the starter gets 0.0" + (lab.bonus().isPresent() ? " and bonus 0.0" : ""),
-                        isNothing(report, List.of()),
-                        isNothing(report, List.of()) ? "no check passes" : Soak.told(report))
-                .blaming(starterFile, "each method must throw, and each check must call one");
+        return LabStandard.of(lab).starter(report, subjects.kit().exercise(lab));
     }
 
     private Finding trivialSubjects() {
@@ -174,7 +162,7 @@ public final class Verification {
         return report.verdict() == Verdict.GRADED && report.score().compareTo(UNDESERVED_MAX) <= 0;
     }
 
-    private static boolean isNothing(GradeReport report, List<String> mayPass) {
+    static boolean isNothing(GradeReport report, List<String> mayPass) {
         boolean nonePasses = report.allItems().stream()
                 .flatMap(item -> item.checks().stream())
                 .noneMatch(check -> check.passed() && !mayPass.contains(check.id()));

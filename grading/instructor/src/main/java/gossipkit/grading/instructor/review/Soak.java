@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.authoring;
+package gossipkit.grading.instructor.review;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.KitCommand;
@@ -16,6 +16,8 @@ import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.authoring.Finding;
+import gossipkit.grading.instructor.authoring.KitProcess;
 import gossipkit.grading.instructor.mutation.Samples;
 import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.authoring;
+package gossipkit.grading.instructor.review;
 
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.lab.CheckInfo;
@@ -10,6 +10,8 @@ import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.authoring.Finding;
+import gossipkit.grading.instructor.authoring.Flaw;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

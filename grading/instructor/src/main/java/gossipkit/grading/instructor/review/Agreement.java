@@ -1,8 +1,8 @@
-package gossipkit.grading.instructor.authoring;
+package gossipkit.grading.instructor.review;
 
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.GradeReport;
-import gossipkit.grading.instructor.authoring.ReportReader.Told;
+import gossipkit.grading.instructor.review.ReportReader.Told;
 import gossipkit.grading.report.platform.ReportFiles;
 import java.math.BigDecimal;
 import java.util.ArrayList;

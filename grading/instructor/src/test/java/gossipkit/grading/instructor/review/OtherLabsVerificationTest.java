@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.authoring;
+package gossipkit.grading.instructor.review;
 
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;

@@ -1,0 +1,114 @@
+package gossipkit.grading.instructor.publish;
+
+import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.JarBytes;
+import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.TestLibrary;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.zip.Deflater;
+
+/** The libraries of a built grader, by their paths in its Maven repository. */
+final class GraderLibraries {
+
+    /** Byte Buddy, which AssertJ needs, has all its classes a second time there, in a newer class file format. */
+    private static final String BYTE_BUDDY_COPY = "META-INF/versions/9/net/bytebuddy/";
+
+    private final SortedMap<String, byte[]> libraries;
+
+    /** For {@code grade-tests} at home, and for checks that use them. The learner's own build names these libraries itself. */
+    private final SortedMap<String, byte[]> testLibraries = new TreeMap<>();
+
+    GraderLibraries(KitFolder kit, Collection<Lab> labs, BuiltGrader.Use use) throws IOException {
+        boolean runsOwnTests = use == BuiltGrader.Use.HANDOUT || use == BuiltGrader.Use.PACKAGE_FOR_TESTS;
+        libraries = CodeSources.contents(kit.learnersLibraries(), path -> path.endsWith(".jar"));
+        if (runsOwnTests || labs.stream().anyMatch(lab -> needsTestLibraries(lab, use.hasHiddenChecks()))) {
+            testLibraries.putAll(CodeSources.contents(kit.learnersTestLibraries(), path -> path.endsWith(".jar")));
+        } else if (labs.stream().anyMatch(lab -> checksName(lab, "org/assertj/"))) {
+            // Plain assertions work without Byte Buddy, which is too large for some platforms.
+            testLibraries.putAll(
+                    CodeSources.contents(kit.learnersTestLibraries(), path -> path.matches("org/assertj/.*\\.jar")));
+        }
+        for (Lab lab : labs) {
+            addLibrariesOf(lab);
+        }
+        // Checks that come without a list of their libraries may use any.
+        boolean usesAssertj = labs.stream()
+                .map(TestLibrary::of)
+                .anyMatch(used -> used.isEmpty() || used.contains(TestLibrary.ASSERTJ));
+        if (!runsOwnTests && !usesAssertj) {
+            testLibraries.keySet().removeIf(path -> path.matches("(org/assertj|net/bytebuddy)/.*"));
+        }
+        if (use == BuiltGrader.Use.PROJECTS) {
+            trimForProjects();
+        }
+    }
+
+    /** JUnit 4, Hamcrest and Truth travel only with the labs that use them, since platforms limit the size of a package. */
+    private void addLibrariesOf(Lab lab) throws IOException {
+        for (Path jar : TestLibrary.jars(TestLibrary.of(lab).stream()
+                .filter(one -> !TestLibrary.OF_LEARNERS.contains(one))
+                .toList())) {
+            Artifact artifact = Artifact.of(jar);
+            libraries.put(artifact.path(".jar"), Files.readAllBytes(jar));
+            testLibraries.put(artifact.path(".pom"), artifact.pom(List.of()));
+        }
+    }
+
+    /** Projects need none of the libraries of the built-in labs. */
+    private void trimForProjects() throws IOException {
+        libraries
+                .keySet()
+                .removeIf(path ->
+                        path.matches("(io/prometheus|org/msgpack|commons-codec|org/apache/commons/commons-csv)/.*"));
+        for (Map.Entry<String, byte[]> jar : testLibraries.entrySet()) {
+            if (jar.getKey().startsWith("net/bytebuddy/")) {
+                jar.setValue(repacked(jar.getValue(), Deflater.BEST_COMPRESSION));
+            }
+        }
+    }
+
+    /** Whether a check of the lab needs JUnit Jupiter or the proxies of AssertJ, or may do so in code that it calls. */
+    private static boolean needsTestLibraries(Lab lab, boolean withHiddenChecks) {
+        return ActiveCourse.owns(lab.id())
+                || withHiddenChecks && !CheckCatalogue.hiddenClasses(lab).isEmpty()
+                || checksName(lab, "org/junit/jupiter/|org/assertj/core/api/[\\w/]*(Soft|Assum)");
+    }
+
+    private static boolean checksName(Lab lab, String classes) {
+        return CheckCatalogue.shownClasses(lab).stream()
+                .map(type ->
+                        new String(ClassFiles.read(type.getClassLoader(), type.getName()), StandardCharsets.ISO_8859_1))
+                .anyMatch(Pattern.compile(classes).asPredicate());
+    }
+
+    static byte[] repacked(byte[] jar, int level) throws IOException {
+        SortedMap<String, byte[]> entries = JarBytes.entriesOf(jar);
+        entries.keySet().removeIf(path -> path.startsWith(BYTE_BUDDY_COPY));
+        return JarBytes.of(entries, level);
+    }
+
+    /** The jars that the grader itself depends on. */
+    Set<String> dependencies() {
+        return libraries.keySet();
+    }
+
+    SortedMap<String, byte[]> files() {
+        SortedMap<String, byte[]> files = new TreeMap<>(libraries);
+        files.putAll(testLibraries);
+        return files;
+    }
+}

@@ -1,0 +1,97 @@
+package gossipkit.grading.instructor.publish;
+
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.ProjectPlace;
+import gossipkit.grading.core.submission.Ungradable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** How a lab is handed out. The defaults are those of a lab whose sources lie in the kit's four modules. */
+public interface HandoutForm {
+
+    /** Of each lab, by its name. */
+    List<String> FOLDERS = List.of(
+            "exercise/%s",
+            "exercise/src/main/java/gossipkit/exercise/%s",
+            "exercise/src/main/java/gossipkit/%s",
+            "tests/src/main/java/gossipkit/tests/%s");
+    /** The same of a course's own lab, whose packages may have any name. */
+    List<String> OF_OWN_LAB = List.of("exercise/%s", "exercise/src/main", "tests/src/main/java");
+
+    static HandoutForm of(Lab lab) {
+        return lab.isProject() ? new ProjectForm(lab) : () -> lab;
+    }
+
+    Lab lab();
+
+    /** What shows that a starter with that grade gives too much away. */
+    default Optional<String> problemOfStarter(GradeReport report) {
+        boolean earnsNothing =
+                report.verdict() == Verdict.GRADED && report.score().equals(Points.ZERO);
+        return earnsNothing ? Optional.empty() : Optional.of("it gets " + report.score() + " points");
+    }
+
+    /** Whether learners may get a starter that cannot be graded for that reason. */
+    default boolean accepts(Ungradable starter) {
+        return false;
+    }
+
+    /** The lab in a folder of its own, if it can be built there. */
+    default Optional<ProjectFiles> standalone(KitFolder kit, boolean alone, Optional<ProjectPlace> earlier)
+            throws IOException {
+        return Optional.empty();
+    }
+
+    /** Adds what learners read and edit, from the folder of the lab. */
+    default void addToModules(Path root, HandoutFiles files) throws IOException {
+        if (ActiveCourse.owns(lab().id())) {
+            for (String folder : OF_OWN_LAB) {
+                for (Path file : CourseFolder.files(root.resolve(folder.formatted(lab())))) {
+                    files.add(root, file);
+                }
+            }
+        } else {
+            for (String folder : FOLDERS) {
+                files.addAll(root, root.resolve(folder.formatted(lab())));
+            }
+        }
+    }
+
+    /** The folder with the interface that learners implement. */
+    default Optional<String> apiFolder() {
+        return lab().api()
+                .map(type -> "exercise/src/main/java/" + type.getPackageName().replace('.', '/'));
+    }
+
+    /** What a built grader gets of the teacher's project, by path on the class path. */
+    default SortedMap<String, byte[]> graderEntries(KitFolder kit, boolean withHidden) {
+        if (!lab().isImported()) {
+            return new TreeMap<>();
+        }
+        return withHidden ? lab().project().entries() : new PublicProject(lab()).entries();
+    }
+
+    /** The folders with sources whose names and lines no handout may have. */
+    default List<Path> secretSources(KitFolder kit) {
+        return List.of(kit.solution(lab()));
+    }
+
+    /** Removes the paths that are not searched for the kit's secrets. */
+    default void exemptFromSearch(Set<String> paths) {}
+
+    /** Whether an update leaves that file of an earlier handout, although a new handout lacks it. */
+    default boolean keeps(String path) {
+        return false;
+    }
+}

@@ -1,0 +1,53 @@
+package gossipkit.grading.instructor.publish;
+
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KitFolder;
+import java.io.IOException;
+import java.util.List;
+import org.apache.commons.io.FilenameUtils;
+
+/** Adds the kit's Maven modules to a handout, for the labs that are not projects of their own. */
+record HandoutModules(KitFolder kit, HandoutFiles files) {
+
+    static final String POM_BESIDE_PROJECT = "labs.xml";
+
+    /** What labs share. */
+    private static final List<String> SHARED = List.of("exercise/docs", "exercise/src/main/java/gossipkit/net");
+
+    /** @param version of the grader's jars */
+    void add(List<Lab> labs, String version) throws IOException {
+        for (String folder : SHARED) {
+            files.addAll(kit.root(), kit.root().resolve(folder));
+        }
+        for (Lab lab : labs) {
+            addLab(lab);
+        }
+        files.ofKit().keySet().removeIf(Contents::isHidden);
+        // In the kit's own build, its modules have its own version; here, that of the jars.
+        files.replace("pom.xml", "${project.version}", version);
+        if (files.ofTeachers().containsKey("pom.xml")) {
+            makeRoomForProject();
+        }
+    }
+
+    private void addLab(Lab lab) throws IOException {
+        HandoutForm.of(lab).addToModules(kit.rootOf(lab), files);
+        TaskTests.of(lab).forEach(files::add);
+        CourseInstructions instructions = new CourseInstructions(lab, Labs.whole(lab.id()));
+        for (String path : List.copyOf(files.ofKit().keySet())) {
+            if (path.matches("exercise/" + lab + "/[^/]*\\.md")) {
+                files.add(path, instructions.page(FilenameUtils.getName(path), MovedPages.redirect(files.text(path))));
+            }
+        }
+    }
+
+    /** If a project is the root of the handout, the kit's pom gets another name. */
+    private void makeRoomForProject() {
+        files.ofKit().put(POM_BESIDE_PROJECT, files.ofKit().remove("pom.xml"));
+        String parent = "  <relativePath>../" + POM_BESIDE_PROJECT + "</relativePath>\n  </parent>";
+        files.replace("exercise/pom.xml", "</parent>", parent);
+        files.replace("grading/pom.xml", "</parent>", parent);
+        files.ofKit().keySet().removeAll(List.of(".gitattributes", ".mvn/maven.config"));
+    }
+}

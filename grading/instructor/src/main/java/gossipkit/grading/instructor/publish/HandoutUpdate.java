@@ -1,0 +1,143 @@
+package gossipkit.grading.instructor.publish;
+
+import gossipkit.grading.cli.Starters;
+import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.base.TemporaryFolder;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.process.Program;
+import gossipkit.grading.core.submission.KitFolder;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * An update is a commit on top of the kit's last one, merged into the current branch: so git keeps the instructor's
+ * changes, and learners can pull.
+ */
+public final class HandoutUpdate {
+
+    private final HandoutRepository earlier;
+    private final Git git;
+
+    /**
+     * What an update did.
+     *
+     * @param commit the new head of the branch; empty if the handout was up to date
+     * @param changed how many files were added, changed or removed
+     * @param kept the learners' files of which this kit has another version
+     */
+    public record Result(Optional<String> commit, int changed, List<String> kept) {}
+
+    HandoutUpdate(HandoutRepository earlier) {
+        this.earlier = earlier;
+        this.git = earlier.git();
+    }
+
+    /**
+     * Commits those files of a new handout that are not the learners', or changes nothing.
+     *
+     * @param starters the paths of the files that learners edit in teachers' projects
+     */
+    Result commit(SortedMap<String, byte[]> files, List<String> starters, List<Lab> allLabs) throws IOException {
+        try (TemporaryFolder scratch = TemporaryFolder.create("handout")) {
+            Path tree = Files.createDirectory(scratch.path().resolve("tree"));
+            Git staging = new Git(
+                    tree,
+                    Map.of(
+                            "GIT_DIR", git.run("rev-parse", "--absolute-git-dir"),
+                            "GIT_WORK_TREE", tree.toString(),
+                            "GIT_INDEX_FILE", scratch.path().resolve("index").toString()));
+            staging.run("read-tree", earlier.base());
+            staging.run("checkout-index", "--all");
+            SortedMap<String, byte[]> ofKit = new TreeMap<>(files);
+            ofKit.keySet()
+                    .removeIf(path ->
+                            earlier.isLearners(path) || starters.contains(path) && earlier.hasStarterLike(path));
+            replaceKitFiles(tree, ofKit);
+            ofKit.keySet().forEach(files::remove);
+            List<String> kept = differing(tree, files);
+            staging.addAll(Handout.executables(ofKit));
+            String treeId = staging.run("write-tree");
+            int changed = git.paths("diff-tree", "-r", "--name-only", "-z", earlier.base(), treeId)
+                    .size();
+            if (changed == 0) {
+                return new Result(Optional.empty(), 0, kept);
+            }
+            merge(git.run("commit-tree", "-p", earlier.base(), "-m", message(allLabs), treeId));
+            return new Result(Optional.of(git.run("rev-parse", "HEAD")), changed, kept);
+        }
+    }
+
+    private void replaceKitFiles(Path tree, SortedMap<String, byte[]> files) throws IOException {
+        keepStarterChecksums(new Starters(new KitFolder(tree)), files);
+        for (String path : git.filesOf(earlier.base())) {
+            if (!earlier.isLearners(path) && earlier.isRemovable(path)) {
+                Files.delete(tree.resolve(path));
+            }
+        }
+        Handout.write(files, tree);
+    }
+
+    /** The learners' files that were left as they are, although the kit has another version. */
+    private static List<String> differing(Path tree, SortedMap<String, byte[]> files) throws IOException {
+        SortedMap<String, byte[]> differing = new TreeMap<>(files);
+        for (Map.Entry<String, byte[]> file : files.entrySet()) {
+            Path old = tree.resolve(file.getKey());
+            if (Files.exists(old)
+                    && TextFile.contentOf(old)
+                            .lines()
+                            .toList()
+                            .equals(TextFile.decode(file.getValue()).lines().toList())) {
+                differing.remove(file.getKey());
+            }
+        }
+        return List.copyOf(differing.keySet());
+    }
+
+    /** Starters stay as they were handed out. With this kit's checksums, their labs could look begun. */
+    private void keepStarterChecksums(Starters starters, SortedMap<String, byte[]> files) throws IOException {
+        Map<String, String> kept = new TreeMap<>();
+        for (Lab lab : earlier.labs()) {
+            starters.handedOut(lab).ifPresent(checksum -> kept.put(lab.id(), checksum));
+        }
+        String text = HandoutRepository.CHECKSUM
+                .matcher(new String(files.get(Starters.FILE), StandardCharsets.UTF_8))
+                .replaceAll(line -> "$1=" + kept.getOrDefault(line.group(1), line.group(2)));
+        files.put(Starters.FILE, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private String message(List<Lab> allLabs) {
+        String added = allLabs.stream()
+                .filter(lab -> !earlier.labs().contains(lab))
+                .map(Lab::id)
+                .collect(Collectors.joining(", "));
+        return (earlier.places().isEmpty() ? "Update to Gossip Kit " + KitVersion.text() : "Update the handout")
+                + (added.isEmpty() ? "" : " and add " + added);
+    }
+
+    private void merge(String commit) {
+        String message =
+                earlier.places().isEmpty() ? "Merge Gossip Kit " + KitVersion.text() : "Merge the updated handout";
+        Program.Result merge = git.attempt("merge", "--ff", "--no-overwrite-ignore", "--quiet", "-m", message, commit);
+        if (merge.succeeded()) {
+            return;
+        }
+        List<String> conflicts = git.paths("diff", "--name-only", "--diff-filter=U", "-z");
+        if (git.attempt("rev-parse", "--quiet", "--verify", "MERGE_HEAD").succeeded()) {
+            git.run("merge", "--abort");
+        }
+        throw earlier.refusal(
+                conflicts.isEmpty()
+                        ? "git says: " + merge.output().replaceAll("\\s+", " ")
+                        : "your own commits and the new kit both change " + String.join(", ", conflicts)
+                                + ". Run git merge " + commit + " there, resolve the conflicts, and commit");
+    }
+}

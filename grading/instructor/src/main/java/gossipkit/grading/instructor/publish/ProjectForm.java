@@ -1,0 +1,85 @@
+package gossipkit.grading.instructor.publish;
+
+import static gossipkit.grading.instructor.publish.Contents.README;
+
+import gossipkit.grading.core.base.Resource;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.imported.ProjectFolder;
+import gossipkit.grading.core.imported.Role;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.ProjectJar;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.ProjectPlace;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.report.text.MarkdownText;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+
+/** A teacher's project is handed out as it is. The roles of its files decide what is secret. */
+record ProjectForm(Lab lab) implements HandoutForm {
+
+    @Override
+    public Optional<String> problemOfStarter(GradeReport report) {
+        return report.isPerfect() ? Optional.of("it gets all points") : Optional.empty();
+    }
+
+    /** A teacher's starter may lack a class, or not compile. */
+    @Override
+    public boolean accepts(Ungradable starter) {
+        return starter.verdict().hasScore();
+    }
+
+    @Override
+    public Optional<ProjectFiles> standalone(KitFolder kit, boolean alone, Optional<ProjectPlace> earlier)
+            throws IOException {
+        return Optional.of(new ProjectFiles(kit, lab, alone, earlier));
+    }
+
+    /** Learners keep their classes in the kit's package. They get the given files and the tests to read. */
+    @Override
+    public void addToModules(Path root, HandoutFiles files) throws IOException {
+        ProjectFolder project = new ProjectFolder(root);
+        SortedMap<String, byte[]> given = ProjectFiles.read(project, Role.GIVEN);
+        given.putAll(ProjectFiles.read(project, Role.TESTS));
+        new PrivateTypes(project).requireNoneIn(given);
+        String instructions = given.containsKey(README)
+                ? TextFile.decode(given.remove(README))
+                : "# " + MarkdownText.escape(lab.title());
+        given.forEach((path, content) ->
+                files.ofTeachers().put((path.endsWith(".java") ? "tests/" : "exercise/") + lab + "/" + path, content));
+        String notice = Resource.text(ProjectForm.class, "project/imported-anew.txt");
+        files.add("exercise/" + lab + "/" + README, instructions.strip() + notice.replace("{lab}", lab.id()));
+    }
+
+    @Override
+    public SortedMap<String, byte[]> graderEntries(KitFolder kit, boolean withHidden) {
+        SortedMap<String, byte[]> entries = HandoutForm.super.graderEntries(kit, withHidden);
+        if (!withHidden) {
+            new PrivateTypes(new ProjectFolder(kit.rootOf(lab))).requireNoneIn(entries);
+        }
+        return entries;
+    }
+
+    /** The names and lines of a project may well be in the kit too. */
+    @Override
+    public List<Path> secretSources(KitFolder kit) {
+        return List.of();
+    }
+
+    /** A teacher may well have a class that is named like one of a reference. */
+    @Override
+    public void exemptFromSearch(Set<String> paths) {
+        paths.removeIf(path -> path.contains(ProjectJar.rootOf(lab.id())));
+    }
+
+    /** Learners' classes need the given types of a lab of release 1.2.0, even if it was imported anew. */
+    @Override
+    public boolean keeps(String path) {
+        return path.matches("exercise/src/main/(resources|java/gossipkit/" + lab + ")/.*");
+    }
+}
