@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.platform.commons.support.ReflectionSupport;
@@ -61,6 +62,17 @@ public enum TestLibrary {
                     + "|junit/(framework|extensions|runner|textui)|org/(assertj|mockito)|net/jqwik|de/tum/in/test)(/[\\w/*]+)?|junit/\\*");
     private static final Pattern BUNDLED = Pattern.compile(
             "(" + OF_KIT + "|junit|org/(assertj/core|opentest4j|apiguardian)|net/jqwik/(api|engine))/.*");
+
+    /** The groups of the jars that a pom names, by artifact. Maven finds the other jars through these. */
+    public static final Map<String, String> MAVEN_GROUPS = Map.of(
+            "junit-jupiter-params", "org.junit.jupiter",
+            "junit-jupiter-engine", "org.junit.jupiter",
+            "junit-vintage-engine", "org.junit.vintage",
+            "jqwik-api", "net.jqwik",
+            "jqwik-engine", "net.jqwik",
+            "assertj-core", "org.assertj",
+            "hamcrest", "org.hamcrest",
+            "truth", "com.google.truth");
 
     private final Pattern users;
     private final List<String> classOfEachJar;
