@@ -13,6 +13,7 @@ public final class Harmless {
     /** Longer text than that is not for reading. */
     public static final int CHARS_MAX = 10_000;
 
+    private static final int NAME_CHARS_MAX = 200;
     private static final String CUT = "...";
     // GitHub's runner obeys ::command:: where a line starts, after any white space, and ##[command] anywhere; Azure's
     // agent obeys ##vso[command], TeamCity ##teamcity[command].
@@ -21,6 +22,11 @@ public final class Harmless {
     private static final Pattern COMMAND_ANYWHERE = Pattern.compile("##(\\p{Alpha}*+)\\[");
 
     private Harmless() {}
+
+    /** A name, or a list of names, in one short line. */
+    public static String name(String name) {
+        return line(name, NAME_CHARS_MAX);
+    }
 
     /** At most {@code charsMax} characters in one line. */
     public static String line(String text, int charsMax) {

@@ -7,6 +7,7 @@ import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.instructor.batch.GitHistory.Commit;
 import gossipkit.grading.instructor.batch.GitHistory.UnusableException;
 import gossipkit.grading.instructor.classroom.HandIns;
+import gossipkit.grading.instructor.classroom.PlatformDate;
 import gossipkit.grading.instructor.classroom.Receipt;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -190,7 +191,7 @@ record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns
     }
 
     private String text(Instant time) {
-        return Receipt.text(local(time)) + " " + course.due().orElseThrow().zone();
+        return PlatformDate.text(local(time)) + " " + course.due().orElseThrow().zone();
     }
 
     private LocalDateTime local(Instant time) {

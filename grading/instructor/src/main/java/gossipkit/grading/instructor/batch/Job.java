@@ -17,8 +17,6 @@ import java.util.stream.Stream;
 /** A grade that is wanted, for one submission or for several that are identical. */
 public final class Job {
 
-    private static final int NAMES_CHARS_MAX = 200;
-
     private final JobKind kind;
     private final GradeKey key;
     private final String files;
@@ -66,8 +64,7 @@ public final class Job {
 
     /** The names of its submissions, for a line on the screen. */
     public String names() {
-        return Harmless.line(
-                submissions.stream().map(Submission::name).collect(Collectors.joining(", ")), NAMES_CHARS_MAX);
+        return Harmless.name(submissions.stream().map(Submission::name).collect(Collectors.joining(", ")));
     }
 
     /** Why that submission has no share in the grade, if {@link #request} found it gone or changed. */

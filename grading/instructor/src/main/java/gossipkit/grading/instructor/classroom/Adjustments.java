@@ -120,7 +120,7 @@ public final class Adjustments {
             if (names.contains(column.name())
                     && hasOldColumns
                     && (filled.isEmpty() || filled.stream().anyMatch(wasValid))) {
-                notes.put(column.name(), MarkSheet.printable(table.header().get(index)));
+                notes.put(column.name(), Harmless.name(table.header().get(index)));
             }
         }
         return notes;
@@ -171,8 +171,8 @@ public final class Adjustments {
         List<Column> others = layout(course).alternatives();
         table.header().stream()
                 .filter(header -> !header.isEmpty() && !isAmong(header, others))
-                .forEach(header -> unknown.warn(
-                        table.source() + ": the column \"" + MarkSheet.printable(header) + "\" is ignored"));
+                .forEach(header ->
+                        unknown.warn(table.source() + ": the column \"" + Harmless.name(header) + "\" is ignored"));
         List<Column> columns = Stream.concat(Stream.of(POINTS), others.stream())
                 .filter(column -> table.indexOf(column) >= 0 && !notes.contains(column.name()))
                 .toList();

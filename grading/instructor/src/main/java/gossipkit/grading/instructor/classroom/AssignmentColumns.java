@@ -51,7 +51,7 @@ record AssignmentColumns(Table table, Pattern header) {
                     && Collections.indexOfSubList(title, wanted) >= 0
                     && Collections.indexOfSubList(longer, title) >= 0;
             if (isCloser && !header.matcher(name).matches()) {
-                throw new UsageError(table.source() + ": the column \"" + MarkSheet.printable(name)
+                throw new UsageError(table.source() + ": the column \"" + Harmless.name(name)
                         + "\" fits best, but it does not show points out of a maximum. If it shows a percentage or a"
                         + " letter, switch it to points and download the file again. Or name another with --column");
             }

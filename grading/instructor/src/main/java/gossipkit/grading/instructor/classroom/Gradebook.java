@@ -246,7 +246,7 @@ public final class Gradebook {
         }
         // In this order, a batch that is killed leaves no file to upload that is outdated or not in the record.
         out.delete(IMPORT);
-        Platform.deleteUploads(out.path());
+        MoodleUpload.delete(out.path());
         importFile.ifPresent(file -> file.recordWith(written).write(out));
         handIns.write(out);
         out.write(MARKS, table.toString());
@@ -263,7 +263,9 @@ public final class Gradebook {
                 .text(out);
     }
 
-    private Optional<RosterFormat.Upload> uploadOf(List<LearnerResult> results) {
-        return importFile.flatMap(file -> file.format().upload(file, results, scheme.reports()));
+    private Optional<MoodleUpload> uploadOf(List<LearnerResult> results) {
+        return importFile.flatMap(file -> file.format() instanceof Worksheet sheet
+                ? Optional.of(new MoodleUpload(sheet, file, results, scheme.reports()))
+                : Optional.empty());
     }
 }

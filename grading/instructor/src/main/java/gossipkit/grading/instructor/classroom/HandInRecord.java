@@ -61,8 +61,8 @@ final class HandInRecord {
                         + now.learner + " in " + FILE;
         for (HandIn before : own) {
             if (before.hash.equals(hash)) {
-                String text = "the hand-in time has changed from " + Receipt.text(before.time) + " to "
-                        + Receipt.text(time) + ", but the code has not, so the earlier time counts";
+                String text = "the hand-in time has changed from " + PlatformDate.text(before.time) + " to "
+                        + PlatformDate.text(time) + ", but the code has not, so the earlier time counts";
                 return Optional.of(new Doubt(time.isBefore(before.time) ? time : before.time, text + advice));
             }
         }

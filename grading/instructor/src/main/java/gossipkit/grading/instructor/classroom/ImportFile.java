@@ -13,7 +13,6 @@ import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** The roster with marks in it, as its platform takes it back. Who has no mark keeps what the roster says. */
 public final class ImportFile {
@@ -78,7 +77,8 @@ public final class ImportFile {
 
     /** A warning if the roster may have been downloaded before the last export was uploaded. */
     public Optional<String> whyOutdated(Roster roster) {
-        boolean isListOfNames = format instanceof PlainRoster && column.index() >= widthOf(format.table());
+        boolean isListOfNames = format instanceof PlainRoster
+                && column.index() >= format.table().width();
         long missing = roster.learners().stream()
                 .map(this::cellOf)
                 .filter(RosterCell::precedesLastExport)
@@ -183,9 +183,9 @@ public final class ImportFile {
     }
 
     private String text(Map<Learner, Mark> marks, IntPredicate isWritten) {
-        int width = Math.max(column.index() + 1, widthOf(format.table()));
+        int width = Math.max(column.index() + 1, format.table().width());
         List<List<String>> rows =
-                rowsOf(format.table()).map(cells -> padded(cells, width)).toList();
+                format.table().lines().map(cells -> padded(cells, width)).toList();
         rows.get(0).set(column.index(), column.name());
         if (hasComments()) {
             rows.stream().skip(1).forEach(row -> row.set(comments, format.comment(row.get(comments))));
@@ -198,19 +198,6 @@ public final class ImportFile {
                 .map(row -> written.stream()
                         .map(index -> guarded(row.get(index), index))
                         .toList()));
-    }
-
-    /** Up to the last column that has anything in it. */
-    static int widthOf(Table table) {
-        return rowsOf(table)
-                .flatMapToInt(cells -> IntStream.rangeClosed(1, cells.size())
-                        .filter(count -> !cells.get(count - 1).isEmpty()))
-                .max()
-                .orElse(0);
-    }
-
-    private static Stream<List<String>> rowsOf(Table table) {
-        return Stream.concat(Stream.of(table.header()), table.rows().stream().map(Row::cells));
     }
 
     private static List<String> padded(List<String> cells, int width) {

@@ -27,8 +27,6 @@ public record MarkSheet(
         Map<String, List<Author>> authors,
         Optional<String> passes) {
 
-    private static final int NAME_CHARS_MAX = 200;
-
     /**
      * One author of a submission.
      *
@@ -43,7 +41,7 @@ public record MarkSheet(
         List<Problem> failed = new ArrayList<>();
         Map<String, List<Author>> authors = new HashMap<>();
         for (LearnerResult result : results) {
-            String name = printable(roster.labelOf(result.learner()));
+            String name = Harmless.name(roster.labelOf(result.learner()));
             Optional<Points> points = result.writtenMark().map(Mark::points);
             if (points.equals(Optional.of(Points.ZERO))) {
                 zeros.add(new Problem(name, result.remark()));
@@ -52,7 +50,7 @@ public record MarkSheet(
                     .filter(mark -> mark.failsDespite(passMark))
                     .ifPresent(mark -> failed.add(new Problem(name, mark.remark())));
             for (Submission submission : result.submissions()) {
-                String own = printable(submission.name());
+                String own = Harmless.name(submission.name());
                 authors.computeIfAbsent(own, first -> new ArrayList<>())
                         .add(new Author(roster.format().isPresent() ? name : own, result.mark(), result.isWritten()));
             }
@@ -71,7 +69,7 @@ public record MarkSheet(
 
     /** The final marks of a submission's authors, in words; empty if they are just its score. */
     public String marksOf(String submission) {
-        List<Author> all = authorsOf(printable(submission));
+        List<Author> all = authorsOf(Harmless.name(submission));
         if (all.stream()
                 .allMatch(author ->
                         author.written && author.mark.orElseThrow().account().isEmpty())) {
@@ -87,10 +85,5 @@ public record MarkSheet(
     /** Empty if the roster does not say whose that submission is. */
     public List<Author> authorsOf(String submission) {
         return authors.getOrDefault(submission, List.of());
-    }
-
-    /** A name as the cohort report shows it: in one line, and safe to print. */
-    public static String printable(String name) {
-        return Harmless.line(name, NAME_CHARS_MAX);
     }
 }

@@ -134,7 +134,7 @@ public record MarkingScheme(
             }
             return Points.ZERO;
         }
-        terms.handInTime.ifPresent(time -> sum.add("hand-in time: " + Receipt.text(time)));
+        terms.handInTime.ifPresent(time -> sum.add("hand-in time: " + PlatformDate.text(time)));
         BigDecimal days = terms.lateDays.orElseThrow();
         BigDecimal cost = days.multiply(late.perDay());
         Points penalty = late.percent() ? earned.percent(cost.min(BigDecimal.valueOf(100))) : Points.of(cost);

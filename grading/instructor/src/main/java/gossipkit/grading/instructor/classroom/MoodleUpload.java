@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.classroom;
 
+import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.search.Submission;
 import java.io.IOException;
@@ -21,8 +22,7 @@ import java.util.zip.ZipOutputStream;
  *
  * @param reportNames the files that a learner gets
  */
-record MoodleUpload(Worksheet worksheet, ImportFile file, List<LearnerResult> results, List<String> reportNames)
-        implements RosterFormat.Upload {
+record MoodleUpload(Worksheet worksheet, ImportFile file, List<LearnerResult> results, List<String> reportNames) {
 
     private static final String FOLDER = "moodle";
     private static final String MARKS = "marks.csv";
@@ -38,8 +38,8 @@ record MoodleUpload(Worksheet worksheet, ImportFile file, List<LearnerResult> re
         }
     }
 
-    @Override
-    public void write(Path out) {
+    /** @param out has the learners' reports already */
+    void write(Path out) {
         OutputFolder folder = new OutputFolder(out.resolve(FOLDER));
         folder.write(MARKS, file.rowsOnly(changed()));
         Map<String, Path> reports = reports(out, leftOut -> {});
@@ -79,8 +79,7 @@ record MoodleUpload(Worksheet worksheet, ImportFile file, List<LearnerResult> re
                             "Participant_" + number + "_assignsubmission_file/" + report.getFileName(), report));
                 }
             } else if (!files.isEmpty()) {
-                leftOut.accept(
-                        "No report for " + MarkSheet.printable(submission.name()) + ": " + obstacle.get() + ".\n");
+                leftOut.accept("No report for " + Harmless.name(submission.name()) + ": " + obstacle.get() + ".\n");
             }
         });
         return reports;
@@ -120,8 +119,8 @@ record MoodleUpload(Worksheet worksheet, ImportFile file, List<LearnerResult> re
     }
 
     /** What to do in Moodle, in lines for the screen. Marks come first: the zip makes each row count as modified. */
-    @Override
-    public String steps(Path out) {
+    /** What to do on Moodle, in lines for the screen. */
+    String steps(Path out) {
         StringBuilder text = new StringBuilder("\n");
         Map<Learner, Mark> changed = changed();
         List<String> steps = new ArrayList<>();

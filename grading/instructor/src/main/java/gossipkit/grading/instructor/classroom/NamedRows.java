@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.classroom;
 
+import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.instructor.classroom.table.Row;
 import gossipkit.grading.instructor.classroom.table.Table;
@@ -44,7 +45,7 @@ final class NamedRows {
         unknown.meantBy(name.get(), roster).ifPresent(meant -> {
             throw wrong(
                     row,
-                    "is nobody in this cohort; did you mean " + MarkSheet.printable(meant)
+                    "is nobody in this cohort; did you mean " + Harmless.name(meant)
                             + "? Correct the line, or remove it");
         });
         String cause = "is nobody in this cohort, so the line is ignored. Unless this learner has left, write ";

@@ -15,7 +15,7 @@ record PlainRoster(Table table) implements RosterFormat {
         String key = Words.key(assignment);
         int index = key.isEmpty() ? -1 : table.indexOf(Column.text(assignment));
         if (index < 0) {
-            return new MarkColumn(ImportFile.widthOf(table), assignment, key, Optional.empty());
+            return new MarkColumn(table.width(), assignment, key, Optional.empty());
         }
         return new MarkColumn(
                 index, table.header().get(index), key, pointsPossible().map(row -> MarkColumn.maximumIn(row, index)));
@@ -23,7 +23,7 @@ record PlainRoster(Table table) implements RosterFormat {
 
     @Override
     public List<Integer> writtenColumns(MarkColumn marks) {
-        return IntStream.range(0, Math.max(marks.index() + 1, ImportFile.widthOf(table)))
+        return IntStream.range(0, Math.max(marks.index() + 1, table.width()))
                 .boxed()
                 .toList();
     }

@@ -2,7 +2,6 @@ package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.instructor.classroom.table.Table;
 import gossipkit.grading.instructor.classroom.table.Words;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,11 +75,6 @@ public enum Platform {
     /** What a download may make of a team's name. */
     static String spellingOf(String team) {
         return MoodleNaming.spellingOf(team);
-    }
-
-    /** Deletes the files of each {@link RosterFormat.Upload} from a results folder. */
-    static void deleteUploads(Path out) {
-        MoodleUpload.delete(out);
     }
 
     Naming naming() {

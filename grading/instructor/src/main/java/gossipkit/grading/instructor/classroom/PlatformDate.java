@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads times such as {@code Monday, 1 March 2027, 9:05 PM} and {@code Mar 1, 2027 905 PM}. They have no time zone. */
-final class PlatformDate {
+public final class PlatformDate {
 
     /** Matches the {@link Words} of a time. American English has the month before the day. */
     private static final Pattern TIME = Pattern.compile(
@@ -39,6 +39,11 @@ final class PlatformDate {
     }
 
     private PlatformDate() {}
+
+    /** A time as notes write it. */
+    public static String text(LocalDateTime time) {
+        return time.toLocalDate() + " " + time.toLocalTime();
+    }
 
     /** The number of the month with that name or abbreviation; 0 if there is none. */
     static int monthOf(String name) {

@@ -23,7 +23,8 @@ public record Receipt(Optional<LocalDateTime> time, boolean late, Optional<Strin
                 .toList();
         Optional<LocalDateTime> last = times.stream().findFirst();
         Optional<String> note = last.filter(any -> times.size() > 1)
-                .map(time -> "only the last of " + times.size() + " attempts is graded, that of " + text(time));
+                .map(time ->
+                        "only the last of " + times.size() + " attempts is graded, that of " + PlatformDate.text(time));
         return new Receipt(last, names.stream().anyMatch(name -> name.attempt().late()), note, true);
     }
 
@@ -33,13 +34,8 @@ public record Receipt(Optional<LocalDateTime> time, boolean late, Optional<Strin
     }
 
     Receipt backdated(LocalDateTime first) {
-        String reason = "; the attempt of " + text(first) + " has the same code, so that time counts";
+        String reason = "; the attempt of " + PlatformDate.text(first) + " has the same code, so that time counts";
         return new Receipt(Optional.of(first), late, note.map(graded -> graded + reason), doubtful);
-    }
-
-    /** A time as notes write it. */
-    public static String text(LocalDateTime time) {
-        return time.toLocalDate() + " " + time.toLocalTime();
     }
 
     List<Caution> cautions(Optional<String> counted) {

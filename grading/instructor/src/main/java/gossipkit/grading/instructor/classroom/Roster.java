@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.classroom;
 
+import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.instructor.classroom.table.Layout;
@@ -13,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -127,20 +129,20 @@ public final class Roster {
      * Moodle gives the participants of each assignment other numbers.
      *
      * @param file where this roster comes from
-     * @param gradebook knows the authors of those submissions
+     * @param authors finds those of a submission by its name
      * @throws UsageError if this is a worksheet, and none of the downloaded submissions fits it
      */
-    public void requireSameAssignment(String file, List<Submission> submissions, Gradebook gradebook) {
+    public void requireSameAssignment(
+            String file, List<Submission> submissions, Function<String, List<Learner>> authors) {
         List<Submission> downloads =
                 submissions.stream().filter(one -> one.learnerId().isPresent()).toList();
         if (is(RosterFormat::isOfOneAssignment)
                 && downloads.stream()
                         .anyMatch(one -> withId(one.learnerId().orElseThrow()).isEmpty())
-                && downloads.stream()
-                        .allMatch(one -> gradebook.authorsOf(one.name()).isEmpty())) {
+                && downloads.stream().allMatch(one -> authors.apply(one.name()).isEmpty())) {
             throw new UsageError(file + " seems to be the worksheet of another assignment: no submission of the"
                     + " download, such as "
-                    + MarkSheet.printable(downloads.get(0).name()) + ", fits a row of it."
+                    + Harmless.name(downloads.get(0).name()) + ", fits a row of it."
                     + " Download the worksheet and the submissions from the same assignment");
         }
     }

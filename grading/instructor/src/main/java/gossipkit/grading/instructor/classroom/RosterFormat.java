@@ -4,7 +4,6 @@ import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.instructor.classroom.table.Column;
 import gossipkit.grading.instructor.classroom.table.Row;
 import gossipkit.grading.instructor.classroom.table.Table;
-import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Optional;
@@ -17,15 +16,6 @@ interface RosterFormat {
 
     /** Begins the row that says what each assignment is worth. */
     Pattern POINTS_POSSIBLE = Pattern.compile("(?i)Points\\hPossible");
-
-    /** The files that a platform takes in place of {@link Gradebook#IMPORT}. */
-    interface Upload {
-        /** @param out has the learners' reports already */
-        void write(Path out);
-
-        /** What to do on the platform, in lines for the screen. */
-        String steps(Path out);
-    }
 
     Table table();
 
@@ -113,11 +103,6 @@ interface RosterFormat {
     /** The cell from which the platform reads that text. */
     default String escape(String text, boolean isComment) {
         return text;
-    }
-
-    /** @param reports the names of the files that a learner is to get */
-    default Optional<Upload> upload(ImportFile file, List<LearnerResult> results, List<String> reports) {
-        return Optional.empty();
     }
 
     default boolean has(Column column) {

@@ -141,11 +141,6 @@ record Worksheet(Table table) implements RosterFormat {
     }
 
     @Override
-    public Optional<Upload> upload(ImportFile file, List<LearnerResult> results, List<String> reports) {
-        return Optional.of(new MoodleUpload(this, file, results, reports));
-    }
-
-    @Override
     public Optional<String> whyLocked(Learner learner) {
         return NO.contains(Words.key(cell(learner, CHANGEABLE)))
                 ? Optional.of(

@@ -26,7 +26,6 @@ import picocli.CommandLine;
 /** Runs a batch of code or of tests, and shows its progress and its summary. */
 final class BatchRun {
 
-    private static final int LEFT_OUT_CHARS_MAX = 200;
     private static final List<String> FOR_CLASSES_ONLY =
             List.of("--hint", "--show-hidden", "--comments", "--earlier", "--no-mutants");
 
@@ -125,7 +124,7 @@ final class BatchRun {
         }
         if (!submissions.leftOut().isEmpty()) {
             lines.add("skipped, since they are no submissions: "
-                    + Harmless.line(String.join(", ", submissions.leftOut()), LEFT_OUT_CHARS_MAX));
+                    + Harmless.name(String.join(", ", submissions.leftOut())));
         }
         if (submissions.all().stream()
                 .anyMatch(one -> one.name().equals(order.lab().exercise().className()))) {

@@ -160,8 +160,8 @@ final class GradebookOptions {
                 submissions.all(),
                 submissions.download(),
                 scheme);
-        learners.ifPresent(
-                known -> known.requireSameAssignment(table.orElseThrow().source(), submissions.all(), gradebook));
+        learners.ifPresent(known ->
+                known.requireSameAssignment(table.orElseThrow().source(), submissions.all(), gradebook::authorsOf));
         addAdjustments(gradebook, course, kept);
         Submissions graded =
                 handIns.map(reader -> reader.read(submissions, gradebook)).orElse(submissions);

@@ -1,12 +1,12 @@
 package gossipkit.grading.instructor.cohort;
 
+import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Rule;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.instructor.classroom.MarkSheet;
 import gossipkit.grading.report.text.NotGraded;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +56,7 @@ public record Entry(
 
     /** Makes the name safe to print. */
     public Entry {
-        name = MarkSheet.printable(name);
+        name = Harmless.name(name);
         failed = List.copyOf(failed);
     }
 

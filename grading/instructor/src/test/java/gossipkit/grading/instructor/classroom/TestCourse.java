@@ -107,7 +107,7 @@ final class TestCourse {
     }
 
     void requireSameAssignment() {
-        roster.requireSameAssignment("sheet.csv", submissions.all(), book);
+        roster.requireSameAssignment("sheet.csv", submissions.all(), book::authorsOf);
     }
 
     /** Where the reports of the first submission belong. */

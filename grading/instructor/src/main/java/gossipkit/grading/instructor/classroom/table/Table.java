@@ -123,6 +123,19 @@ public final class Table {
         return found.isEmpty() ? -1 : found.get(0);
     }
 
+    /** The cells of the header, and then those of each row. */
+    public Stream<List<String>> lines() {
+        return Stream.concat(Stream.of(header()), rows().stream().map(Row::cells));
+    }
+
+    /** Up to the last column that has anything in it. */
+    public int width() {
+        return lines().flatMapToInt(cells -> IntStream.rangeClosed(1, cells.size())
+                        .filter(count -> !cells.get(count - 1).isEmpty()))
+                .max()
+                .orElse(0);
+    }
+
     private List<Integer> valueColumns(Column.Kind kind) {
         return Stream.concat(layout.values().stream(), layout.alternatives().stream())
                 .filter(column -> column.kind() == kind)
