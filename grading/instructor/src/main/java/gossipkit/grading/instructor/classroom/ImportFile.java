@@ -2,6 +2,14 @@ package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.instructor.classroom.ExportRecord.Export;
+import gossipkit.grading.instructor.classroom.handin.Caution;
+import gossipkit.grading.instructor.classroom.marking.Mark;
+import gossipkit.grading.instructor.classroom.platform.Learner;
+import gossipkit.grading.instructor.classroom.platform.MarkColumn;
+import gossipkit.grading.instructor.classroom.platform.PlainRoster;
+import gossipkit.grading.instructor.classroom.platform.Platform;
+import gossipkit.grading.instructor.classroom.platform.Roster;
+import gossipkit.grading.instructor.classroom.platform.RosterFormat;
 import gossipkit.grading.instructor.classroom.table.Column;
 import gossipkit.grading.instructor.classroom.table.Row;
 import gossipkit.grading.instructor.classroom.table.Table;

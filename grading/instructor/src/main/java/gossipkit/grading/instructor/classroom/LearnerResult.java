@@ -2,6 +2,10 @@ package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.core.search.Submission;
+import gossipkit.grading.instructor.classroom.handin.Caution;
+import gossipkit.grading.instructor.classroom.marking.Mark;
+import gossipkit.grading.instructor.classroom.platform.Learner;
+import gossipkit.grading.instructor.classroom.platform.Roster;
 import gossipkit.grading.report.text.Feedback;
 import java.util.List;
 import java.util.Optional;

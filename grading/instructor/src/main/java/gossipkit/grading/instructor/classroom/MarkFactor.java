@@ -2,8 +2,12 @@ package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.lab.LatePolicy;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.instructor.classroom.LearnerTerms.Correction;
-import gossipkit.grading.instructor.classroom.MarkingScheme.Work;
+import gossipkit.grading.instructor.classroom.marking.LearnerTerms;
+import gossipkit.grading.instructor.classroom.marking.LearnerTerms.Correction;
+import gossipkit.grading.instructor.classroom.marking.Mark;
+import gossipkit.grading.instructor.classroom.marking.MarkingScheme;
+import gossipkit.grading.instructor.classroom.marking.MarkingScheme.Work;
+import gossipkit.grading.instructor.classroom.marking.Score;
 import java.math.BigDecimal;
 import java.util.EnumMap;
 import java.util.Map;

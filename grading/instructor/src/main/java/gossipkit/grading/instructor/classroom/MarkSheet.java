@@ -4,6 +4,8 @@ import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.instructor.classroom.Gradebook.Problem;
+import gossipkit.grading.instructor.classroom.marking.Mark;
+import gossipkit.grading.instructor.classroom.platform.Roster;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,6 +2,9 @@ package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.base.Legible;
 import gossipkit.grading.core.search.Submission;
+import gossipkit.grading.instructor.classroom.platform.Learner;
+import gossipkit.grading.instructor.classroom.platform.Roster;
+import gossipkit.grading.instructor.classroom.platform.TypedNames;
 import gossipkit.grading.instructor.classroom.table.Words;
 import java.util.HashSet;
 import java.util.List;

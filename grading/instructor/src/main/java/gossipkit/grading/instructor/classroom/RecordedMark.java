@@ -2,6 +2,8 @@ package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.instructor.classroom.ScoreInputs.Input;
+import gossipkit.grading.instructor.classroom.marking.Mark;
+import gossipkit.grading.instructor.classroom.platform.Roster;
 import gossipkit.grading.instructor.classroom.table.Numbers;
 import java.math.BigDecimal;
 import java.util.Map;

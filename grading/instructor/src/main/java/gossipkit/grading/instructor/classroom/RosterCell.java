@@ -1,6 +1,9 @@
 package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.instructor.classroom.ExportRecord.Export;
+import gossipkit.grading.instructor.classroom.marking.Mark;
+import gossipkit.grading.instructor.classroom.platform.CommentHtml;
+import gossipkit.grading.instructor.classroom.platform.MarkColumn;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

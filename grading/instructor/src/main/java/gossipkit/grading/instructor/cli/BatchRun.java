@@ -13,7 +13,7 @@ import gossipkit.grading.instructor.batch.Graders;
 import gossipkit.grading.instructor.batch.Pipeline;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.classroom.Gradebook;
-import gossipkit.grading.instructor.classroom.MarkingScheme;
+import gossipkit.grading.instructor.classroom.marking.MarkingScheme;
 import gossipkit.grading.instructor.exam.TestsClassReport;
 import gossipkit.grading.instructor.exam.TestsReports;
 import java.nio.file.Files;

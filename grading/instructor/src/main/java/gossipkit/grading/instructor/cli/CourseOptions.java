@@ -14,7 +14,7 @@ import gossipkit.grading.instructor.batch.Course;
 import gossipkit.grading.instructor.batch.HandInReader;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.batch.Unpacked;
-import gossipkit.grading.instructor.classroom.MarkingScheme;
+import gossipkit.grading.instructor.classroom.marking.MarkingScheme;
 import gossipkit.grading.instructor.cohort.Comments;
 import gossipkit.grading.instructor.cohort.SharedMistake;
 import gossipkit.grading.instructor.mutation.Samples;

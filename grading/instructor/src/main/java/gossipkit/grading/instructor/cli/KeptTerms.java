@@ -8,7 +8,7 @@ import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.instructor.classroom.UnknownNames;
+import gossipkit.grading.instructor.classroom.platform.UnknownNames;
 import gossipkit.grading.instructor.classroom.table.Layout;
 import gossipkit.grading.instructor.classroom.table.Table;
 import java.io.IOException;

@@ -10,7 +10,7 @@ import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.importer.suggest.Cohort;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.batch.Unpacked;
-import gossipkit.grading.instructor.classroom.SubmittedLab;
+import gossipkit.grading.instructor.classroom.handin.SubmittedLab;
 import gossipkit.grading.instructor.mutation.SuggestedTests;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,6 +4,14 @@ import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.instructor.batch.Submissions;
+import gossipkit.grading.instructor.classroom.marking.Adjustments;
+import gossipkit.grading.instructor.classroom.marking.MarkingScheme;
+import gossipkit.grading.instructor.classroom.marking.Schemes;
+import gossipkit.grading.instructor.classroom.marking.Score;
+import gossipkit.grading.instructor.classroom.platform.Learner;
+import gossipkit.grading.instructor.classroom.platform.Platform;
+import gossipkit.grading.instructor.classroom.platform.Roster;
+import gossipkit.grading.instructor.classroom.platform.UnknownNames;
 import gossipkit.grading.instructor.classroom.table.Layout;
 import gossipkit.grading.instructor.classroom.table.Table;
 import java.io.IOException;
@@ -15,23 +23,23 @@ import java.util.List;
 import java.util.Optional;
 
 /** A class in which each submission scores 87.5, without any grading. */
-final class TestCourse {
+public final class TestCourse {
     final List<String> warnings = new ArrayList<>();
 
-    static final String MOODLE = """
+    public static final String MOODLE = """
     \ufeffIdentifier,"Full name","Email address",Grade,"Maximum grade","Feedback comments"
     "Participant 11","Zoë van Dijk",zoe@uni.example,,20.00,
     "Participant 12","Wei Li",wei1@uni.example,,20.00,
     "Participant 13","Wei Li",wei2@uni.example,,20.00,
     """;
-    static final String CANVAS = """
+    public static final String CANVAS = """
     Student,ID,SIS Login ID,Section,Essay (7),Lab 2: SWIM (8),Final Score
     ,,,,Manual Posting,,
         Points Possible,,,,10.00,50.00,(read only)
     "Byron, Ada",21,ada,A,9.00,,90
     "Hopper, Grace",22,grace,A,8.00,EX,80
     """;
-    static final String PLAIN = """
+    public static final String PLAIN = """
     Surname,Given name,Student ID
     Noether,Emmy,3071
     Gödel,Kurt,03072
@@ -47,7 +55,7 @@ final class TestCourse {
     private Submissions submissions;
     private Gradebook book;
 
-    TestCourse(Path parent, String roster) throws IOException {
+    public TestCourse(Path parent, String roster) throws IOException {
         this.folder = Files.createTempDirectory(parent, "course");
         this.table = table(roster, Roster.LAYOUT);
         this.roster = Roster.of(table);
@@ -85,12 +93,12 @@ final class TestCourse {
         return this;
     }
 
-    TestCourse groups(String text) {
+    public TestCourse groups(String text) {
         roster.addTeams(table(text, Roster.TEAMS), new UnknownNames(warnings::add));
         return this;
     }
 
-    TestCourse handIn(String... files) throws IOException {
+    public TestCourse handIn(String... files) throws IOException {
         Path handedIn = Files.createDirectory(folder.resolve("in"));
         for (String file : files) {
             Files.createFile(handedIn.resolve(file));
@@ -130,12 +138,12 @@ final class TestCourse {
         return this;
     }
 
-    Gradebook book() {
+    public Gradebook book() {
         return book;
     }
 
     /** The rows of the authors of the first submission, counted from 0. */
-    List<Integer> authors() {
+    public List<Integer> authors() {
         return book.authorsOf(submissions.all().get(0).name()).stream()
                 .map(Learner::row)
                 .toList();
@@ -145,7 +153,7 @@ final class TestCourse {
         return Files.readAllLines(graded().resolve(Gradebook.IMPORT));
     }
 
-    String summary() {
+    public String summary() {
         return book.summary(graded());
     }
 

@@ -18,7 +18,7 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Sources;
-import gossipkit.grading.instructor.classroom.Roster;
+import gossipkit.grading.instructor.classroom.platform.Roster;
 import gossipkit.grading.instructor.classroom.table.Table;
 import java.io.IOException;
 import java.nio.file.Files;

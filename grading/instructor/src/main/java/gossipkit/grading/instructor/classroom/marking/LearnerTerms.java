@@ -1,0 +1,50 @@
+package gossipkit.grading.instructor.classroom.marking;
+
+import gossipkit.grading.core.lab.Deadline;
+import gossipkit.grading.core.result.Points;
+import java.math.BigDecimal;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What holds for one learner beside the scores. {@link Adjustments} fills it in before anything is graded. */
+public final class LearnerTerms {
+
+    /** Points, with the reason that the learner reads. */
+    public record Correction(Points points, String reason) {
+        @Override
+        public String toString() {
+            return reason + ": " + (points.tenths() < 0 ? "" : "+") + points;
+        }
+    }
+
+    public final List<Correction> corrections = new ArrayList<>();
+
+    /** The points of the parts that the instructor marks, by part. */
+    public final Map<String, Correction> parts = new HashMap<>();
+
+    /** The final mark, whatever else holds. */
+    public Optional<Correction> mark = Optional.empty();
+
+    /** Empty if neither the instructor nor a hand-in time says how many count. */
+    public Optional<BigDecimal> lateDays = Optional.empty();
+
+    /** Set only if the late days are counted from it. */
+    public Optional<LocalDateTime> handInTime = Optional.empty();
+
+    public Optional<Deadline> extension = Optional.empty();
+
+    /** Why the instructor has set the late days or the extension; may be empty. */
+    String lateReason = "";
+
+    public boolean isLate() {
+        return lateDays.filter(days -> days.signum() > 0).isPresent();
+    }
+
+    boolean gainsPoints() {
+        return corrections.stream().anyMatch(correction -> correction.points().tenths() > 0);
+    }
+}

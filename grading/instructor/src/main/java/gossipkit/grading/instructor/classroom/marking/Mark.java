@@ -1,0 +1,26 @@
+package gossipkit.grading.instructor.classroom.marking;
+
+import gossipkit.grading.core.result.Points;
+import java.util.List;
+
+/**
+ * A learner's final mark, as {@link MarkingScheme} computes it.
+ *
+ * @param score what the kit gave the submission, of 100; with parts, its code
+ * @param points the final mark, of 100
+ * @param passed whether that passes
+ * @param remark why, in a line
+ * @param account the sum for the learner's report, a line each; empty if the mark is just the score
+ * @param capped whether the course's limit for marks without a pass has lowered it
+ */
+public record Mark(Points score, Points points, boolean passed, String remark, List<String> account, boolean capped) {
+
+    /** Makes one line of the remark. */
+    public Mark {
+        remark = remark.replaceAll("\\s+", " ").strip();
+    }
+
+    public boolean failsDespite(int passMark) {
+        return !passed && !capped && points.compareTo(Points.of(passMark)) >= 0;
+    }
+}
