@@ -23,14 +23,14 @@ import java.util.TreeMap;
  * @param learnerId the number that a learning platform has given its author; empty if a person has named it
  * @param folder what the folder of its reports is called, safe everywhere and only its own
  * @param uploads one folder, archive or Java file; or several files, by the names that their author gave them
- * @param defect why it is unreadable, if that is known before it is opened
+ * @param defect why it cannot be graded, if that is known before it is opened
  */
 public record Submission(
         String name,
         Optional<String> learnerId,
         String folder,
         SortedMap<String, Path> uploads,
-        Optional<String> defect) {
+        Optional<Ungradable> defect) {
 
     private static final long FILE_BYTES_MAX = 100_000_000;
 
@@ -46,7 +46,12 @@ public record Submission(
 
     /** This submission, unreadable for that reason. */
     public Submission withDefect(String reason) {
-        return new Submission(name, learnerId, folder, uploads, Optional.of(reason));
+        return refused(unreadable(reason));
+    }
+
+    /** This submission, which gets that verdict in place of a grade. */
+    public Submission refused(Ungradable why) {
+        return new Submission(name, learnerId, folder, uploads, Optional.of(why));
     }
 
     /** Where it lies; of several files, the first. */
@@ -120,7 +125,7 @@ public record Submission(
 
     <T> T open(Reader<T> reader) throws Ungradable {
         if (defect.isPresent()) {
-            throw unreadable(defect.get());
+            throw defect.get();
         }
         try {
             for (Path upload : uploads.values()) {

@@ -1,15 +1,19 @@
 package gossipkit.grading.instructor.batch;
 
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Deadline;
 import gossipkit.grading.core.search.GradedCode;
 import gossipkit.grading.core.search.Submission;
+import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.batch.GitHistory.Commit;
 import gossipkit.grading.instructor.batch.GitHistory.UnusableException;
 import gossipkit.grading.instructor.classroom.handin.HandIns;
 import gossipkit.grading.instructor.classroom.handin.Receipt;
 import gossipkit.grading.instructor.classroom.platform.PlatformDate;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -55,21 +59,17 @@ record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns
     Submission read(boolean atDeadline) {
         try (GitHistory git = new GitHistory(gitFolderOf(submission))) {
             return atDeadline ? atDueTime(git) : latest(git);
-        } catch (IOException | RuntimeException e) {
-            // JGit reports much damage by unchecked exceptions. One clone must not stop the batch.
+        } catch (UnusableException e) {
             if (atDeadline || isBare(submission)) {
-                return submission.withDefect(defectOf(e));
+                return submission.withDefect(e.getMessage());
             }
-            handIns.add(submission.name(), Receipt.undated(defectOf(e)));
+            handIns.add(submission.name(), Receipt.undated(e.getMessage()));
             return submission;
+        } catch (IOException | RuntimeException e) {
+            // One clone must not stop the batch.
+            String reason = "the grader failed on the repository: " + Harmless.line(e.toString(), Harmless.CHARS_MAX);
+            return submission.refused(new Ungradable(Verdict.GRADER_ERROR, submission.name(), reason));
         }
-    }
-
-    private static String defectOf(Exception failure) {
-        return failure instanceof UnusableException
-                ? "the repository " + failure.getMessage()
-                : "the repository cannot be read (" + failure.getClass().getSimpleName()
-                        + "): clone it again, with git's default options";
     }
 
     private Submission latest(GitHistory git) throws IOException {
@@ -123,8 +123,8 @@ record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns
             if (changedLater) {
                 findRebased(history, later, end).ifPresent(this::doubtRebased);
             }
-        } catch (IOException e) {
-            doubt("merged or rebased work may have been missed, since " + defectOf(e));
+        } catch (UnusableException e) {
+            doubt("merged or rebased work may have been missed, since " + e.getMessage());
         }
         Commit commit = latest.stream()
                 .findFirst()
@@ -160,7 +160,9 @@ record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns
     private Submission snapshot(GitHistory git, Commit commit) throws IOException {
         Path zip = unpacked.newFolder().resolve("commit.zip");
         zip.toFile().deleteOnExit();
-        git.archive(commit, zip);
+        try (OutputStream out = Files.newOutputStream(zip)) {
+            git.archive(commit, out);
+        }
         return submission.withUploads(Map.of("commit.zip", zip));
     }
 

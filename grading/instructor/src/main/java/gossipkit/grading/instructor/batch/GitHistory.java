@@ -5,6 +5,7 @@ import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.apache.commons.io.TaggedIOException;
+import org.apache.commons.io.output.TaggedOutputStream;
 import org.eclipse.jgit.internal.storage.file.ObjectDirectory;
 import org.eclipse.jgit.lib.Config;
 import org.eclipse.jgit.lib.Constants;
@@ -66,12 +69,12 @@ final class GitHistory implements AutoCloseable {
     private final Map<ObjectId, Commit> commits = new HashMap<>();
     private long work;
 
-    /** Says what is wrong with a repository, in the end of a sentence about it. */
+    /** Says what is wrong with a repository. Any other exception is a fault of the kit or the machine. */
     static final class UnusableException extends IOException {
         private static final long serialVersionUID = 1L;
 
         UnusableException(String cause) {
-            super(cause);
+            super("the repository " + cause);
         }
     }
 
@@ -84,6 +87,8 @@ final class GitHistory implements AutoCloseable {
             if (!Files.isDirectory(git) || odd.anyMatch(path -> !path.startsWith(git.resolve("hooks")))) {
                 throw new UnusableException("has a link in .git, which the kit does not follow: clone it again");
             }
+        } catch (IOException | RuntimeException e) {
+            throw damaged(e);
         }
         this.git = git;
         this.objects =
@@ -96,15 +101,23 @@ final class GitHistory implements AutoCloseable {
     }
 
     Commit head() throws IOException {
-        return commit(headId());
+        try {
+            return commit(headId());
+        } catch (IOException | RuntimeException e) {
+            throw damaged(e);
+        }
     }
 
     /** The first parent comes first. The oldest commits of a shallow clone have none. */
     List<Commit> parentsOf(Commit child) throws IOException {
         List<Commit> parents = new ArrayList<>();
         for (ObjectId id : child.parents) {
-            if (commits.containsKey(id) || reader.has(id) || !isShallow()) {
-                parents.add(commit(id));
+            try {
+                if (commits.containsKey(id) || reader.has(id) || !isShallow()) {
+                    parents.add(commit(id));
+                }
+            } catch (IOException | RuntimeException e) {
+                throw damaged(e);
             }
         }
         return parents;
@@ -164,9 +177,9 @@ final class GitHistory implements AutoCloseable {
     }
 
     /** Writes a commit as a zip, which is then read like any other. No path of the commit reaches the disk. */
-    void archive(Commit commit, Path file) throws IOException {
+    void archive(Commit commit, OutputStream out) throws IOException {
         long bytesLeft = BYTES_MAX;
-        try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
+        try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(new TaggedOutputStream(out)))) {
             for (Map.Entry<String, Optional<ObjectId>> entry : filesOf(commit).entrySet()) {
                 ObjectId blob = entry.getValue()
                         .orElseThrow(() -> new UnusableException("has a link in place of " + entry.getKey()));
@@ -174,6 +187,10 @@ final class GitHistory implements AutoCloseable {
                 zip.putNextEntry(new ZipEntry(entry.getKey()));
                 reader.open(blob).copyTo(zip);
             }
+        } catch (TaggedIOException cannotWrite) {
+            throw cannotWrite.getCause();
+        } catch (IOException | RuntimeException e) {
+            throw damaged(e);
         }
     }
 
@@ -197,15 +214,29 @@ final class GitHistory implements AutoCloseable {
                     files.put(walk.getPathString(), Optional.empty());
                 }
             }
+        } catch (IOException | RuntimeException e) {
+            throw damaged(e);
         }
         return files;
     }
 
     byte[] firstBytes(ObjectId blob, int bytesMax) throws IOException {
-        count(blob, BYTES_MAX);
-        try (InputStream in = reader.open(blob).openStream()) {
-            return in.readNBytes(bytesMax);
+        try {
+            count(blob, BYTES_MAX);
+            try (InputStream in = reader.open(blob).openStream()) {
+                return in.readNBytes(bytesMax);
+            }
+        } catch (IOException | RuntimeException e) {
+            throw damaged(e);
         }
+    }
+
+    /** JGit reports much damage by unchecked exceptions, so these count too where it reads. */
+    private static UnusableException damaged(Exception failure) {
+        return failure instanceof UnusableException known
+                ? known
+                : new UnusableException("cannot be read (" + failure.getClass().getSimpleName()
+                        + "): clone it again, with git's default options");
     }
 
     private long count(ObjectId id, long bytesMax) throws IOException {

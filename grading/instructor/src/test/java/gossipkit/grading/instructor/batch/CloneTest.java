@@ -1,0 +1,96 @@
+package gossipkit.grading.instructor.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.lab.CourseLabs;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.search.GradedCode;
+import gossipkit.grading.core.search.Submission;
+import gossipkit.grading.core.submission.Ungradable;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.zip.DeflaterOutputStream;
+import org.eclipse.jgit.lib.Constants;
+import org.eclipse.jgit.lib.ObjectInserter;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Who is to blame if a clone cannot be read. The objects are written here, since git refuses to write damaged ones. */
+class CloneTest {
+    private static final String SIGNED =
+            "\nauthor A <a@uni.example> 1 +0000\ncommitter A <a@uni.example> 1 +0000\n\nWork";
+    private final Lab lab = CourseLabs.of("versions", "deadline: 2027-03-01 23:59 CET, late: {perDay: 10}");
+
+    @TempDir
+    private Path git;
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aBugOfTheKitIsTheGradersFaultWithItsMessage(boolean atDeadline) throws IOException {
+        checkOut("tree " + store(Constants.OBJ_TREE, "") + SIGNED);
+
+        Ungradable why = refusal(atDeadline);
+
+        assertThat(why.verdict()).isEqualTo(Verdict.GRADER_ERROR);
+        assertThat(why.reason()).contains("this.handIns").doesNotContain("clone it again");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "tree x", "tree %s\n\nNo author", "tree %s" + SIGNED})
+    void aDamagedCommitOrTreeIsTheSubmissionsDefect(String commit) throws IOException {
+        checkOut(commit.formatted(store(Constants.OBJ_TREE, "100644 cut short")));
+
+        Ungradable why = refusal(false);
+
+        assertThat(why.verdict()).isEqualTo(Verdict.UNREADABLE);
+        assertThat(why.reason()).contains("the repository cannot be read", "clone it again");
+    }
+
+    @Test
+    void aFailedWriteIsNoDamageOfTheRepository() throws IOException {
+        checkOut("tree " + store(Constants.OBJ_TREE, "") + SIGNED);
+        OutputStream closed = OutputStream.nullOutputStream();
+        closed.close();
+
+        try (GitHistory history = new GitHistory(git)) {
+            assertThatThrownBy(() -> history.archive(history.head(), closed))
+                    .isExactlyInstanceOf(IOException.class)
+                    .hasMessage("Stream closed");
+        }
+    }
+
+    /** The clone gets no hand-ins. That stands for a bug, which strikes when a sound commit is dated. */
+    private Ungradable refusal(boolean atDeadline) {
+        Submission bare = new Submission("ann", Optional.empty(), "ann", new TreeMap<>(Map.of("ann", git)));
+        try (Unpacked unpacked = new Unpacked()) {
+            Submission read =
+                    new Clone(bare, lab.terms(), new GradedCode(lab, true, false), null, unpacked).read(atDeadline);
+            return assertThrows(Ungradable.class, () -> read.read(lab));
+        }
+    }
+
+    private void checkOut(String commit) throws IOException {
+        Files.writeString(git.resolve("HEAD"), store(Constants.OBJ_COMMIT, commit));
+    }
+
+    private String store(int type, String text) throws IOException {
+        String id = new ObjectInserter.Formatter()
+                .idFor(type, Constants.encode(text))
+                .name();
+        Path folder = Files.createDirectories(git.resolve("objects").resolve(id.substring(0, 2)));
+        try (OutputStream out = new DeflaterOutputStream(Files.newOutputStream(folder.resolve(id.substring(2))))) {
+            out.write(Constants.encode(Constants.typeString(type) + " " + text.length() + "\0" + text));
+        }
+        return id;
+    }
+}
