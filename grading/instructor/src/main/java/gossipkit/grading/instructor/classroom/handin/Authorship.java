@@ -5,11 +5,11 @@ import gossipkit.grading.instructor.classroom.platform.DownloadName;
 import gossipkit.grading.instructor.classroom.platform.Learner;
 import gossipkit.grading.instructor.classroom.platform.Match;
 import gossipkit.grading.instructor.classroom.platform.NameParts;
-import gossipkit.grading.instructor.classroom.platform.Platform;
 import gossipkit.grading.instructor.classroom.platform.Roster;
 import gossipkit.grading.instructor.classroom.platform.RosterFormat;
 import gossipkit.grading.instructor.classroom.platform.Teams.Team;
 import gossipkit.grading.instructor.classroom.platform.TypedNames;
+import gossipkit.grading.instructor.classroom.platform.Worksheet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -81,8 +81,9 @@ final class Authorship {
         Match person = ofPerson(name, id);
         List<Team> teams = roster.teams().named(name);
         if (teams.isEmpty()) {
-            boolean mayBeTeam =
-                    roster.teams().isEmpty() && roster.withDownloadName(name).isEmpty() && !Platform.isHiddenName(name);
+            boolean mayBeTeam = roster.teams().isEmpty()
+                    && roster.withDownloadName(name).isEmpty()
+                    && !Worksheet.isHiddenName(name);
             return advised(person, mayBeTeam ? ADD_TEAMS + "; or else " + RENAME : renaming());
         }
         // The number of a team says nothing of a learner who has the same one.
@@ -111,7 +112,7 @@ final class Authorship {
                     && Match.common(named, owners).isEmpty();
             return contradicts ? Match.contradiction(named, owners) : Match.of(named);
         }
-        boolean hidden = roster.is(RosterFormat::isOfOneAssignment) && Platform.isHiddenName(name);
+        boolean hidden = roster.is(RosterFormat::isOfOneAssignment) && Worksheet.isHiddenName(name);
         List<Learner> agreeing = owners.stream()
                 .filter(owner -> hidden || named.contains(owner) || named.isEmpty() && owner.answersTo(name))
                 .toList();

@@ -1,7 +1,6 @@
 package gossipkit.grading.instructor.classroom.platform;
 
 import gossipkit.grading.instructor.classroom.table.Table;
-import gossipkit.grading.instructor.classroom.table.Words;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,21 +59,6 @@ public enum Platform {
         return Stream.of(values())
                 .flatMap(platform -> platform.naming.readText(entry).stream())
                 .findFirst();
-    }
-
-    /** Whether a platform writes that in place of a learner's name. */
-    public static boolean isHiddenName(String name) {
-        return Worksheet.isHiddenName(name);
-    }
-
-    /** Whether a platform writes that for somebody without a team. */
-    static boolean isNoTeam(String name) {
-        return MoodleNaming.NO_TEAM.contains(Words.key(name));
-    }
-
-    /** What a download may make of a team's name. */
-    static String spellingOf(String team) {
-        return MoodleNaming.spellingOf(team);
     }
 
     public Naming naming() {

@@ -41,11 +41,11 @@ public final class Teams {
         byMember.put(member, team);
         index.add(name, key);
         index.add(header + " " + name, key);
-        index.add(Platform.spellingOf(name), key);
+        index.add(MoodleNaming.spellingOf(name), key);
     }
 
     static boolean isNoTeam(String name) {
-        return NO_TEAM.contains(Words.key(name)) || Platform.isNoTeam(name);
+        return NO_TEAM.contains(Words.key(name)) || MoodleNaming.NO_TEAM.contains(Words.key(name));
     }
 
     public List<Team> named(String name) {
@@ -56,7 +56,8 @@ public final class Teams {
     private List<Team> withLostLetters(String name) {
         return byName.values().stream()
                 .filter(team -> !team.name.matches("\\p{ASCII}*"))
-                .filter(team -> Learner.asciiKey(Platform.spellingOf(team.name)).equals(Learner.asciiKey(name)))
+                .filter(team ->
+                        Learner.asciiKey(MoodleNaming.spellingOf(team.name)).equals(Learner.asciiKey(name)))
                 .filter(team -> Learner.asciiKey(name).chars().anyMatch(Character::isLetter))
                 .toList();
     }

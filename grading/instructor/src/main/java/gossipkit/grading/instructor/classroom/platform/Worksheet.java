@@ -76,7 +76,7 @@ public record Worksheet(Table table) implements RosterFormat {
     }
 
     /** Whether Moodle has written that in place of a name. */
-    static boolean isHiddenName(String name) {
+    public static boolean isHiddenName(String name) {
         return Words.key(name).matches(PARTICIPANT);
     }
 
