@@ -1,0 +1,41 @@
+package gossipkit.grading.importer.suggest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.remote.sequence.Comparison;
+import gossipkit.grading.remote.sequence.Comparison.Result;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each character is a submission's answer: {@code =} is the reference's, and {@code ?} could not be compared. */
+class SuggestionTest {
+    @ParameterizedTest
+    @CsvSource({"11=, true, true", "12=, true, false", "11==, false, false", "1, false, false", "1??, false, false"})
+    void onlyAMajorityOfSeveralCastsDoubtOnATest(String answers, boolean contested, boolean disputed) {
+        assertThat(answered(answers).isContested()).isEqualTo(contested);
+        assertThat(answered(answers).isDisputed()).isEqualTo(disputed);
+    }
+
+    @Test
+    void theLargestGroupComesFirstAndAnUncomparedSubmissionNeitherPassesNorFails() {
+        Suggestion test = answered("122=?");
+
+        assertThat(test.groups()).hasSize(3).startsWith(new Suggestion.Group("returns 2", List.of("s1", "s2")));
+        assertThat(test.exposed()).containsExactly("s0", "s1", "s2");
+        assertThat(test.agreeing()).isOne();
+    }
+
+    private static Suggestion answered(String answers) {
+        SortedMap<String, Comparison> all = new TreeMap<>();
+        for (char answer : answers.toCharArray()) {
+            Result result = Map.of('=', Result.SAME, '?', Result.UNKNOWN).getOrDefault(answer, Result.DIFFERENT);
+            all.put("s" + all.size(), new Comparison(result, 0, "returns " + answer));
+        }
+        return new Suggestion("", 1, "returns 0", List.of(), new TreeMap<>(), all);
+    }
+}
