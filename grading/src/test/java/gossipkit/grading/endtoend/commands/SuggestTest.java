@@ -97,6 +97,11 @@ class SuggestTest {
     }
 
     @Test
+    void identicalSubmissionsShareOneCachedGrade() {
+        assertThat(folder.resolve("report/kept").toFile().list()).hasSize(4);
+    }
+
+    @Test
     void onlyEarlierSuggestionsAreReplaced() {
         assertThat(folder.resolve("report/suggested").toFile().list()).containsOnly("post", "notes.txt");
     }

@@ -37,7 +37,7 @@ public final class Pipeline implements AutoCloseable {
         void write(Submission submission, Ungradable why, boolean wasRead);
 
         /** Writes the files on the whole cohort, once each submission has its report. */
-        void finish(OutputFolder out);
+        default void finish(OutputFolder out) {}
     }
 
     private final BatchOrder order;

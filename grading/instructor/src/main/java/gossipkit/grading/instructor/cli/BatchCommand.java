@@ -221,13 +221,10 @@ final class BatchCommand extends Subcommand {
     }
 
     private void gradeHere(List<Job> jobs, Pipeline answers, int count) {
-        try (LocalGraders pool = new LocalGraders(this::worker, count, LocalGraders.LIMIT, this::tellOfInterruption)) {
+        String mode = BatchWorkerCommand.mode(isolation);
+        try (LocalGraders pool = BatchWorkerCommand.pool(mode, isolation.unsafe(), count, this::tellOfInterruption)) {
             pool.grade(jobs, answers);
         }
-    }
-
-    private List<String> worker(Path temporary) {
-        return BatchWorkerCommand.commandLine(temporary, BatchWorkerCommand.mode(isolation), isolation.unsafe());
     }
 
     private ExitStatus leaveToOthers(QueueAddress address, Function<Graders, ExitStatus> batch) {

@@ -13,6 +13,7 @@ import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import gossipkit.grading.instructor.batch.BatchWorker;
+import gossipkit.grading.instructor.batch.LocalGraders;
 import gossipkit.grading.instructor.exam.TestsWorker;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,13 +37,16 @@ final class BatchWorkerCommand extends Subcommand {
     private IsolationOption isolation;
 
     /**
-     * The command line of such a process.
+     * A pool of such processes.
      *
-     * @param temporary for its temporary files
      * @param mode where submissions run
      * @param unsafe whether they may run where nothing hides the kit from them
      */
-    static List<String> commandLine(Path temporary, String mode, IsolationOption.Unsafe unsafe) {
+    static LocalGraders pool(String mode, IsolationOption.Unsafe unsafe, int size, Runnable interrupted) {
+        return new LocalGraders(folder -> commandLine(folder, mode, unsafe), size, LocalGraders.LIMIT, interrupted);
+    }
+
+    private static List<String> commandLine(Path temporary, String mode, IsolationOption.Unsafe unsafe) {
         List<String> flags = List.of(
                 "-Djava.io.tmpdir=" + temporary,
                 "-XX:-UsePerfData",

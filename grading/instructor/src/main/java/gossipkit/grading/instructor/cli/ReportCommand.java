@@ -97,7 +97,7 @@ final class ReportCommand extends Subcommand {
         InstructorFolder folder = new InstructorFolder(out);
         Cohort cohort;
         try (ProgressLine progress = terminal.progress("grading submissions")) {
-            cohort = suggest.cohort(labs, equipment, out, seeds.first(), progress);
+            cohort = suggest.cohort(labs, equipment, out, seeds.first(), progress, terminal::notice);
         }
 
         List<CheckCatalogue> mutated =

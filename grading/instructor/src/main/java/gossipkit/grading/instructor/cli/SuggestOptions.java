@@ -2,12 +2,20 @@ package gossipkit.grading.instructor.cli;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.IsolationOption;
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.process.StoppedException;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.search.Submission;
+import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.importer.suggest.Cohort;
+import gossipkit.grading.instructor.batch.BatchOrder;
+import gossipkit.grading.instructor.batch.FullMarks;
+import gossipkit.grading.instructor.batch.LocalGraders;
+import gossipkit.grading.instructor.batch.Pipeline;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.batch.Unpacked;
 import gossipkit.grading.instructor.classroom.handin.SubmittedLab;
@@ -16,6 +24,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Consumer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -62,7 +72,8 @@ final class SuggestOptions {
     }
 
     /** Grades the submissions for the imported lab among those, if there are any. */
-    Cohort cohort(List<Lab> labs, Equipment equipment, Path out, long seed, Progress progress) {
+    Cohort cohort(
+            List<Lab> labs, Equipment equipment, Path out, long seed, Progress progress, Consumer<String> notices) {
         Optional<Lab> lab = labs.stream().filter(Lab::isImported).findFirst();
         if (submissions == null || lab.isEmpty()) {
             return Cohort.NONE;
@@ -71,9 +82,19 @@ final class SuggestOptions {
             List<Submission> all =
                     Submissions.in(unpacked.folderOf(submissions), out).all();
             new SubmittedLab(all, false).confirm(lab.get());
-            try (IsolatedSubjects sandbox = unsafe.start(equipment.isolated(), true)) {
-                return Cohort.grade(all, sandbox, equipment.outcomes(lab.get()), seed, progress);
+            BatchOrder order = new BatchOrder(lab.get(), submissions, out, Seed.of(seed), "process", 0, false, false);
+            FullMarks fullMarks = new FullMarks(lab.get());
+            int cores = Runtime.getRuntime().availableProcessors();
+            try (IsolatedSubjects sandbox = unsafe.start(equipment.isolated(), true);
+                    Pipeline batch =
+                            new Pipeline(order, fullMarks, now -> progress.ended(now.done(), now.total()), notices);
+                    LocalGraders pool = BatchWorkerCommand.pool(order.isolation(), unsafe, cores, () -> {})) {
+                batch.run(all, pool);
+                SortedMap<String, CompiledSubject> classes = fullMarks.compile(sandbox);
+                return new Cohort(classes, all.size() - classes.size());
             }
+        } catch (StoppedException e) {
+            throw new GraderFault("grading was stopped", e);
         }
     }
 }

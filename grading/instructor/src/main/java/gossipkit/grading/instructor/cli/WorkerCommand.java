@@ -56,11 +56,8 @@ final class WorkerCommand extends Subcommand {
         AtomicInteger graded = new AtomicInteger();
         try (GradeQueue open = GradeQueue.open(address, workers.count() + CONNECTIONS_BESIDE);
                 ProgressLine progress = terminal.progress("graded");
-                LocalGraders pool = new LocalGraders(
-                        folder -> BatchWorkerCommand.commandLine(folder, "process", unsafe),
-                        workers.count(),
-                        LocalGraders.LIMIT,
-                        () -> tellOfEnd(graded.get()));
+                LocalGraders pool =
+                        BatchWorkerCommand.pool("process", unsafe, workers.count(), () -> tellOfEnd(graded.get()));
                 QueueWorker worker = new QueueWorker(
                         open, pool, hidden, report -> progress.show("" + graded.incrementAndGet()), terminal::notice)) {
             terminal.notice("waiting for submissions at " + address + ", parallel graders: " + workers.count()
