@@ -5,7 +5,21 @@ import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.search.Submission;
-import gossipkit.grading.instructor.classroom.MarkingScheme.Work;
+import gossipkit.grading.instructor.classroom.handin.Attribution;
+import gossipkit.grading.instructor.classroom.handin.Caution;
+import gossipkit.grading.instructor.classroom.handin.Download;
+import gossipkit.grading.instructor.classroom.handin.HandIns;
+import gossipkit.grading.instructor.classroom.handin.Receipt;
+import gossipkit.grading.instructor.classroom.marking.Adjustments;
+import gossipkit.grading.instructor.classroom.marking.LearnerTerms;
+import gossipkit.grading.instructor.classroom.marking.Mark;
+import gossipkit.grading.instructor.classroom.marking.MarkingScheme;
+import gossipkit.grading.instructor.classroom.marking.MarkingScheme.Work;
+import gossipkit.grading.instructor.classroom.marking.Score;
+import gossipkit.grading.instructor.classroom.platform.Learner;
+import gossipkit.grading.instructor.classroom.platform.NamedRows;
+import gossipkit.grading.instructor.classroom.platform.Roster;
+import gossipkit.grading.instructor.classroom.platform.Worksheet;
 import gossipkit.grading.report.text.Feedback;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -246,7 +260,7 @@ public final class Gradebook {
         }
         // In this order, a batch that is killed leaves no file to upload that is outdated or not in the record.
         out.delete(IMPORT);
-        Platform.deleteUploads(out.path());
+        MoodleUpload.delete(out.path());
         importFile.ifPresent(file -> file.recordWith(written).write(out));
         handIns.write(out);
         out.write(MARKS, table.toString());
@@ -263,7 +277,9 @@ public final class Gradebook {
                 .text(out);
     }
 
-    private Optional<RosterFormat.Upload> uploadOf(List<LearnerResult> results) {
-        return importFile.flatMap(file -> file.format().upload(file, results, scheme.reports()));
+    private Optional<MoodleUpload> uploadOf(List<LearnerResult> results) {
+        return importFile.flatMap(file -> file.format() instanceof Worksheet sheet
+                ? Optional.of(new MoodleUpload(sheet, file, results, scheme.reports()))
+                : Optional.empty());
     }
 }

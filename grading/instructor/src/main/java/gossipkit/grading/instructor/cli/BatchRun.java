@@ -13,7 +13,7 @@ import gossipkit.grading.instructor.batch.Graders;
 import gossipkit.grading.instructor.batch.Pipeline;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.classroom.Gradebook;
-import gossipkit.grading.instructor.classroom.MarkingScheme;
+import gossipkit.grading.instructor.classroom.marking.MarkingScheme;
 import gossipkit.grading.instructor.exam.TestsClassReport;
 import gossipkit.grading.instructor.exam.TestsReports;
 import java.nio.file.Files;
@@ -26,7 +26,6 @@ import picocli.CommandLine;
 /** Runs a batch of code or of tests, and shows its progress and its summary. */
 final class BatchRun {
 
-    private static final int LEFT_OUT_CHARS_MAX = 200;
     private static final List<String> FOR_CLASSES_ONLY =
             List.of("--hint", "--show-hidden", "--comments", "--earlier", "--no-mutants");
 
@@ -125,7 +124,7 @@ final class BatchRun {
         }
         if (!submissions.leftOut().isEmpty()) {
             lines.add("skipped, since they are no submissions: "
-                    + Harmless.line(String.join(", ", submissions.leftOut()), LEFT_OUT_CHARS_MAX));
+                    + Harmless.name(String.join(", ", submissions.leftOut())));
         }
         if (submissions.all().stream()
                 .anyMatch(one -> one.name().equals(order.lab().exercise().className()))) {

@@ -11,14 +11,14 @@ import gossipkit.grading.core.result.Points;
 import gossipkit.grading.instructor.batch.BatchLock;
 import gossipkit.grading.instructor.batch.HandInReader;
 import gossipkit.grading.instructor.batch.Submissions;
-import gossipkit.grading.instructor.classroom.Adjustments;
 import gossipkit.grading.instructor.classroom.ExportRecord;
 import gossipkit.grading.instructor.classroom.Gradebook;
-import gossipkit.grading.instructor.classroom.HandIns;
 import gossipkit.grading.instructor.classroom.ImportFile;
-import gossipkit.grading.instructor.classroom.MarkingScheme;
-import gossipkit.grading.instructor.classroom.MarkingScheme.Work;
-import gossipkit.grading.instructor.classroom.Roster;
+import gossipkit.grading.instructor.classroom.handin.HandIns;
+import gossipkit.grading.instructor.classroom.marking.Adjustments;
+import gossipkit.grading.instructor.classroom.marking.MarkingScheme;
+import gossipkit.grading.instructor.classroom.marking.MarkingScheme.Work;
+import gossipkit.grading.instructor.classroom.platform.Roster;
 import gossipkit.grading.instructor.classroom.table.Table;
 import gossipkit.grading.instructor.classroom.table.Words;
 import java.math.BigDecimal;
@@ -160,8 +160,8 @@ final class GradebookOptions {
                 submissions.all(),
                 submissions.download(),
                 scheme);
-        learners.ifPresent(
-                known -> known.requireSameAssignment(table.orElseThrow().source(), submissions.all(), gradebook));
+        learners.ifPresent(known ->
+                known.requireSameAssignment(table.orElseThrow().source(), submissions.all(), gradebook::authorsOf));
         addAdjustments(gradebook, course, kept);
         Submissions graded =
                 handIns.map(reader -> reader.read(submissions, gradebook)).orElse(submissions);
