@@ -287,7 +287,28 @@ class ModuleRulesTest {
                                 .find()))
                 .map(type -> ClassFiles.simpleName(ClassFiles.topLevel(type.getName())));
 
-        assertThat(asking).containsOnly("CheckCatalogue", "CheckInfo", "CourseBuild", "CourseFolder", "DebuggedRun", "GradedMutants", "HandoutForm", "HostJar", "JtesuggestedGenerated", "KitFolder", "KnownMutant", "Lab", "LabCard", "LabStandard", "MatrixText", "OwnTestsReport", "PitTarget", "Project", "SuggestOptions", "Survivor");
+        assertThat(asking)
+                .containsOnly(
+                        "CheckCatalogue",
+                        "CheckInfo",
+                        "CourseBuild",
+                        "CourseFolder",
+                        "DebuggedRun",
+                        "GradedMutants",
+                        "HandoutForm",
+                        "HostJar",
+                        "JtesuggestedGenerated",
+                        "KitFolder",
+                        "KnownMutant",
+                        "Lab",
+                        "LabCard",
+                        "LabStandard",
+                        "MatrixText",
+                        "OwnTestsReport",
+                        "PitTarget",
+                        "Project",
+                        "SuggestOptions",
+                        "Survivor");
     }
 
     /** The two beside {@code Program} have no pipe to read: one prints on the terminal, and one is asked over HTTP. */

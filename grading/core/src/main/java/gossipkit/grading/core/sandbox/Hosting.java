@@ -6,7 +6,6 @@ import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.Instances;
-import gossipkit.grading.remote.sequence.Term.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Supplier;
