@@ -123,7 +123,6 @@ record MoodleUpload(Worksheet worksheet, ImportFile file, List<LearnerResult> re
     }
 
     /** What to do in Moodle, in lines for the screen. Marks come first: the zip makes each row count as modified. */
-    /** What to do on Moodle, in lines for the screen. */
     String steps(Path out) {
         StringBuilder text = new StringBuilder("\n");
         Map<Learner, Mark> changed = changed();

@@ -10,6 +10,7 @@ import gossipkit.grading.instructor.authoring.Flaw;
 import gossipkit.grading.remote.testrunner.TestMethods;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.RuleBroken;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -111,7 +112,8 @@ final class CheckClasses {
             return Optional.of("a check needs @Example, @Property, @Test or @ParameterizedTest");
         }
         return Stream.of(check.rules())
-                .filter(rule -> lab.rule(rule).isEmpty() && !lab.clauses().containsKey(rule))
+                .filter(rule -> lab.rule(lab.clauses().containsKey(rule) ? RuleBroken.ruleOf(rule) : rule)
+                        .isEmpty())
                 .findFirst()
                 .map(rule -> "lab.yaml has no rule " + rule);
     }
