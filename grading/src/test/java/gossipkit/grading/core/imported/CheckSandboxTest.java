@@ -43,7 +43,11 @@ class CheckSandboxTest {
     private CompiledSubject reference;
 
     private void build(String test) throws Ungradable {
-        OutputFolder.writeFile(folder.resolve("lab.yaml"), CARD);
+        build(CARD, test);
+    }
+
+    private void build(String card, String test) throws Ungradable {
+        OutputFolder.writeFile(folder.resolve("lab.yaml"), card);
         OutputFolder.writeFile(
                 folder.resolve("project/Lamp.java"),
                 "final class Lamp { int watts() { return 9; } static int volts() { return 12; } }");
@@ -78,6 +82,15 @@ class CheckSandboxTest {
             assertThat(second.passes(() -> fail("a second run"), checks, "lamp"))
                     .isTrue();
             assertThat(second.failures(reference, checks)).isEmpty();
+        }
+    }
+
+    @Test
+    void aReferenceWithTheWrongNumberOfRowsDoesNotPass() throws Ungradable {
+        build(CARD.replace("points: 100", "points: 100, byRow: {shines: 2}"), "assert new Lamp().watts() == 9;");
+
+        try (CheckSandbox sandbox = sandbox()) {
+            assertThat(sandbox.passes(() -> reference, checks, "lamp")).isFalse();
         }
     }
 

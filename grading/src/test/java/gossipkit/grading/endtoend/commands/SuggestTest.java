@@ -3,6 +3,7 @@ package gossipkit.grading.endtoend.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.endtoend.install.Machine;
 import gossipkit.grading.instructor.authoring.KitProcess;
@@ -98,7 +99,10 @@ class SuggestTest {
 
     @Test
     void identicalSubmissionsShareOneCachedGrade() {
-        assertThat(folder.resolve("report/kept").toFile().list()).hasSize(4);
+        assertThat(folder.resolve("report/kept")).doesNotExist();
+        assertThat(CourseFolder.files(folder.resolve("cache/gossip-kit/suggest")))
+                .filteredOn(file -> file.getParent().endsWith("kept"))
+                .hasSize(4);
     }
 
     @Test

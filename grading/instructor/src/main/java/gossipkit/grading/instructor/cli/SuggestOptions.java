@@ -4,7 +4,9 @@ import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.IsolationOption;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.base.UserCache;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.process.StoppedException;
@@ -82,7 +84,11 @@ final class SuggestOptions {
             List<Submission> all =
                     Submissions.in(unpacked.folderOf(submissions), out).all();
             new SubmittedLab(all, false).confirm(lab.get());
-            BatchOrder order = new BatchOrder(lab.get(), submissions, out, Seed.of(seed), "process", 0, false, false);
+            // Grades show hidden checks, and a report's folder is often shared.
+            Path grades = UserCache.writable(UserCache.folder().resolve("suggest"))
+                    .resolve(new Sha256().add(out.toAbsolutePath().toString()).hex());
+            BatchOrder order =
+                    new BatchOrder(lab.get(), submissions, grades, Seed.of(seed), "process", 0, false, false);
             FullMarks fullMarks = new FullMarks(lab.get());
             int cores = Runtime.getRuntime().availableProcessors();
             try (IsolatedSubjects sandbox = unsafe.start(equipment.isolated(), true);
