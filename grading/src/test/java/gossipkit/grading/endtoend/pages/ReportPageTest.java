@@ -116,7 +116,7 @@ class ReportPageTest {
         browser.all(".folded > details:not([open]) > summary").forEach(WebElement::click);
         List<WebElement> checks = browser.all(".items .folded > details, .answer > .first");
 
-        assertThat(checks).hasSize(8);
+        assertThat(checks).hasSize(9);
         for (WebElement check : checks) {
             assertThat(check.getText())
                     .containsPattern(
