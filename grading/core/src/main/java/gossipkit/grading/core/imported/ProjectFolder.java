@@ -29,7 +29,10 @@ import java.util.stream.Stream;
 /** The folder of an imported lab: the teacher's project, and a card that gives each file a role. */
 public final class ProjectFolder {
 
-    private final Path root;
+    /** How the hash of a starter begins if the teacher has named it with {@code --starter}. */
+public static final String NAMED_STARTER = "named-";
+
+private final Path root;
     private final CardNode card;
     private final CardNode imported;
     private final SortedMap<String, Role> roles = new TreeMap<>();
@@ -99,7 +102,17 @@ public final class ProjectFolder {
         return Collections.unmodifiableSortedMap(roles);
     }
 
-    /** The text of a visible test without its hidden members. Lines keep their numbers. */
+    /** Whether the teacher has named the starter, which makes all of it public. */
+public boolean hasNamedStarter() {
+return imported.texts("starterHash").stream().anyMatch(hash -> hash.startsWith(NAMED_STARTER));
+}
+
+/** The paths in the project that an option, or an equal copy in the named starter, has made public. */
+public Set<String> published() {
+return new TreeSet<>(imported.texts("published"));
+}
+
+/** The text of a visible test without its hidden members. Lines keep their numbers. */
     public String visibleText(String path) {
         String text = ProjectSources.text(resolve(path));
         List<String> types = Outline.of(text).qualifiedTypes();
