@@ -15,7 +15,8 @@ final class Draft {
     private final OtherFiles others;
     private final LabYaml yaml;
     private final List<Task> tasks;
-    private final Starter starter;
+    private final Publication publication;
+private final Starter starter;
     private final EarlierLab earlier;
     private final Optional<Starter> keptStarter;
 
@@ -31,7 +32,9 @@ final class Draft {
                         .map(id -> Task.kept(id, found, earlier))
                         .toList()
                 : found;
-        starter = Starter.of(roles, tasks);
+        publication = new Publication(roles, yaml.roles(), options);
+yaml.imported().put("published", publication.published(earlier));
+starter = exercise.folder().named().exists() ? publication.starter() : Starter.of(roles, tasks);
         keptStarter = earlier.starterInsteadOf(starter);
         if (keptStarter.isEmpty()) {
             yaml.imported().put("starterHash", starter.hash());
@@ -44,10 +47,10 @@ final class Draft {
     /** Writes all but the generated mutants. */
     void writeTo(Path folder) throws IOException {
         CodeSources.write(earlier.ownFiles(), folder);
-        CodeSources.write(keptStarter.orElse(starter).files(), folder.resolve("starter"));
+        CodeSources.write(starter().files(), Files.createDirectories(folder.resolve("starter")));
         for (String path : Stream.concat(yaml.roles().keySet().stream(), withoutRole().stream())
                 .toList()) {
-            copy(roles.exercise().folder().files().get(path), folder.resolve("project/" + path));
+            copy(publication.stored(path), folder.resolve("project/" + path));
         }
         for (Path jar : roles.exercise().libraries().jars()) {
             copy(jar, folder.resolve("lib/" + jar.getFileName()));
@@ -80,7 +83,7 @@ final class Draft {
         return roles;
     }
 
-    List<String> instructions() {
+    List<Path> instructions() {
         return others.instructions();
     }
 
@@ -92,16 +95,30 @@ final class Draft {
         return tasks;
     }
 
-    boolean hasStarterFor(Source source) {
-        return keptStarter.orElse(starter).files().keySet().stream()
-                .anyMatch(path -> ("/" + path).endsWith("/" + source.file().getFileName()));
-    }
+    Publication publication() {
+return publication;
+}
+
+EarlierLab earlier() {
+return earlier;
+}
+
+Starter starter() {
+return keptStarter.orElse(starter);
+}
+
+boolean hasStarterFor(Path file) {
+return starter().files().keySet().stream().anyMatch(path -> ("/" + path).endsWith("/" + file.getFileName()));
+}
 
     /** Where the starter comes from, for the summary. */
     String starterOrigin() {
         if (keptStarter.isPresent()) {
             return "kept as it was, since you wrote or edited it. To replace it, remove its folder and update again";
         }
-        return starter.isGenerated() ? "generated from the reference's declarations and Javadoc" : "your own";
+        if (starter.origin() != Starter.Origin.GENERATED) {
+return "your own";
+}
+return roles.written().stream().anyMatch(Source::hasMarkedSolution) ? "generated from the reference, without what you have marked" : "generated from the reference's declarations and Javadoc";
     }
 }

@@ -1,5 +1,7 @@
 package gossipkit.grading.importer;
 
+import gossipkit.grading.importer.Starter.Origin;
+import gossipkit.grading.core.imported.StarterFolder;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.JavaRelease;
@@ -159,11 +161,33 @@ final class EarlierLab {
 
     /** Its starter, if the teacher has written or edited that and the new one would lose this work. */
     Optional<Starter> starterInsteadOf(Starter proposed) throws IOException {
-        Starter present = new Starter(files("starter"), true);
-        List<String> written = imported.texts("starterHash");
-        boolean stays = proposed.isGenerated() ? !written.contains(present.hash()) : written.contains(proposed.hash());
-        return Optional.of(present).filter(one -> stays && !one.files().isEmpty());
-    }
+        SortedMap<String, byte[]> present = hasNamedStarter() && Files.isDirectory(root.resolve("starter"))
+? CodeSources.contents(root.resolve("starter"), StarterFolder.filesIn(root.resolve("starter"))::containsKey) : files("starter");
+List<String> written = imported.texts("starterHash");
+Predicate<Origin> isUnedited = origin -> written.contains(new Starter(present, origin).hash());
+boolean stays = written.contains(proposed.hash()) && proposed.origin() != Origin.GENERATED || switch (proposed.origin()) {
+case GENERATED -> !isUnedited.test(Origin.GENERATED);
+case GUESSED -> hasNamedStarter();
+// Release 1.4.0 hashed a named starter as a guessed one, so it cannot be compared with the new one.
+case NAMED -> written.stream().anyMatch(Origin.GUESSED::isOf) && !isUnedited.test(Origin.GUESSED);
+};
+return Optional.of(new Starter(present, proposed.origin())).filter(one -> stays && !present.isEmpty());
+}
+
+boolean hasNamedStarter() {
+return imported.texts("starterHash").stream().anyMatch(Origin.NAMED::isOf);
+}
+
+/** The paths that the teacher had made public. */
+List<String> published() {
+return imported.texts("published");
+}
+
+/** Whether the teacher has made that path public, with the content that the file has now. */
+boolean hasPublished(String path, Path file) {
+Path stored = root.resolve("project").resolve(path);
+return published().contains(path) && Files.exists(stored) && NamedStarter.isSame(stored, file);
+}
 
     /** The teacher's own mutants, variants, exclusions and notes, by their paths in the updated lab. */
     SortedMap<String, byte[]> ownFiles() throws IOException {

@@ -1,5 +1,6 @@
 package gossipkit.grading.importer;
 
+import gossipkit.grading.core.imported.StarterFolder;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.Reachable;
@@ -33,19 +34,30 @@ final class ExerciseFolder {
             "(?i)solution|solved|answer|l(oe|ö)sung|corrig|(?<![a-z])(soln?|ref|reference|staff|teacher|instructor)(?![a-z])");
 
     private static final Pattern STARTER = Pattern.compile("(?i)start|template|skel|stub|student|handout|scaffold");
-    private static final Pattern IGNORED = Pattern.compile(
-            "(target|build|out|bin|dist)/.*|(.*/)?(\\..*|(target|build)/(\\w*-?classes|resources|generated).*|(module|package)-info\\.java|.*\\.class)");
+    private static final Pattern IGNORED = Pattern.compile("(.*/)?(\\..*|(module|package)-info\\.java)");
+
+private static final Pattern BUILT = Pattern.compile(
+"out/(production|artifacts)/.*|(.*/)?((target|build)/(\\w*-?classes|resources|generated).*|.*\\.class)");
+
+/** Builds write into these folders, but an exercise may keep its data in one. */
+private static final Pattern OUTPUT = Pattern.compile("(target|build|out|bin|dist)/.*");
     private static final Pattern REFLECTION = Pattern.compile("forName|loadClass|findClass|MethodSource|\\bRefle");
     private static final Pattern TEST_WORD = Pattern.compile(
             "assert.+|fail|(Before|After)(Each|All|Class)?|mock|Arbitrary|Arguments|.*(Matcher|Extension|Callback|Rule|Watcher|Provider|Runner|Listener)");
 
-    private final Path root;
+    /** Where other graders keep their points. */
+private static final Pattern POINTS = Pattern.compile(
+"(?i)(.*/)?((autograding|grading|points|rubric|weights|scoring|classroom|pawtograder|\\.tmcproject)\\.(json|ya?ml|xml|csv|toml|properties)|vpl_evaluate\\.cases)");
+
+private final Path root;
+private final SortedSet<String> pointFiles = new TreeSet<>();
     private final SortedMap<String, Path> files;
     private final List<Source> javaFiles;
     private final List<Source> sources = new ArrayList<>();
     private final List<Source> starter = new ArrayList<>();
     private final Map<Source, List<Source>> usedBy = new HashMap<>();
-    private final boolean findsByName;
+    private final NamedStarter named = new NamedStarter(new TreeMap<>(), this);
+private final boolean findsByName;
 
     ExerciseFolder(Path root, ImportOptions options, EarlierLab earlier) throws IOException {
         this.root = realFolder(root);
@@ -55,6 +67,11 @@ final class ExerciseFolder {
             filesIn(solution.get()).forEach((path, file) -> files.put("solution/" + path, file));
         }
         javaFiles = sourcesIn(files);
+Predicate<String> isOutput = path -> isOutput(path, options) && earlier.roleOf(path).isEmpty();
+files.keySet().removeIf(isOutput);
+if (solution.isPresent() && javaFiles.stream().noneMatch(one -> one.file().startsWith(solution.get()))) {
+throw new UsageError("there is no Java class in the solution, " + solution.get() + ": name the folder that has its sources");
+}
         List<Source> all = javaFiles.stream()
                 .filter(one -> options.excluded().stream().noneMatch(one::isNamed))
                 .toList();
@@ -62,9 +79,11 @@ final class ExerciseFolder {
             throw new UsageError("there is no Java class in " + root + ": name the folder that has the sources");
         }
         if (options.starter().isPresent()) {
-            readStarter(realFolder(options.starter().get()), all);
+            Path folder = realFolder(options.starter().get());
+readStarter(folder, Stream.concat(Stream.of(this.root), solution.stream()).filter(other -> !folder.startsWith(other)).toList(), isOutput);
         }
-        chooseAmongCopies(
+        Stream.of(CodeSources.filesIn(this.root), files, named.files()).flatMap(found -> found.keySet().stream()).filter(POINTS.asMatchPredicate()).forEach(pointFiles::add);
+chooseAmongCopies(
                 all,
                 Comparator.comparing((Source one) -> !starter.contains(one))
                         .thenComparing(
@@ -73,7 +92,22 @@ final class ExerciseFolder {
                         .thenComparing(one -> !STARTER.matcher(one.sourceRoot()).find())
                         .thenComparing(one -> !earlier.leavesUnused(one)));
         findsByName = sources.stream().map(Source::text).anyMatch(REFLECTION.asPredicate());
-    }
+if (!named.exists()) {
+starter.removeIf(one -> sources.contains(one) && one.hasMarkedSolution() && !isOfTests(one));
+}
+}
+
+private boolean isOutput(String path, ImportOptions options) {
+if (!OUTPUT.matcher(path).matches()) {
+return false;
+}
+String top = path.substring(0, path.indexOf('/'));
+boolean isAskedFor = Stream.of(options.given(), options.visible(), options.hidden()).flatMap(List::stream)
+.anyMatch(name -> !name.equals(".") && liesIn(path, name));
+boolean isRead = !path.matches("(target|build|out/test)/.*|.*\\.jar") && javaFiles.stream().filter(OtherFiles::readsFiles).flatMap(Source::strings)
+.anyMatch(text -> liesIn(text.replaceFirst("^\\./", ""), top));
+return path.endsWith(".java") || !isAskedFor && !isRead;
+}
 
     private static Path realFolder(Path folder) {
         if (!Files.isDirectory(folder)) {
@@ -87,36 +121,55 @@ final class ExerciseFolder {
     }
 
     /** A course may lie in the exercise's own repository, and is no part of it. */
-    private static SortedMap<String, Path> filesIn(Path folder) throws IOException {
-        SortedMap<String, Path> files = CodeSources.filesIn(folder);
+    private static SortedMap<String, Path> withoutCourses(Path folder, SortedMap<String, Path> files) {
         List<Path> courses = files.values().stream()
                 .filter(file -> file.endsWith(CourseFolder.SETTINGS)
                         && !file.getParent().equals(folder))
                 .map(Path::getParent)
                 .toList();
         files.values().removeIf(file -> courses.stream().anyMatch(file::startsWith));
-        if (Files.isDirectory(folder.resolve(EXERCISM))) {
+        return files;
+}
+
+private static SortedMap<String, Path> filesIn(Path folder) throws IOException {
+SortedMap<String, Path> files = withoutCourses(folder, CodeSources.filesIn(folder));
+if (Files.isDirectory(folder.resolve(EXERCISM))) {
             // The reference takes the place of Exercism's starter, which may be empty or pass all tests.
             files.keySet().removeIf(path -> path.startsWith("src/main/java/"));
             new TreeMap<>(files)
                     .forEach((path, file) ->
                             files.put(path.replace(EXERCISM, "src/main/").replace(".docs/", "docs/"), file));
         }
-        files.keySet().removeIf(IGNORED.asMatchPredicate());
+        files.keySet().removeIf(IGNORED.asMatchPredicate().or(BUILT.asMatchPredicate()));
         return files;
     }
 
     private static List<Source> sourcesIn(SortedMap<String, Path> files) {
         return files.keySet().stream()
-                .filter(path -> path.endsWith(".java"))
+                .filter(path -> path.endsWith(".java")).filter(IGNORED.asMatchPredicate().or(OUTPUT.asMatchPredicate()).negate())
                 .map(path -> Source.read(path, files.get(path)))
                 .toList();
     }
 
-    private void readStarter(Path folder, List<Source> all) throws IOException {
-        sourcesIn(filesIn(folder)).stream()
-                .filter(one -> folder.startsWith(root) || !all.contains(one))
-                .forEach(starter::add);
+    /** @param others the exercise and the solution, which may lie inside the starter */
+private void readStarter(Path folder, List<Path> others, Predicate<String> isOutput) throws IOException {
+SortedMap<String, Path> found = named.files();
+found.putAll(withoutCourses(folder, StarterFolder.filesIn(folder)));
+found.values().removeIf(file -> others.stream().anyMatch(file::startsWith));
+found.keySet().removeIf(isOutput.or(BUILT.asMatchPredicate()));
+if (found.containsKey(ProjectPlace.FILE)) {
+// An earlier handout serves as the starter.
+found.keySet().removeIf(path -> liesIn(path, "grading"));
+}
+List<Source> classes = sourcesIn(found);
+for (Source one : classes) {
+Matcher solution = SOLUTION.matcher(one.sourceRoot());
+if (solution.find() && classes.stream().anyMatch(other -> other != one && other.qualifiedName().equals(one.qualifiedName()))) {
+String place = one.path().substring(0, one.path().indexOf('/', solution.start()));
+found.keySet().removeIf(path -> liesIn(path, place));
+}
+}
+classes.stream().filter(one -> found.containsKey(one.path())).forEach(starter::add);
         if (starter.isEmpty()) {
             throw new UsageError(
                     "there is no Java class in the starter, " + folder + ": name the folder that has its sources");
@@ -158,8 +211,7 @@ final class ExerciseFolder {
 
     /** Whether it has a class, file or folder of that name. */
     boolean has(String name) {
-        return javaFiles.stream().anyMatch(one -> one.isNamed(name))
-                || files.keySet().stream().anyMatch(path -> liesIn(path, name));
+        return Stream.concat(javaFiles.stream(), starter.stream()).anyMatch(one -> one.isNamed(name)) || Stream.concat(files.keySet().stream(), named.files().keySet().stream()).anyMatch(path -> liesIn(path, name));
     }
 
     Path root() {
@@ -181,7 +233,25 @@ final class ExerciseFolder {
         return starter;
     }
 
-    /** The starter's version of that file. */
+    /** The files of the exercise and its starter that may state points. */
+SortedSet<String> pointFiles() {
+return pointFiles;
+}
+
+NamedStarter named() {
+return named;
+}
+
+/** Whether learners get no test but those of the starter. */
+boolean starterHasAllVisibleTests() {
+return named.hasBuildFile() || starter.stream().anyMatch(Source::declaresTests);
+}
+
+boolean isSameInStarter(Source source) {
+return inStarter(source).filter(source::hasSameCode).isPresent();
+}
+
+/** The starter's version of that file. */
     Optional<Source> inStarter(Source source) {
         return starter.stream()
                 .filter(one -> one.qualifiedName().equals(source.qualifiedName()))

@@ -40,12 +40,12 @@ final class HiddenTests {
 
     /**
      * @param files the tests and their helpers
-     * @param privateClasses the full names of other classes that learners do not get
+     * @param privateNames the full names of other classes that learners do not get, and strings that lead to such data
      * @param isMarked whether the teacher wants that class or test hidden
      */
-    HiddenTests(List<JavaText> files, Set<String> privateClasses, Predicate<Element> isMarked) {
+    HiddenTests(List<JavaText> files, Set<String> privateNames, Predicate<Element> isMarked) {
         files.forEach(file -> file.nodes().forEach(node -> add(file, node, isMarked)));
-        hidden.addAll(privateClasses);
+        hidden.addAll(privateNames);
         hideUsers();
         Set<String> ofVisible = neededBy(visibleTests());
         neededBy(hidden).stream().filter(name -> !ofVisible.contains(name)).forEach(hidden::add);
@@ -101,9 +101,10 @@ final class HiddenTests {
             for (Element used = symbol; used != null && isMember(used); used = used.getEnclosingElement()) {
                 part.uses().add(nameOf(used));
             }
-            if (around.equals(symbol) && isMarked.test(symbol)) {
-                hidden.add(nameOf(symbol));
-            }
+            boolean isDeclaration = around.equals(symbol) || node.getLeaf() instanceof MethodTree || node.getLeaf() instanceof VariableTree;
+if (isDeclaration && isMarked.test(symbol)) {
+hidden.add(nameOf(around));
+}
             if (around.equals(symbol) && isTest(symbol)) {
                 partOf(symbol.getEnclosingElement()).tests().add(nameOf(symbol));
             }
@@ -187,11 +188,10 @@ final class HiddenTests {
         return hidden.containsAll(file.qualifiedNames());
     }
 
-    /** The hidden members of visible classes. */
-    List<String> members() {
-        return hidden.stream()
-                .filter(name -> name.contains("#"))
-                .filter(name -> !hidden.contains(nameOf(parts.get(name).symbol().getEnclosingElement())))
+    /** The hidden top-level classes, and the hidden members of visible ones. */
+List<String> outermost() {
+return hidden.stream().filter(parts::containsKey)
+                .filter(name -> !name.contains("#") || !hidden.contains(nameOf(parts.get(name).symbol().getEnclosingElement())))
                 .toList();
     }
 

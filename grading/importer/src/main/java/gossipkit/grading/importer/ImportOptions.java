@@ -1,5 +1,6 @@
 package gossipkit.grading.importer;
 
+import java.util.stream.Stream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -26,4 +27,10 @@ public record ImportOptions(
         Optional<Path> starter,
         Optional<Path> solution,
         List<Path> libraries,
-        boolean includeDisabled) {}
+        boolean includeDisabled) {
+
+/** The classes, members, files and folders that the teacher hands out on purpose. */
+Stream<String> published() {
+return Stream.concat(given.stream(), visible.stream());
+}
+}

@@ -56,7 +56,7 @@ record ImportSummary(
         return causes.isEmpty() ? "" : "\nIf JUnit passes these tests, possible causes are:" + causes;
     }
 
-    private static String firstOf(List<String> names) {
+    static String firstOf(List<String> names) {
         return names.stream().limit(NAMES_SHOWN).collect(Collectors.joining(", "))
                 + (names.size() > NAMES_SHOWN ? " and " + (names.size() - NAMES_SHOWN) + " more" : "");
     }
@@ -69,7 +69,7 @@ record ImportSummary(
             pathsWith(role)
                     .filter(path -> !path.endsWith(".java"))
                     .forEach(
-                            path -> rows.add(List.of(path, role.key(), role == Role.PRIVATE ? "nothing" : "the file")));
+                            path -> rows.add(List.of(path, role.key(), hasOtherCopy(path) ? "the starter's copy" : role == Role.PRIVATE ? "nothing" : "the file")));
         }
         List<String> callable = draft.yaml().imported().texts("libraries");
         for (String jar : LabYaml.namesOf(roles.exercise().libraries().jars())) {
@@ -79,18 +79,24 @@ record ImportSummary(
         return new Columns(Set.of()).text(rows);
     }
 
-    private Stream<String> pathsWith(Role role) {
+    private boolean hasOtherCopy(String path) {
+return draft.publication().copyOf(path).filter(draft::hasStarterFor).isPresent();
+}
+
+private Stream<String> pathsWith(Role role) {
         SortedMap<String, Role> roles = draft.yaml().roles();
         return roles.keySet().stream().filter(path -> roles.get(path) == role);
     }
 
     private String handedOut(Source source, Role role) {
         SourceRoles roles = draft.roles();
-        boolean isCut = roles.hidden().members().stream()
-                .anyMatch(member -> source.qualifiedNames().contains(member.replaceFirst("[#$].*", "")));
+        if (role != Role.LEARNER && hasOtherCopy(source.path())) {
+return "the starter's copy";
+}
+boolean isCut = !roles.cutFrom(source).isEmpty();
         return switch (role) {
             case LEARNER -> {
-                if (draft.hasStarterFor(source)) {
+                if (draft.hasStarterFor(source.file())) {
                     yield "a starter";
                 }
                 yield roles.written().contains(source)
@@ -99,11 +105,7 @@ record ImportSummary(
             }
             case GIVEN ->
                 roles.exercise().hasLogic(source)
-                                && roles.exercise()
-                                        .folder()
-                                        .inStarter(source)
-                                        .filter(source::hasSameCode)
-                                        .isEmpty()
+                                && !roles.exercise().folder().isSameInStarter(source)
                         ? "the file, WITH ITS LOGIC (to keep it: --class " + source.name() + ")"
                         : "the file";
             case TESTS -> isCut ? "the file without its hidden parts" : "the file";
@@ -124,16 +126,8 @@ record ImportSummary(
 
     private String notes() {
         StringBuilder notes = new StringBuilder();
-        List<String> ofStarter = draft.roles().exercise().folder().starter().stream()
-                .map(Source::path)
-                .toList();
-        List<String> unused = Stream.concat(draft.withoutRole().stream(), pathsWith(Role.UNUSED))
-                .filter(path -> !ofStarter.contains(path))
-                .toList();
-        if (!unused.isEmpty()) {
-            notes.append(note("Not handed out", firstOf(unused) + ". --given FILE hands one out"));
-        }
-        if (draft.instructions().isEmpty()) {
+        
+        if (draft.instructions().isEmpty() && !draft.earlier().hasNamedStarter()) {
             notes.append(note("Instructions", "none recognised. --given FILE hands yours out"));
         }
         if (checks.checks().stream().allMatch(CheckInfo::hidden)) {
@@ -149,7 +143,8 @@ record ImportSummary(
                         "In no task", name + " has no points. To grade it, name it as a task's class in lab.yaml")));
         unreadAnnotations.forEach(
                 one -> notes.append(note("Not read", one + " looks like points: set weights in lab.yaml if it is")));
-        overruledPoints.forEach((id, points) ->
+        draft.roles().exercise().folder().pointFiles().forEach(path -> notes.append(note("Not read", path + " may state points: set them in lab.yaml if it does")));
+overruledPoints.forEach((id, points) ->
                 notes.append(note("Other weight", id + " has " + points + " by its annotation, but lab.yaml counts")));
         if (checks.lab().project().outline().isolateTests()) {
             notes.append(note(

@@ -99,8 +99,9 @@ public final class LabImport {
                     ? "Updated the lab " + lab + " in " + target + "\n\n" + summary.text() + "\n"
                             + new LabChanges(earlier, draft, summary.checks()).text(trial, backup())
                     : "Wrote the lab " + lab + " to " + target + "\n\n" + summary.text();
-            install(trial);
-            return text;
+            String lists = new HandoutSummary(draft).text();
+install(trial);
+return text + lists;
         } catch (UsageError refused) {
             String message = refused.getMessage()
                     .replace(trial.resolve("project").toString(), folder.toString())

@@ -1,5 +1,6 @@
 package gossipkit.grading.importer;
 
+import gossipkit.grading.core.imported.Markers;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.imported.Role;
 import gossipkit.grading.core.lab.Lab;
@@ -56,7 +57,7 @@ final class LabYaml {
                 .filter(path -> path.endsWith(".java"))
                 .forEach(path -> roles.putIfAbsent(path, Role.UNUSED));
         listRoles(earlier);
-        imported.put("hidden", java.hidden().members());
+        imported.put("hidden", java.cut());
         extend("resources", others.resources(), this::exists);
         if (!others.workingDirectory().equals(".")) {
             imported.putIfAbsent("workingDirectory", others.workingDirectory());
@@ -70,9 +71,9 @@ final class LabYaml {
 
     private static String title(SourceRoles java, OtherFiles others) {
         return others.instructions().stream()
-                .filter(path -> path.endsWith(".md"))
+                .filter(path -> path.toString().endsWith(".md"))
                 .flatMap(path -> HEADING.matcher(
-                                TextFile.read(java.exercise().folder().files().get(path)))
+                                Markers.strip(path.toString(), TextFile.read(path)))
                         .results()
                         .limit(1))
                 .map(heading -> heading.group(1))

@@ -1,5 +1,6 @@
 package gossipkit.grading.importer;
 
+import gossipkit.grading.core.imported.Markers;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.ExpressionStatementTree;
 import com.sun.source.tree.ImportTree;
@@ -30,11 +31,13 @@ final class Skeleton {
 
     private final JavaText source;
     private final Set<String> needed;
+private final List<Markers.Region> marked;
     private final Set<String> names = new HashSet<>();
     private ToIntFunction<String> taskOf = name -> 1;
 
     /** Prepares one skeleton. {@code needed} has the names that other classes use. */
-    Skeleton(JavaText source, Set<String> needed) {
+    Skeleton(JavaText source, Set<String> needed, List<Markers.Region> marked) {
+this.marked = marked;
         this.source = source;
         this.needed = needed;
     }
@@ -82,12 +85,16 @@ final class Skeleton {
             return "";
         }
         int start = source.text().lastIndexOf("/**", source.start(declaration));
-        return source.text()
-                        .substring(start, source.text().indexOf("*/", start))
+        int end = source.text().indexOf("*/", start);
+return isMarked(start, end) ? "" : source.text().substring(start, end)
                         .replaceAll("\n[ \t]*", "\n ") + "*/\n";
     }
 
-    private String type(ClassTree type) {
+    private boolean isMarked(int start, int end) {
+return marked.stream().anyMatch(region -> region.start() < end && start < region.end());
+}
+
+private String type(ClassTree type) {
         List<String> members = new ArrayList<>();
         if (type.getKind() == Tree.Kind.ENUM) {
             members.add(source.symbolOf(type).getEnclosedElements().stream()
@@ -215,7 +222,7 @@ final class Skeleton {
                                 .sorted()
                                 .map(word -> word + " ")
                                 .collect(Collectors.joining()) + field.getType() + " " + name;
-        if (symbol.getConstantValue() != null) {
+        if (symbol.getConstantValue() != null && !isMarked(source.start(field), source.end(field))) {
             return declaration + " = " + source.task().getElements().getConstantExpression(symbol.getConstantValue())
                     + ";";
         }

@@ -1,5 +1,6 @@
 package gossipkit.grading.importer;
 
+import gossipkit.grading.core.imported.Markers;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.SourceCode;
@@ -129,7 +130,25 @@ record Source(
                 .sorted();
     }
 
-    boolean hasSameCode(Source other) {
+    /** The parts that comments such as {@code BEGIN SOLUTION} keep from learners. */
+List<Markers.Region> marked() {
+return Markers.in(path, text);
+}
+
+static boolean isIn(List<Markers.Region> regions, int position) {
+return regions.stream().anyMatch(region -> region.start() <= position && position < region.end());
+}
+
+boolean hasMarkedSolution() {
+return marked().stream().anyMatch(part -> part.isSolution() && !JavaLexer.tokens(text.substring(part.start(), part.end())).isEmpty());
+}
+
+/** The same file with another text, to try whether that compiles. */
+Source withText(String other) {
+return new Source(file, path, packageName, types, other, wordsIn(other), new References(other));
+}
+
+boolean hasSameCode(Source other) {
         return SourceCode.ofJava(text).equals(SourceCode.ofJava(other.text));
     }
 

@@ -25,6 +25,7 @@ final class SourceRoles {
     private final Exercise exercise;
     private final ExerciseFolder folder;
     private final EarlierLab earlier;
+private final ImportOptions options;
     private final List<Source> named;
     private final Map<Source, Role> roles = new HashMap<>();
     private final List<Source> written;
@@ -39,6 +40,7 @@ final class SourceRoles {
         this.exercise = exercise;
         this.folder = exercise.folder();
         this.earlier = earlier;
+this.options = options;
         named = exercise.named(options.classes());
         assign(named, Role.LEARNER);
         assign(exercise.named(options.given()), Role.GIVEN);
@@ -61,15 +63,37 @@ final class SourceRoles {
         }
         folder.reachedFrom(written).forEach(helper -> roles.putIfAbsent(helper, Role.LEARNER));
         exercise.used().forEach(ofModel -> roles.putIfAbsent(ofModel, Role.PRIVATE));
-        marks = new HiddenMarks(exercise, written, with(Role.TESTS), options, earlier);
-        hidden = new HiddenTests(
-                with(Role.TESTS).stream().map(exercise::tree).toList(),
-                with(Role.PRIVATE).stream()
-                        .flatMap(one -> one.qualifiedNames().stream())
-                        .collect(Collectors.toSet()),
-                marks::hides);
+        Set<String> privateData = folder.named().stringsOfPrivateData(exercise.used(), options);
+boolean allNeedPrivateData = with(Role.LEARNER, Role.GIVEN).stream().flatMap(Source::strings).anyMatch(privateData::contains);
+marks = new HiddenMarks(exercise, written, with(Role.TESTS), options, earlier);
+        hidden = new HiddenTests(with(Role.TESTS).stream().map(exercise::tree).toList(),
+Stream.concat(with(Role.PRIVATE).stream().flatMap(one -> one.qualifiedNames().stream()), privateData.stream()).collect(Collectors.toSet()),
+symbol -> marks.hides(symbol) || allNeedPrivateData);
         with(Role.TESTS).stream().filter(hidden::covers).forEach(test -> roles.put(test, Role.PRIVATE));
-    }
+keepBackWhatOnlyHiddenTestsUse();
+}
+
+private void keepBackWhatOnlyHiddenTestsUse() {
+List<Source> start = new ArrayList<>(with(Role.LEARNER));
+with(Role.GIVEN).stream()
+.filter(one -> isPublishedByOption(one) || earlier.roleOf(one).isPresent() || isSurelyInStarter(one) || isUsedByVisibleTests(one))
+.forEach(start::add);
+List<Source> isPublic = folder.reachedFrom(start);
+with(Role.GIVEN).stream().filter(one -> !isPublic.contains(one)).forEach(one -> roles.put(one, Role.PRIVATE));
+}
+
+/** An import with a star stays in a visible file, and does not compile if all that it names is gone. */
+private boolean isUsedByVisibleTests(Source source) {
+boolean isBesideLearners = written.stream().anyMatch(one -> one.packageName().equals(source.packageName()));
+return source.qualifiedNames().stream().anyMatch(hidden::showsText) || with(Role.TESTS).stream()
+.anyMatch(test -> test.text().contains(source.qualifiedName() + ".*")
+|| !isBesideLearners && test.references().importedPackages().contains(source.packageName()));
+}
+
+/** A guessed starter may be the folder of an autograder, with the only copy of its private classes. */
+private boolean isSurelyInStarter(Source source) {
+return folder.inStarter(source).filter(copy -> folder.named().exists() || !copy.equals(source)).isPresent();
+}
 
     private void assign(List<Source> sources, Role role) {
         for (Source source : sources) {
@@ -94,8 +118,9 @@ final class SourceRoles {
 
     /** A second solution that tests compare with. Nothing but its name, or its absence from the starter, tells it from the first. */
     private boolean isModel(Source source) {
-        if (!exercise.hasLogic(source)
-                || folder.inStarter(source).isPresent()
+        boolean isPartOfProgram = folder.inStarter(source).isPresent() && exercise.used().stream()
+.anyMatch(user -> user != source && !folder.isOfTests(user) && !isNamedAsModel(user) && folder.usedBy(user).contains(source));
+if (!exercise.hasLogic(source) || isSurelyInStarter(source) || isPartOfProgram
                 || hasOwnTests(source) && !hasNamesake(source)) {
             return false;
         }
@@ -107,7 +132,7 @@ final class SourceRoles {
                 .filter(twin -> !folder.reachedFrom(List.of(twin)).contains(source))
                 .filter(twin -> !Collections.disjoint(methodsOf(twin), methodsOf(source)))
                 .anyMatch(twin -> isNamedAsModel(source) && !isNamedAsModel(twin)
-                        || folder.inStarter(twin).isPresent()
+                        || isSurelyInStarter(twin)
                                 && methodsOf(twin).containsAll(methodsOf(source))
                                 && Collections.disjoint(source.words(), Set.of("extends", "implements")));
     }
@@ -119,7 +144,7 @@ final class SourceRoles {
                 > 1;
     }
 
-    private boolean isNamedAsModel(Source source) {
+    boolean isNamedAsModel(Source source) {
         String name = hasNamesake(source) ? source.qualifiedName().replace('.', '_') : source.name();
         return MODEL.matcher(CheckInfo.kebab(name)).find();
     }
@@ -137,7 +162,7 @@ final class SourceRoles {
     /** Whatever learners can see needs the types that it names, and these may name further ones. */
     private void followUses() {
         exercise.used().stream()
-                .filter(one -> Logic.isException(exercise.tree(one)) && !exercise.hasLogic(one)
+                .filter(one -> Logic.isException(exercise.tree(one)) && !exercise.hasLogic(one) && !folder.starterHasAllVisibleTests()
                         || folder.inStarter(one).isPresent()
                         || earlier.roleOf(one).equals(Optional.of(Role.GIVEN)))
                 .forEach(one -> roles.putIfAbsent(one, defaultRole(one, true)));
@@ -167,7 +192,9 @@ final class SourceRoles {
                 .or(() -> folder.inStarter(source).map(begun -> source.hasSameCode(begun) ? Role.GIVEN : Role.LEARNER));
         if (decided.isPresent()) {
             return decided.get();
-        } else if (!named.isEmpty() && isUsedByWhatLearnersGet) {
+        } else if (source.hasMarkedSolution()) {
+return Role.LEARNER;
+} else if (!named.isEmpty() && isUsedByWhatLearnersGet) {
             return Role.GIVEN;
         }
         boolean isClass = exercise.types(source).anyMatch(type -> type.getKind() == ElementKind.CLASS);
@@ -180,15 +207,34 @@ final class SourceRoles {
                         && test.name().replaceFirst("^Test|Tests?$", "").equals(source.name()));
     }
 
-    Exercise exercise() {
+    boolean isPublishedByOption(Source source) {
+return options.published().anyMatch(source::isNamed);
+}
+
+boolean isHiddenByOption(Source source) {
+return options.hidden().stream().anyMatch(source::isNamed);
+}
+
+Exercise exercise() {
         return exercise;
     }
 
     Skeleton skeleton(Source source) {
-        return new Skeleton(exercise.tree(source), needed);
+        return new Skeleton(exercise.tree(source), needed, source.marked());
     }
 
-    HiddenMarks marks() {
+    /** The hidden classes and members of a visible file. */
+List<String> cutFrom(Source source) {
+return hidden.covers(source) ? List.of() : hidden.outermost().stream()
+.filter(name -> source.qualifiedNames().contains(name.replaceFirst("[#$].*", ""))).toList();
+}
+
+/** The hidden classes and members of all visible files. */
+List<String> cut() {
+return with(Role.TESTS).stream().flatMap(source -> cutFrom(source).stream()).sorted().toList();
+}
+
+HiddenMarks marks() {
         return marks;
     }
 

@@ -96,7 +96,7 @@ class ImportedLabTest {
         assertThat(exercise.importWith(exercise.options("--include-disabled")))
                 .containsPattern("Jar.java +learner")
                 .containsPattern("Coin.java +given")
-                .containsPattern("Not handed out: .*Draft.java")
+                .containsPattern("other files .*Draft.java")
                 .doesNotContain("Does not count");
         exercise.with("course/checks/own/JarTest.java", HIDDEN).load();
         sandbox = new CheckSandbox(exercise.lab());

@@ -69,7 +69,7 @@ public final class SourceCuts {
         if (names.isEmpty()) {
             return text;
         }
-        SourceMembers members = new SourceMembers(new SourceText("Source.java", text));
+        SourceMembers members = new SourceMembers(text);
         for (String name : names) {
             if (members.named(name).isEmpty()) {
                 throw unknown.apply(name);

@@ -58,6 +58,6 @@ final class GivenCopies {
         if (copies.isEmpty()) {
             return text;
         }
-        return copies.equals(types) ? "" : new SourceMembers(new SourceText("Source.java", text)).without(copies);
+        return copies.equals(types) ? "" : new SourceMembers(text).without(copies);
     }
 }

@@ -112,18 +112,36 @@ public Set<String> published() {
 return new TreeSet<>(imported.texts("published"));
 }
 
-/** The text of a visible test without its hidden members. Lines keep their numbers. */
+/** The text of a given file or a visible test, without its hidden members and private comments. */
     public String visibleText(String path) {
         String text = ProjectSources.text(resolve(path));
         List<String> types = Outline.of(text).qualifiedTypes();
         List<String> hidden = imported.texts("hidden").stream()
                 .filter(member -> types.stream().anyMatch(type -> isIn(member, type)))
                 .toList();
-        return SourceCuts.without(text, hidden, this::noSuchMember);
-    }
+        boolean isWhole = hidden.isEmpty() && published().contains(path);
+String visible = SourceCuts.without(isWhole ? text : PublicText.withoutMarkedComments(path, text), hidden, this::noSuchMember);
+return copyInStarter(path).map(ProjectSources::text).filter(copy -> !copy.equals(visible))
+.map(copy -> PublicText.asInStarter(visible, copy)).orElse(visible);
+}
+
+/** The file of the starter that learners get in place of that given file or visible test. */
+public Optional<Path> copyInStarter(String path) {
+if (!isSource(path) || roles.get(path) != Role.TESTS && !hasNamedStarter()) {
+return Optional.empty();
+}
+return CourseFolder.files(root.resolve("starter")).stream()
+.filter(file -> file.endsWith(resolve(path).getFileName()))
+.filter(file -> packageOf(file).equals(packageOf(resolve(path))))
+.findFirst();
+}
+
+private static String packageOf(Path source) {
+return Outline.of(ProjectSources.text(source)).packageName();
+}
 
     private static boolean isIn(String member, String type) {
-        return member.matches(Pattern.quote(type) + "[#$.].+");
+        return member.matches(Pattern.quote(type) + "([#$.].+)?");
     }
 
     /** A hidden test that was renamed must not become a visible one. */
@@ -147,11 +165,11 @@ return new TreeSet<>(imported.texts("published"));
         ProjectOutline outline = outline();
         ProjectSources sources = new ProjectSources(cardFile(), outline);
         texts(Role.LEARNER).forEach((path, text) -> sources.addReference(nameOf(path, text, outline), resolve(path)));
-        texts(Role.GIVEN).forEach((path, text) -> sources.addSource(Folder.GIVEN, false, resolve(path), text));
+        texts(Role.GIVEN).forEach((path, text) -> sources.addSource(Folder.GIVEN, false, resolve(path), visibleText(path)));
         texts(Role.TESTS).forEach((path, text) -> {
             String visible = visibleText(path);
             sources.addSource(Folder.TESTS, false, resolve(path), visible);
-            if (!visible.equals(text)) {
+            if (!JavaLexer.tokens(visible).equals(JavaLexer.tokens(text))) {
                 sources.addSource(Folder.TESTS, true, resolve(path), text);
             }
         });
@@ -214,13 +232,22 @@ return new TreeSet<>(imported.texts("published"));
         return texts;
     }
 
-    private void addFiles(ProjectSources sources, Folder folder, Path top) {
+    /** Whether learners get that file without its marked parts. Tests need their data whole. */
+public boolean isCutPage(String path) {
+return roles.get(path) == Role.GIVEN && !(hasNamedStarter() && published().contains(path));
+}
+
+private void addFiles(ProjectSources sources, Folder folder, Path top) {
         roles.forEach((path, role) -> {
             boolean isUsed = role != Role.LEARNER && role != Role.UNUSED;
             if (isUsed
                     && !path.matches("(?s).*\\.(java|class|jar)")
                     && resolve(path).startsWith(top)) {
-                sources.addFile(folder, role == Role.PRIVATE, PathOrder.nameIn(top, resolve(path)), resolve(path));
+                String name = PathOrder.nameIn(top, resolve(path));
+sources.addFile(folder, role == Role.PRIVATE, name, resolve(path));
+if (isCutPage(path)) {
+sources.entries().compute(folder.path(false) + name, PublicText::of);
+}
             }
         });
     }

@@ -1,5 +1,7 @@
 package gossipkit.grading.instructor.publish;
 
+import gossipkit.grading.core.imported.PublicText;
+import gossipkit.grading.core.imported.StarterFolder;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.course.CourseFolder;
@@ -38,15 +40,31 @@ final class ProjectFiles {
         SortedMap<String, byte[]> given = read(project, Role.GIVEN);
         SortedMap<String, byte[]> tests = read(project, Role.TESTS);
         given.putAll(tests);
-        SortedMap<String, byte[]> all = new TreeMap<>(given);
-        for (Path file : CourseFolder.files(kit.exercise(lab))) {
-            all.putIfAbsent(PathOrder.nameIn(kit.exercise(lab), file), Files.readAllBytes(file));
-        }
+        SortedMap<String, byte[]> begun = starterFiles(project, kit.exercise(lab));
+Set<String> testFiles = new HashSet<>(tests.keySet());
+Set<String> edited = new HashSet<>(begun.keySet());
+edited.removeIf(path -> project.hasNamedStarter() && !path.endsWith(".java"));
+begun.keySet().stream().filter(path -> isOfTests(path, begun.get(path))).forEach(testFiles::add);
+for (String path : List.copyOf(given.keySet())) {
+project.copyInStarter(path).map(file -> PathOrder.nameIn(kit.exercise(lab), file)).ifPresent(copy -> {
+given.remove(path);
+edited.remove(copy);
+if (tests.containsKey(path)) {
+testFiles.add(copy);
+}
+});
+}
+if (!project.hasNamedStarter()) {
+begun.keySet().removeAll(given.keySet());
+edited.removeAll(given.keySet());
+}
+SortedMap<String, byte[]> all = new TreeMap<>(given);
+all.putAll(begun);
         new PrivateTypes(project).requireNoneIn(all);
-        ProjectLayout layout = new ProjectLayout(all, tests.keySet(), earlier);
+        ProjectLayout layout = new ProjectLayout(project, all, begun.keySet(), testFiles, earlier);
         all.forEach((path, content) -> {
             String target = layout.pathOf(path);
-            (given.containsKey(path) ? files : starter).put(target, all.getOrDefault(target, content));
+            (edited.contains(path) ? starter : files).put(target, all.getOrDefault(target, content));
         });
         starter.keySet().removeAll(files.keySet());
         files.putAll(starter);
@@ -67,7 +85,21 @@ final class ProjectFiles {
                         .toList());
     }
 
-    /** The files with that role, without the parts that are private. */
+    private static SortedMap<String, byte[]> starterFiles(ProjectFolder project, Path folder) throws IOException {
+SortedMap<String, Path> found = project.hasNamedStarter() ? StarterFolder.filesIn(folder) : new TreeMap<>();
+CourseFolder.files(folder).forEach(file -> found.put(PathOrder.nameIn(folder, file), file));
+SortedMap<String, byte[]> contents = new TreeMap<>();
+for (String path : found.keySet()) {
+contents.put(path, Files.readAllBytes(found.get(path)));
+}
+return contents;
+}
+
+private static boolean isOfTests(String path, byte[] content) {
+return path.endsWith(".java") && (path.matches("(src/)?tests?/.*") || new References(TextFile.decode(content)).mayDeclareTests());
+}
+
+/** The files with that role, without the parts that are private. */
     static SortedMap<String, byte[]> read(ProjectFolder project, Role role) throws IOException {
         SortedMap<String, byte[]> found = new TreeMap<>();
         for (String path : project.roles().keySet()) {
@@ -80,12 +112,14 @@ final class ProjectFiles {
 
     private static byte[] visibleContent(ProjectFolder project, String path) throws IOException {
         Path file = project.project().resolve(path);
-        if (!path.endsWith(".java") && !path.endsWith(".md")) {
-            return Files.readAllBytes(file);
-        }
-        String text = ProjectSources.text(file);
-        String visible = path.endsWith(".md") ? Cuts.cut(path, text) : project.visibleText(path);
-        return visible.equals(text) ? Files.readAllBytes(file) : visible.getBytes(StandardCharsets.UTF_8);
+        byte[] content = Files.readAllBytes(file);
+if (!path.endsWith(".java") && !path.endsWith(".md")) {
+return project.isCutPage(path) ? PublicText.of(path, content) : content;
+}
+String text = ProjectSources.text(file);
+String visible = path.endsWith(".md") ? Cuts.cut(path, text) : project.visibleText(path);
+byte[] cut = visible.equals(text) ? content : visible.getBytes(StandardCharsets.UTF_8);
+return project.isCutPage(path) ? PublicText.of(path, cut) : cut;
     }
 
     private void addPom(ProjectPom generated) {
@@ -109,8 +143,7 @@ final class ProjectFiles {
 
     /** The sources that learners edit. */
     List<String> starter() {
-        return starter.keySet().stream()
-                .filter(path -> path.endsWith(".java"))
+        return starter.keySet().stream().filter(path -> path.endsWith(".java") && (place.folder() + path).startsWith(place.sources()))
                 .map(path -> TextFile.decode(starter.get(path)))
                 .toList();
     }

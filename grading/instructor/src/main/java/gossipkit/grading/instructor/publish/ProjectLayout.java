@@ -1,5 +1,8 @@
 package gossipkit.grading.instructor.publish;
 
+import gossipkit.grading.core.imported.Role;
+import gossipkit.grading.core.imported.ProjectFolder;
+import gossipkit.grading.core.imported.StarterFolder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.submission.Outline;
 import gossipkit.grading.core.submission.ProjectPlace;
@@ -23,22 +26,23 @@ final class ProjectLayout {
     private static final String MAVEN_TESTS = "src/test/java/";
     private static final List<String> BUILD_FILES = List.of("pom.xml", "build.gradle", "build.gradle.kts", "build.xml");
 
-    /** A top folder with one version of a project that has starter and solution side by side. */
-    private static final Pattern VERSION = Pattern.compile(
-            "(?i)^([^/]*[-_.])?(sol(n|utions?|ved)?|ref(erence)?|answers?|\\w*l(oe|ö)sung|corrig.|starter|skeleton|template|student)([-_][^/]*)?/");
+    
 
     private final Map<String, String> packages = new TreeMap<>();
     private final Set<String> testFiles;
-    private final boolean sideBySide;
+    private final Set<String> ofNamedStarter;
+private final boolean sideBySide;
     private final boolean keepsPaths;
     private String sources;
     private String tests;
 
     /**
      * @param files all that learners get, by the teacher's paths
+     * @param ofStarter the paths of those that come from the starter
      * @param earlier the place in the handout that is updated, where learners already have their files
      */
-    ProjectLayout(Map<String, byte[]> files, Set<String> testFiles, Optional<ProjectPlace> earlier) {
+    ProjectLayout(ProjectFolder project, Map<String, byte[]> files, Set<String> ofStarter, Set<String> testFiles, Optional<ProjectPlace> earlier) {
+this.ofNamedStarter = project.hasNamedStarter() ? ofStarter : Set.of();
         this.testFiles = testFiles;
         files.forEach((path, content) -> {
             if (path.endsWith(".java")) {
@@ -46,14 +50,15 @@ final class ProjectLayout {
                         path, Outline.of(TextFile.decode(content)).qualified("").replace('.', '/'));
             }
         });
-        sideBySide = packages.keySet().stream().map(this::rootOf).anyMatch(VERSION.asPredicate());
+        sideBySide = packages.keySet().stream().map(this::rootOf).anyMatch(StarterFolder::isInVersion)
+|| project.hasNamedStarter() && project.roles().entrySet().stream()
+.anyMatch(file -> file.getValue() == Role.LEARNER && StarterFolder.isInVersion(file.getKey()));
         sources = commonFolder(roots(false)).orElse(MAVEN_SOURCES);
         tests = commonFolder(roots(true).filter(root -> !root.startsWith(sources)))
                 .orElse(sources.equals(MAVEN_SOURCES) ? MAVEN_TESTS : sources);
         Optional<String> earlierSources =
                 earlier.map(place -> place.sources().substring(place.folder().length()));
-        keepsPaths = !sideBySide
-                && BUILD_FILES.stream().anyMatch(files::containsKey)
+        keepsPaths = (!sideBySide || project.hasNamedStarter()) && files.keySet().stream().map(this::withoutVersion).anyMatch(BUILD_FILES::contains)
                 && earlierSources.orElse(sources).equals(sources);
         if (!keepsPaths && earlier.isPresent()) {
             sources = earlierSources.orElseThrow();
@@ -77,7 +82,11 @@ final class ProjectLayout {
         if (packages.containsKey(path) && !keepsPaths) {
             return (testFiles.contains(path) ? tests : sources) + packages.get(path) + FilenameUtils.getName(path);
         }
-        return sideBySide ? VERSION.matcher(path).replaceFirst("") : path;
+        return withoutVersion(path);
+}
+
+private String withoutVersion(String path) {
+return sideBySide && !ofNamedStarter.contains(path) ? StarterFolder.withoutVersion(path) : path;
     }
 
     private Stream<String> roots(boolean ofTests) {
