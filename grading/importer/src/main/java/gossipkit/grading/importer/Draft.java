@@ -16,7 +16,7 @@ final class Draft {
     private final LabYaml yaml;
     private final List<Task> tasks;
     private final Publication publication;
-private final Starter starter;
+    private final Starter starter;
     private final EarlierLab earlier;
     private final Optional<Starter> keptStarter;
 
@@ -33,8 +33,8 @@ private final Starter starter;
                         .toList()
                 : found;
         publication = new Publication(roles, yaml.roles(), options);
-yaml.imported().put("published", publication.published(earlier));
-starter = exercise.folder().named().exists() ? publication.starter() : Starter.of(roles, tasks);
+        yaml.imported().put("published", publication.published(earlier));
+        starter = exercise.folder().named().exists() ? publication.starter() : Starter.of(roles, tasks);
         keptStarter = earlier.starterInsteadOf(starter);
         if (keptStarter.isEmpty()) {
             yaml.imported().put("starterHash", starter.hash());
@@ -96,20 +96,20 @@ starter = exercise.folder().named().exists() ? publication.starter() : Starter.o
     }
 
     Publication publication() {
-return publication;
-}
+        return publication;
+    }
 
-EarlierLab earlier() {
-return earlier;
-}
+    EarlierLab earlier() {
+        return earlier;
+    }
 
-Starter starter() {
-return keptStarter.orElse(starter);
-}
+    Starter starter() {
+        return keptStarter.orElse(starter);
+    }
 
-boolean hasStarterFor(Path file) {
-return starter().files().keySet().stream().anyMatch(path -> ("/" + path).endsWith("/" + file.getFileName()));
-}
+    boolean hasStarterFor(Path file) {
+        return starter().files().keySet().stream().anyMatch(path -> ("/" + path).endsWith("/" + file.getFileName()));
+    }
 
     /** Where the starter comes from, for the summary. */
     String starterOrigin() {
@@ -117,8 +117,10 @@ return starter().files().keySet().stream().anyMatch(path -> ("/" + path).endsWit
             return "kept as it was, since you wrote or edited it. To replace it, remove its folder and update again";
         }
         if (starter.origin() != Starter.Origin.GENERATED) {
-return "your own";
-}
-return roles.written().stream().anyMatch(Source::hasMarkedSolution) ? "generated from the reference, without what you have marked" : "generated from the reference's declarations and Javadoc";
+            return "your own";
+        }
+        return roles.written().stream().anyMatch(Source::hasMarkedSolution)
+                ? "generated from the reference, without what you have marked"
+                : "generated from the reference's declarations and Javadoc";
     }
 }

@@ -1,7 +1,5 @@
 package gossipkit.grading.importer;
 
-import gossipkit.grading.importer.Starter.Origin;
-import gossipkit.grading.core.imported.StarterFolder;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.JavaRelease;
@@ -12,11 +10,13 @@ import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.imported.ProjectBuild;
 import gossipkit.grading.core.imported.ProjectSources;
 import gossipkit.grading.core.imported.Role;
+import gossipkit.grading.core.imported.StarterFolder;
 import gossipkit.grading.core.lab.CardNode;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.ProjectOutline;
+import gossipkit.grading.importer.Starter.Origin;
 import gossipkit.tests.Checks;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -162,32 +162,35 @@ final class EarlierLab {
     /** Its starter, if the teacher has written or edited that and the new one would lose this work. */
     Optional<Starter> starterInsteadOf(Starter proposed) throws IOException {
         SortedMap<String, byte[]> present = hasNamedStarter() && Files.isDirectory(root.resolve("starter"))
-? CodeSources.contents(root.resolve("starter"), StarterFolder.filesIn(root.resolve("starter"))::containsKey) : files("starter");
-List<String> written = imported.texts("starterHash");
-Predicate<Origin> isUnedited = origin -> written.contains(new Starter(present, origin).hash());
-boolean stays = written.contains(proposed.hash()) && proposed.origin() != Origin.GENERATED || switch (proposed.origin()) {
-case GENERATED -> !isUnedited.test(Origin.GENERATED);
-case GUESSED -> hasNamedStarter();
-// Release 1.4.0 hashed a named starter as a guessed one, so it cannot be compared with the new one.
-case NAMED -> written.stream().anyMatch(Origin.GUESSED::isOf) && !isUnedited.test(Origin.GUESSED);
-};
-return Optional.of(new Starter(present, proposed.origin())).filter(one -> stays && !present.isEmpty());
-}
+                ? CodeSources.contents(
+                        root.resolve("starter"), StarterFolder.filesIn(root.resolve("starter"))::containsKey)
+                : files("starter");
+        List<String> written = imported.texts("starterHash");
+        Predicate<Origin> isUnedited = origin -> written.contains(new Starter(present, origin).hash());
+        boolean stays = written.contains(proposed.hash()) && proposed.origin() != Origin.GENERATED
+                || switch (proposed.origin()) {
+                    case GENERATED -> !isUnedited.test(Origin.GENERATED);
+                    case GUESSED -> hasNamedStarter();
+                    // Release 1.4.0 hashed a named starter as a guessed one, so it cannot be compared with the new one.
+                    case NAMED -> written.stream().anyMatch(Origin.GUESSED::isOf) && !isUnedited.test(Origin.GUESSED);
+                };
+        return Optional.of(new Starter(present, proposed.origin())).filter(one -> stays && !present.isEmpty());
+    }
 
-boolean hasNamedStarter() {
-return imported.texts("starterHash").stream().anyMatch(Origin.NAMED::isOf);
-}
+    boolean hasNamedStarter() {
+        return imported.texts("starterHash").stream().anyMatch(Origin.NAMED::isOf);
+    }
 
-/** The paths that the teacher had made public. */
-List<String> published() {
-return imported.texts("published");
-}
+    /** The paths that the teacher had made public. */
+    List<String> published() {
+        return imported.texts("published");
+    }
 
-/** Whether the teacher has made that path public, with the content that the file has now. */
-boolean hasPublished(String path, Path file) {
-Path stored = root.resolve("project").resolve(path);
-return published().contains(path) && Files.exists(stored) && NamedStarter.isSame(stored, file);
-}
+    /** Whether the teacher has made that path public, with the content that the file has now. */
+    boolean hasPublished(String path, Path file) {
+        Path stored = root.resolve("project").resolve(path);
+        return published().contains(path) && Files.exists(stored) && NamedStarter.isSame(stored, file);
+    }
 
     /** The teacher's own mutants, variants, exclusions and notes, by their paths in the updated lab. */
     SortedMap<String, byte[]> ownFiles() throws IOException {

@@ -9,38 +9,44 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 
 /** The tests of an exercise and all that they use, compiled with their libraries. */
 final class Exercise {
-    private static final Pattern BEYOND_THE_GRADER = Pattern.compile("\\b(javax|javafx|sun|lombok|java\\.(awt|net|sql))\\.");
+    private static final Pattern BEYOND_THE_GRADER =
+            Pattern.compile("\\b(javax|javafx|sun|lombok|java\\.(awt|net|sql))\\.");
 
-private final ExerciseFolder folder;
+    private final ExerciseFolder folder;
     private final JavaRelease release;
-private List<Source> used;
+    private List<Source> used;
     private final ExerciseJars libraries = new ExerciseJars();
     private Map<Source, JavaText> trees;
 
     /** @throws UsageError if there is no test, or something does not compile */
     Exercise(ExerciseFolder folder, ImportOptions options, EarlierLab earlier, JavaRelease release) throws IOException {
         this.folder = folder;
-this.release = release;
+        this.release = release;
         List<Source> start = new ArrayList<>(named(options.classes()));
         for (String name : options.classes()) {
-if (named(List.of(name)).isEmpty()) {
-throw new UsageError("--class " + name + " names no class of the reference: correct or remove it");
-}
-}
-start.addAll(testClasses(options, earlier));
+            if (named(List.of(name)).isEmpty()) {
+                throw new UsageError("--class " + name + " names no class of the reference: correct or remove it");
+            }
+        }
+        start.addAll(testClasses(options, earlier));
         start.addAll(named(options.given()));
-named(HiddenMarks.wholeFiles(options.visible())).stream().filter(one -> !folder.hasTests(one)).forEach(start::add);
+        named(HiddenMarks.wholeFiles(options.visible())).stream()
+                .filter(one -> !folder.hasTests(one))
+                .forEach(start::add);
         folder.sources().stream()
                 .filter(one -> earlier.roleOf(one).equals(Optional.of(Role.GIVEN)))
                 .forEach(start::add);
@@ -48,37 +54,49 @@ named(HiddenMarks.wholeFiles(options.visible())).stream().filter(one -> !folder.
         requireDistinctNames();
         findLibraries(options, earlier);
         trees = compile(release);
-addSharedClasses(earlier);
-}
+        addSharedClasses(earlier);
+    }
 
-/**
- * Learners may call a class that the starter shares with the solution, even if no test does. One that needs more
- * than the grader has, such as a window, stays a part of the starter.
- */
-private void addSharedClasses(EarlierLab earlier) throws IOException {
-List<Source> shared = new ArrayList<>(folder.sources());
-shared.removeIf(one -> !folder.named().exists() || used.contains(one) || earlier.leavesUnused(one) || folder.isOfTests(one)
-|| !folder.isSameInStarter(one) || folder.starter().contains(one) || BEYOND_THE_GRADER.matcher(one.text()).find());
-Predicate<Source> isAtHand = one -> shared.contains(one) || used.contains(one) && !folder.isOfTests(one) && folder.inStarter(one).isPresent();
-for (boolean fewer = true; fewer; ) {
-fewer = shared.removeAll(shared.stream().filter(one -> !folder.usedBy(one).stream().allMatch(isAtHand)).toList());
-}
-List<Source> all = folder.sources().stream().filter(one -> used.contains(one) || shared.contains(one)).toList();
-if (!shared.isEmpty() && compiles(all)) {
-used = all;
-trees = compile(release);
-}
-}
+    /**
+     * Learners may call a class that the starter shares with the solution, even if no test does. One that needs more
+     * than the grader has, such as a window, stays a part of the starter.
+     */
+    private void addSharedClasses(EarlierLab earlier) throws IOException {
+        List<Source> shared = new ArrayList<>(folder.sources());
+        shared.removeIf(one -> !folder.named().exists()
+                || used.contains(one)
+                || earlier.leavesUnused(one)
+                || folder.isOfTests(one)
+                || !folder.isSameInStarter(one)
+                || folder.starter().contains(one)
+                || BEYOND_THE_GRADER.matcher(one.text()).find());
+        Predicate<Source> isAtHand = one -> shared.contains(one)
+                || used.contains(one)
+                        && !folder.isOfTests(one)
+                        && folder.inStarter(one).isPresent();
+        for (boolean fewer = true; fewer; ) {
+            fewer = shared.removeAll(shared.stream()
+                    .filter(one -> !folder.usedBy(one).stream().allMatch(isAtHand))
+                    .toList());
+        }
+        List<Source> all = folder.sources().stream()
+                .filter(one -> used.contains(one) || shared.contains(one))
+                .toList();
+        if (!shared.isEmpty() && compiles(all)) {
+            used = all;
+            trees = compile(release);
+        }
+    }
 
-/** Whether those sources compile with the exercise's libraries. */
-boolean compiles(Collection<Source> sources) throws IOException {
-try {
-JavaText.analyze(sources, libraries.jars(), release);
-return true;
-} catch (UsageError compileError) {
-return false;
-}
-}
+    /** Whether those sources compile with the exercise's libraries. */
+    boolean compiles(Collection<Source> sources) throws IOException {
+        try {
+            JavaText.analyze(sources, libraries.jars(), release);
+            return true;
+        } catch (UsageError compileError) {
+            return false;
+        }
+    }
 
     /**
      * The Java files that the values of an option name.
@@ -125,11 +143,13 @@ return false;
     }
 
     private void findLibraries(ImportOptions options, EarlierLab earlier) {
-for (Path place : options.libraries()) {
-if (Files.isDirectory(place) && CourseFolder.files(place).stream().noneMatch(file -> file.toString().endsWith(".jar"))) {
-throw new UsageError("--library " + place + " has no jar: correct or remove it");
-}
-}
+        for (Path place : options.libraries()) {
+            if (Files.isDirectory(place)
+                    && CourseFolder.files(place).stream()
+                            .noneMatch(file -> file.toString().endsWith(".jar"))) {
+                throw new UsageError("--library " + place + " has no jar: correct or remove it");
+            }
+        }
         libraries.require(options.libraries().stream()
                 .filter(path -> !Files.isDirectory(path))
                 .toList());

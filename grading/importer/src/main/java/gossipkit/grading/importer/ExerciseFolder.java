@@ -1,11 +1,12 @@
 package gossipkit.grading.importer;
 
-import gossipkit.grading.core.imported.StarterFolder;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.FileErrors;
 import gossipkit.grading.core.base.Reachable;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.imported.StarterFolder;
+import gossipkit.grading.core.submission.ProjectPlace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,9 +21,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The files of an exercise as their author wrote them. It tells the starter from the reference where both lie side by side. */
 final class ExerciseFolder {
@@ -36,28 +42,29 @@ final class ExerciseFolder {
     private static final Pattern STARTER = Pattern.compile("(?i)start|template|skel|stub|student|handout|scaffold");
     private static final Pattern IGNORED = Pattern.compile("(.*/)?(\\..*|(module|package)-info\\.java)");
 
-private static final Pattern BUILT = Pattern.compile(
-"out/(production|artifacts)/.*|(.*/)?((target|build)/(\\w*-?classes|resources|generated).*|.*\\.class)");
+    private static final Pattern BUILT = Pattern.compile(
+            "out/(production|artifacts)/.*|(.*/)?((target|build)/(\\w*-?classes|resources|generated).*|.*\\.class)");
 
-/** Builds write into these folders, but an exercise may keep its data in one. */
-private static final Pattern OUTPUT = Pattern.compile("(target|build|out|bin|dist)/.*");
+    /** Builds write into these folders, but an exercise may keep its data in one. */
+    private static final Pattern OUTPUT = Pattern.compile("(target|build|out|bin|dist)/.*");
+
     private static final Pattern REFLECTION = Pattern.compile("forName|loadClass|findClass|MethodSource|\\bRefle");
     private static final Pattern TEST_WORD = Pattern.compile(
             "assert.+|fail|(Before|After)(Each|All|Class)?|mock|Arbitrary|Arguments|.*(Matcher|Extension|Callback|Rule|Watcher|Provider|Runner|Listener)");
 
     /** Where other graders keep their points. */
-private static final Pattern POINTS = Pattern.compile(
-"(?i)(.*/)?((autograding|grading|points|rubric|weights|scoring|classroom|pawtograder|\\.tmcproject)\\.(json|ya?ml|xml|csv|toml|properties)|vpl_evaluate\\.cases)");
+    private static final Pattern POINTS = Pattern.compile(
+            "(?i)(.*/)?((autograding|grading|points|rubric|weights|scoring|classroom|pawtograder|\\.tmcproject)\\.(json|ya?ml|xml|csv|toml|properties)|vpl_evaluate\\.cases)");
 
-private final Path root;
-private final SortedSet<String> pointFiles = new TreeSet<>();
+    private final Path root;
+    private final SortedSet<String> pointFiles = new TreeSet<>();
     private final SortedMap<String, Path> files;
     private final List<Source> javaFiles;
     private final List<Source> sources = new ArrayList<>();
     private final List<Source> starter = new ArrayList<>();
     private final Map<Source, List<Source>> usedBy = new HashMap<>();
     private final NamedStarter named = new NamedStarter(new TreeMap<>(), this);
-private final boolean findsByName;
+    private final boolean findsByName;
 
     ExerciseFolder(Path root, ImportOptions options, EarlierLab earlier) throws IOException {
         this.root = realFolder(root);
@@ -67,11 +74,14 @@ private final boolean findsByName;
             filesIn(solution.get()).forEach((path, file) -> files.put("solution/" + path, file));
         }
         javaFiles = sourcesIn(files);
-Predicate<String> isOutput = path -> isOutput(path, options) && earlier.roleOf(path).isEmpty();
-files.keySet().removeIf(isOutput);
-if (solution.isPresent() && javaFiles.stream().noneMatch(one -> one.file().startsWith(solution.get()))) {
-throw new UsageError("there is no Java class in the solution, " + solution.get() + ": name the folder that has its sources");
-}
+        Predicate<String> isOutput =
+                path -> isOutput(path, options) && earlier.roleOf(path).isEmpty();
+        files.keySet().removeIf(isOutput);
+        if (solution.isPresent()
+                && javaFiles.stream().noneMatch(one -> one.file().startsWith(solution.get()))) {
+            throw new UsageError("there is no Java class in the solution, " + solution.get()
+                    + ": name the folder that has its sources");
+        }
         List<Source> all = javaFiles.stream()
                 .filter(one -> options.excluded().stream().noneMatch(one::isNamed))
                 .toList();
@@ -80,10 +90,18 @@ throw new UsageError("there is no Java class in the solution, " + solution.get()
         }
         if (options.starter().isPresent()) {
             Path folder = realFolder(options.starter().get());
-readStarter(folder, Stream.concat(Stream.of(this.root), solution.stream()).filter(other -> !folder.startsWith(other)).toList(), isOutput);
+            readStarter(
+                    folder,
+                    Stream.concat(Stream.of(this.root), solution.stream())
+                            .filter(other -> !folder.startsWith(other))
+                            .toList(),
+                    isOutput);
         }
-        Stream.of(CodeSources.filesIn(this.root), files, named.files()).flatMap(found -> found.keySet().stream()).filter(POINTS.asMatchPredicate()).forEach(pointFiles::add);
-chooseAmongCopies(
+        Stream.of(CodeSources.filesIn(this.root), files, named.files())
+                .flatMap(found -> found.keySet().stream())
+                .filter(POINTS.asMatchPredicate())
+                .forEach(pointFiles::add);
+        chooseAmongCopies(
                 all,
                 Comparator.comparing((Source one) -> !starter.contains(one))
                         .thenComparing(
@@ -92,22 +110,26 @@ chooseAmongCopies(
                         .thenComparing(one -> !STARTER.matcher(one.sourceRoot()).find())
                         .thenComparing(one -> !earlier.leavesUnused(one)));
         findsByName = sources.stream().map(Source::text).anyMatch(REFLECTION.asPredicate());
-if (!named.exists()) {
-starter.removeIf(one -> sources.contains(one) && one.hasMarkedSolution() && !isOfTests(one));
-}
-}
+        if (!named.exists()) {
+            starter.removeIf(one -> sources.contains(one) && one.hasMarkedSolution() && !isOfTests(one));
+        }
+    }
 
-private boolean isOutput(String path, ImportOptions options) {
-if (!OUTPUT.matcher(path).matches()) {
-return false;
-}
-String top = path.substring(0, path.indexOf('/'));
-boolean isAskedFor = Stream.of(options.given(), options.visible(), options.hidden()).flatMap(List::stream)
-.anyMatch(name -> !name.equals(".") && liesIn(path, name));
-boolean isRead = !path.matches("(target|build|out/test)/.*|.*\\.jar") && javaFiles.stream().filter(OtherFiles::readsFiles).flatMap(Source::strings)
-.anyMatch(text -> liesIn(text.replaceFirst("^\\./", ""), top));
-return path.endsWith(".java") || !isAskedFor && !isRead;
-}
+    private boolean isOutput(String path, ImportOptions options) {
+        if (!OUTPUT.matcher(path).matches()) {
+            return false;
+        }
+        String top = path.substring(0, path.indexOf('/'));
+        boolean isAskedFor = Stream.of(options.given(), options.visible(), options.hidden())
+                .flatMap(List::stream)
+                .anyMatch(name -> !name.equals(".") && liesIn(path, name));
+        boolean isRead = !path.matches("(target|build|out/test)/.*|.*\\.jar")
+                && javaFiles.stream()
+                        .filter(OtherFiles::readsFiles)
+                        .flatMap(Source::strings)
+                        .anyMatch(text -> liesIn(text.replaceFirst("^\\./", ""), top));
+        return path.endsWith(".java") || !isAskedFor && !isRead;
+    }
 
     private static Path realFolder(Path folder) {
         if (!Files.isDirectory(folder)) {
@@ -129,11 +151,11 @@ return path.endsWith(".java") || !isAskedFor && !isRead;
                 .toList();
         files.values().removeIf(file -> courses.stream().anyMatch(file::startsWith));
         return files;
-}
+    }
 
-private static SortedMap<String, Path> filesIn(Path folder) throws IOException {
-SortedMap<String, Path> files = withoutCourses(folder, CodeSources.filesIn(folder));
-if (Files.isDirectory(folder.resolve(EXERCISM))) {
+    private static SortedMap<String, Path> filesIn(Path folder) throws IOException {
+        SortedMap<String, Path> files = withoutCourses(folder, CodeSources.filesIn(folder));
+        if (Files.isDirectory(folder.resolve(EXERCISM))) {
             // The reference takes the place of Exercism's starter, which may be empty or pass all tests.
             files.keySet().removeIf(path -> path.startsWith("src/main/java/"));
             new TreeMap<>(files)
@@ -146,30 +168,34 @@ if (Files.isDirectory(folder.resolve(EXERCISM))) {
 
     private static List<Source> sourcesIn(SortedMap<String, Path> files) {
         return files.keySet().stream()
-                .filter(path -> path.endsWith(".java")).filter(IGNORED.asMatchPredicate().or(OUTPUT.asMatchPredicate()).negate())
+                .filter(path -> path.endsWith(".java"))
+                .filter(IGNORED.asMatchPredicate().or(OUTPUT.asMatchPredicate()).negate())
                 .map(path -> Source.read(path, files.get(path)))
                 .toList();
     }
 
     /** @param others the exercise and the solution, which may lie inside the starter */
-private void readStarter(Path folder, List<Path> others, Predicate<String> isOutput) throws IOException {
-SortedMap<String, Path> found = named.files();
-found.putAll(withoutCourses(folder, StarterFolder.filesIn(folder)));
-found.values().removeIf(file -> others.stream().anyMatch(file::startsWith));
-found.keySet().removeIf(isOutput.or(BUILT.asMatchPredicate()));
-if (found.containsKey(ProjectPlace.FILE)) {
-// An earlier handout serves as the starter.
-found.keySet().removeIf(path -> liesIn(path, "grading"));
-}
-List<Source> classes = sourcesIn(found);
-for (Source one : classes) {
-Matcher solution = SOLUTION.matcher(one.sourceRoot());
-if (solution.find() && classes.stream().anyMatch(other -> other != one && other.qualifiedName().equals(one.qualifiedName()))) {
-String place = one.path().substring(0, one.path().indexOf('/', solution.start()));
-found.keySet().removeIf(path -> liesIn(path, place));
-}
-}
-classes.stream().filter(one -> found.containsKey(one.path())).forEach(starter::add);
+    private void readStarter(Path folder, List<Path> others, Predicate<String> isOutput) throws IOException {
+        SortedMap<String, Path> found = named.files();
+        found.putAll(withoutCourses(folder, StarterFolder.filesIn(folder)));
+        found.values().removeIf(file -> others.stream().anyMatch(file::startsWith));
+        found.keySet().removeIf(isOutput.or(BUILT.asMatchPredicate()));
+        if (found.containsKey(ProjectPlace.FILE)) {
+            // An earlier handout serves as the starter.
+            found.keySet().removeIf(path -> liesIn(path, "grading"));
+        }
+        List<Source> classes = sourcesIn(found);
+        for (Source one : classes) {
+            Matcher solution = SOLUTION.matcher(one.sourceRoot());
+            if (solution.find()
+                    && classes.stream()
+                            .anyMatch(other ->
+                                    other != one && other.qualifiedName().equals(one.qualifiedName()))) {
+                String place = one.path().substring(0, one.path().indexOf('/', solution.start()));
+                found.keySet().removeIf(path -> liesIn(path, place));
+            }
+        }
+        classes.stream().filter(one -> found.containsKey(one.path())).forEach(starter::add);
         if (starter.isEmpty()) {
             throw new UsageError(
                     "there is no Java class in the starter, " + folder + ": name the folder that has its sources");
@@ -211,7 +237,9 @@ classes.stream().filter(one -> found.containsKey(one.path())).forEach(starter::a
 
     /** Whether it has a class, file or folder of that name. */
     boolean has(String name) {
-        return Stream.concat(javaFiles.stream(), starter.stream()).anyMatch(one -> one.isNamed(name)) || Stream.concat(files.keySet().stream(), named.files().keySet().stream()).anyMatch(path -> liesIn(path, name));
+        return Stream.concat(javaFiles.stream(), starter.stream()).anyMatch(one -> one.isNamed(name))
+                || Stream.concat(files.keySet().stream(), named.files().keySet().stream())
+                        .anyMatch(path -> liesIn(path, name));
     }
 
     Path root() {
@@ -234,24 +262,24 @@ classes.stream().filter(one -> found.containsKey(one.path())).forEach(starter::a
     }
 
     /** The files of the exercise and its starter that may state points. */
-SortedSet<String> pointFiles() {
-return pointFiles;
-}
+    SortedSet<String> pointFiles() {
+        return pointFiles;
+    }
 
-NamedStarter named() {
-return named;
-}
+    NamedStarter named() {
+        return named;
+    }
 
-/** Whether learners get no test but those of the starter. */
-boolean starterHasAllVisibleTests() {
-return named.hasBuildFile() || starter.stream().anyMatch(Source::declaresTests);
-}
+    /** Whether learners get no test but those of the starter. */
+    boolean starterHasAllVisibleTests() {
+        return named.hasBuildFile() || starter.stream().anyMatch(Source::declaresTests);
+    }
 
-boolean isSameInStarter(Source source) {
-return inStarter(source).filter(source::hasSameCode).isPresent();
-}
+    boolean isSameInStarter(Source source) {
+        return inStarter(source).filter(source::hasSameCode).isPresent();
+    }
 
-/** The starter's version of that file. */
+    /** The starter's version of that file. */
     Optional<Source> inStarter(Source source) {
         return starter.stream()
                 .filter(one -> one.qualifiedName().equals(source.qualifiedName()))

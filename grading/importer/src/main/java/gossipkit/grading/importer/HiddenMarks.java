@@ -1,10 +1,12 @@
 package gossipkit.grading.importer;
 
-import gossipkit.grading.core.imported.Markers;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.compiler.SourceMembers;
+import gossipkit.grading.core.imported.Markers;
 import gossipkit.grading.core.imported.Role;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -12,8 +14,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.TypeElement;
 
 /** Reads which tests the teacher wants hidden: from the options, then from the earlier import, then from the tests. */
 final class HiddenMarks {
@@ -21,7 +25,7 @@ final class HiddenMarks {
 
     private static final Pattern MODEL = Pattern.compile(".*(Oracle|Solution).*|Ref(erence)?\\p{Lu}.*");
 
-private final Exercise exercise;
+    private final Exercise exercise;
     private final List<Source> written;
     private final ImportOptions options;
     private final EarlierLab earlier;
@@ -46,32 +50,41 @@ private final Exercise exercise;
             }
         }
         // A hidden test that was renamed must not become a visible one.
-        boolean hidesNewTests = !all.stream().map(HiddenTests::nameOf).toList().containsAll(earlier.hiddenMembers()) || earlier.hasNamedStarter() && options.starter().isEmpty();
+        boolean hidesNewTests = !all.stream().map(HiddenTests::nameOf).toList().containsAll(earlier.hiddenMembers())
+                || earlier.hasNamedStarter() && options.starter().isEmpty();
         for (Source file : tests) {
-Set<String> keptBack = keptBackIn(file);
+            Set<String> keptBack = keptBackIn(file);
             exercise.types(file)
                     .flatMap(HiddenMarks::withMembers)
-                    .filter(symbol -> byOption(symbol, file).orElseGet(() -> keptBack.contains(HiddenTests.nameOf(symbol).replaceAll("[#$]", ".")) || isHidden(symbol, file, hidesNewTests)))
+                    .filter(symbol -> byOption(symbol, file)
+                            .orElseGet(() ->
+                                    keptBack.contains(HiddenTests.nameOf(symbol).replaceAll("[#$]", "."))
+                                            || isHidden(symbol, file, hidesNewTests)))
                     .forEach(marked::add);
         }
     }
 
     /** The classes and members that differ from the starter's copy or, without such a copy, have code between markers. */
-private Set<String> keptBackIn(Source file) {
-if (options.published().anyMatch(file::isNamed) || earlier.hasPublished(file.path(), file.file()) && options.starter().isEmpty()) {
-return Set.of();
-}
-SourceMembers members = new SourceMembers(file.text());
-List<Markers.Region> regions = file.marked();
-Stream<String> names = exercise.folder().inStarter(file).filter(copy -> !copy.equals(file))
-.map(copy -> members.differingFrom(new SourceMembers(copy.text())).stream())
-.orElseGet(() -> members.tokens().entrySet().stream()
-.filter(member -> member.getValue().stream().anyMatch(token -> Source.isIn(regions, token.start())))
-.map(Map.Entry::getKey));
-return names.map(name -> name.replace(".<init>", "")).collect(Collectors.toSet());
-}
+    private Set<String> keptBackIn(Source file) {
+        if (options.published().anyMatch(file::isNamed)
+                || earlier.hasPublished(file.path(), file.file())
+                        && options.starter().isEmpty()) {
+            return Set.of();
+        }
+        SourceMembers members = new SourceMembers(file.text());
+        List<Markers.Region> regions = file.marked();
+        Stream<String> names = exercise.folder()
+                .inStarter(file)
+                .filter(copy -> !copy.equals(file))
+                .map(copy -> members.differingFrom(new SourceMembers(copy.text())).stream())
+                .orElseGet(() -> members.tokens().entrySet().stream()
+                        .filter(member ->
+                                member.getValue().stream().anyMatch(token -> Source.isIn(regions, token.start())))
+                        .map(Map.Entry::getKey));
+        return names.map(name -> name.replace(".<init>", "")).collect(Collectors.toSet());
+    }
 
-private static Stream<Element> withMembers(Element symbol) {
+    private static Stream<Element> withMembers(Element symbol) {
         return Stream.concat(
                 Stream.of(symbol), symbol.getEnclosedElements().stream().flatMap(HiddenMarks::withMembers));
     }
@@ -95,14 +108,17 @@ private static Stream<Element> withMembers(Element symbol) {
     }
 
     private Optional<Boolean> byOption(Element symbol, Source file) {
-        boolean goesWithFile = HiddenTests.isTest(symbol) || !file.declaresTests() || isSecondClass(symbol, file) && !HiddenTests.runsTests(symbol);
+        boolean goesWithFile = HiddenTests.isTest(symbol)
+                || !file.declaresTests()
+                || isSecondClass(symbol, file) && !HiddenTests.runsTests(symbol);
         String type = HiddenTests.nameOf(symbol).replaceFirst("[#$].*", "");
-// The name of a class means that class alone. To be safe, hiding the first class of a file hides the file.
-Predicate<String> meansFile = name -> ExerciseFolder.liesIn(file.path(), name)
-|| options.hidden().contains(name) && ("." + file.qualifiedName()).endsWith("." + name);
-List<Predicate<String>> narrowestFirst = List.of(name -> name.contains("#") && isNamed(symbol, name),
-name -> goesWithFile && file.isNamed(name) && ("." + type).endsWith("." + name),
-name -> goesWithFile && meansFile.test(name));
+        // The name of a class means that class alone. To be safe, hiding the first class of a file hides the file.
+        Predicate<String> meansFile = name -> ExerciseFolder.liesIn(file.path(), name)
+                || options.hidden().contains(name) && ("." + file.qualifiedName()).endsWith("." + name);
+        List<Predicate<String>> narrowestFirst = List.of(
+                name -> name.contains("#") && isNamed(symbol, name),
+                name -> goesWithFile && file.isNamed(name) && ("." + type).endsWith("." + name),
+                name -> goesWithFile && meansFile.test(name));
         return narrowestFirst.stream()
                 .filter(names -> options.hidden().stream().anyMatch(names)
                         || options.visible().stream().anyMatch(names))
@@ -111,17 +127,21 @@ name -> goesWithFile && meansFile.test(name));
     }
 
     private static boolean isSecondClass(Element symbol, Source file) {
-return symbol instanceof TypeElement && !symbol.toString().equals(file.qualifiedName());
-}
+        return symbol instanceof TypeElement && !symbol.toString().equals(file.qualifiedName());
+    }
 
-private boolean isModel(Element symbol, Source file) {
-return isSecondClass(symbol, file) && withMembers(symbol).noneMatch(HiddenTests::isTest)
-&& MODEL.matcher(symbol.getSimpleName()).matches() && earlier.roleOf(file).isEmpty();
-}
+    private boolean isModel(Element symbol, Source file) {
+        return isSecondClass(symbol, file)
+                && withMembers(symbol).noneMatch(HiddenTests::isTest)
+                && MODEL.matcher(symbol.getSimpleName()).matches()
+                && earlier.roleOf(file).isEmpty();
+    }
 
-private boolean isHidden(Element symbol, Source file, boolean hidesNewTests) {
+    private boolean isHidden(Element symbol, Source file, boolean hidesNewTests) {
         String name = HiddenTests.nameOf(symbol);
-        boolean wasHidden = earlier.hiddenMembers().stream().anyMatch(part -> name.matches(Pattern.quote(part) + "([#$].*)?")) || earlier.roleOf(file).equals(Optional.of(Role.PRIVATE));
+        boolean wasHidden =
+                earlier.hiddenMembers().stream().anyMatch(part -> name.matches(Pattern.quote(part) + "([#$].*)?"))
+                        || earlier.roleOf(file).equals(Optional.of(Role.PRIVATE));
         if (!HiddenTests.isTest(symbol)) {
             boolean isNewClass = !file.declaresTests()
                     && HiddenTests.runsTests(symbol)
@@ -141,7 +161,8 @@ private boolean isHidden(Element symbol, Source file, boolean hidesNewTests) {
 
     private boolean looksHidden(Element test, Source file) {
         ExerciseFolder folder = exercise.folder();
-        boolean isKeptFromStarter = folder.starterHasAllVisibleTests() && folder.inStarter(file).isEmpty();
+        boolean isKeptFromStarter =
+                folder.starterHasAllVisibleTests() && folder.inStarter(file).isEmpty();
         Stream<String> annotations = Stream.iterate(test, Objects::nonNull, Element::getEnclosingElement)
                 .flatMap(Annotation::on)
                 // The rows of a test are data, whatever words they have.

@@ -101,10 +101,12 @@ final class HiddenTests {
             for (Element used = symbol; used != null && isMember(used); used = used.getEnclosingElement()) {
                 part.uses().add(nameOf(used));
             }
-            boolean isDeclaration = around.equals(symbol) || node.getLeaf() instanceof MethodTree || node.getLeaf() instanceof VariableTree;
-if (isDeclaration && isMarked.test(symbol)) {
-hidden.add(nameOf(around));
-}
+            boolean isDeclaration = around.equals(symbol)
+                    || node.getLeaf() instanceof MethodTree
+                    || node.getLeaf() instanceof VariableTree;
+            if (isDeclaration && isMarked.test(symbol)) {
+                hidden.add(nameOf(around));
+            }
             if (around.equals(symbol) && isTest(symbol)) {
                 partOf(symbol.getEnclosingElement()).tests().add(nameOf(symbol));
             }
@@ -189,9 +191,11 @@ hidden.add(nameOf(around));
     }
 
     /** The hidden top-level classes, and the hidden members of visible ones. */
-List<String> outermost() {
-return hidden.stream().filter(parts::containsKey)
-                .filter(name -> !name.contains("#") || !hidden.contains(nameOf(parts.get(name).symbol().getEnclosingElement())))
+    List<String> outermost() {
+        return hidden.stream()
+                .filter(parts::containsKey)
+                .filter(name -> !name.contains("#")
+                        || !hidden.contains(nameOf(parts.get(name).symbol().getEnclosingElement())))
                 .toList();
     }
 

@@ -1,9 +1,9 @@
 package gossipkit.grading.importer;
 
-import java.util.stream.Stream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What the user has said about an exercise.
@@ -29,8 +29,8 @@ public record ImportOptions(
         List<Path> libraries,
         boolean includeDisabled) {
 
-/** The classes, members, files and folders that the teacher hands out on purpose. */
-Stream<String> published() {
-return Stream.concat(given.stream(), visible.stream());
-}
+    /** The classes, members, files and folders that the teacher hands out on purpose. */
+    Stream<String> published() {
+        return Stream.concat(given.stream(), visible.stream());
+    }
 }

@@ -68,8 +68,12 @@ record ImportSummary(
             roles.with(role).forEach(source -> rows.add(List.of(source.path(), role.key(), handedOut(source, role))));
             pathsWith(role)
                     .filter(path -> !path.endsWith(".java"))
-                    .forEach(
-                            path -> rows.add(List.of(path, role.key(), hasOtherCopy(path) ? "the starter's copy" : role == Role.PRIVATE ? "nothing" : "the file")));
+                    .forEach(path -> rows.add(List.of(
+                            path,
+                            role.key(),
+                            hasOtherCopy(path)
+                                    ? "the starter's copy"
+                                    : role == Role.PRIVATE ? "nothing" : "the file")));
         }
         List<String> callable = draft.yaml().imported().texts("libraries");
         for (String jar : LabYaml.namesOf(roles.exercise().libraries().jars())) {
@@ -80,10 +84,10 @@ record ImportSummary(
     }
 
     private boolean hasOtherCopy(String path) {
-return draft.publication().copyOf(path).filter(draft::hasStarterFor).isPresent();
-}
+        return draft.publication().copyOf(path).filter(draft::hasStarterFor).isPresent();
+    }
 
-private Stream<String> pathsWith(Role role) {
+    private Stream<String> pathsWith(Role role) {
         SortedMap<String, Role> roles = draft.yaml().roles();
         return roles.keySet().stream().filter(path -> roles.get(path) == role);
     }
@@ -91,9 +95,9 @@ private Stream<String> pathsWith(Role role) {
     private String handedOut(Source source, Role role) {
         SourceRoles roles = draft.roles();
         if (role != Role.LEARNER && hasOtherCopy(source.path())) {
-return "the starter's copy";
-}
-boolean isCut = !roles.cutFrom(source).isEmpty();
+            return "the starter's copy";
+        }
+        boolean isCut = !roles.cutFrom(source).isEmpty();
         return switch (role) {
             case LEARNER -> {
                 if (draft.hasStarterFor(source.file())) {
@@ -104,8 +108,7 @@ boolean isCut = !roles.cutFrom(source).isEmpty();
                         : "nothing: only the reference uses it";
             }
             case GIVEN ->
-                roles.exercise().hasLogic(source)
-                                && !roles.exercise().folder().isSameInStarter(source)
+                roles.exercise().hasLogic(source) && !roles.exercise().folder().isSameInStarter(source)
                         ? "the file, WITH ITS LOGIC (to keep it: --class " + source.name() + ")"
                         : "the file";
             case TESTS -> isCut ? "the file without its hidden parts" : "the file";
@@ -126,7 +129,7 @@ boolean isCut = !roles.cutFrom(source).isEmpty();
 
     private String notes() {
         StringBuilder notes = new StringBuilder();
-        
+
         if (draft.instructions().isEmpty() && !draft.earlier().hasNamedStarter()) {
             notes.append(note("Instructions", "none recognised. --given FILE hands yours out"));
         }
@@ -143,8 +146,13 @@ boolean isCut = !roles.cutFrom(source).isEmpty();
                         "In no task", name + " has no points. To grade it, name it as a task's class in lab.yaml")));
         unreadAnnotations.forEach(
                 one -> notes.append(note("Not read", one + " looks like points: set weights in lab.yaml if it is")));
-        draft.roles().exercise().folder().pointFiles().forEach(path -> notes.append(note("Not read", path + " may state points: set them in lab.yaml if it does")));
-overruledPoints.forEach((id, points) ->
+        draft.roles()
+                .exercise()
+                .folder()
+                .pointFiles()
+                .forEach(path ->
+                        notes.append(note("Not read", path + " may state points: set them in lab.yaml if it does")));
+        overruledPoints.forEach((id, points) ->
                 notes.append(note("Other weight", id + " has " + points + " by its annotation, but lab.yaml counts")));
         if (checks.lab().project().outline().isolateTests()) {
             notes.append(note(

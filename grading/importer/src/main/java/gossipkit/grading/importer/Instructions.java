@@ -8,32 +8,41 @@ import java.util.regex.Pattern;
 /** Tells the pages that describe a task from answer keys and notes, by their names. */
 final class Instructions {
 
-private static final String WORD = "(readme|instruction|introduction|assignment|exercise|task|spec|problem|question|description|handout|aufgabe|[eé]nonc|sujet|lab|hw)";
-private static final String TYPE = "\\.(md|txt|html?|pdf|docx?|odt|rst|adoc)";
-private static final Pattern CANDIDATE = Pattern.compile("(?i)([^/]+/)?" + WORD + "[^/]*" + TYPE + "|readme");
+    private static final String WORD =
+            "(readme|instruction|introduction|assignment|exercise|task|spec|problem|question|description|handout|aufgabe|[eé]nonc|sujet|lab|hw)";
+    private static final String TYPE = "\\.(md|txt|html?|pdf|docx?|odt|rst|adoc)";
+    private static final Pattern CANDIDATE = Pattern.compile("(?i)([^/]+/)?" + WORD + "[^/]*" + TYPE + "|readme");
 
-/** Such words and numbers, and nothing else that could say what the page is for. */
-private static final Pattern CERTAIN = Pattern.compile(
-"(?i)(docs?/)?(" + WORD + "(s|n|[eé]|ification|nstellung)?[-_ ./\\d]*?)+(\\.append|[._-](en|de|fr|es))?(" + TYPE + ")?");
+    /** Such words and numbers, and nothing else that could say what the page is for. */
+    private static final Pattern CERTAIN = Pattern.compile("(?i)(docs?/)?(" + WORD
+            + "(s|n|[eé]|ification|nstellung)?[-_ ./\\d]*?)+(\\.append|[._-](en|de|fr|es))?(" + TYPE + ")?");
 
-private static final Pattern OF_TEACHER = Pattern.compile(
-"(?i)rubric|marking|grading|grader|(?<![a-z])(keys?|marks|grades|notes|ans|sols|model|ta|private|internal)(?![a-z])");
+    private static final Pattern OF_TEACHER = Pattern.compile(
+            "(?i)rubric|marking|grading|grader|(?<![a-z])(keys?|marks|grades|notes|ans|sols|model|ta|private|internal)(?![a-z])");
 
-private Instructions() {}
+    private Instructions() {}
 
-/** Those paths that surely are instructions, or else the only one that may be. */
-static List<String> among(Collection<String> paths) {
-List<String> candidates = paths.stream().filter(CANDIDATE.asMatchPredicate()).filter(path -> !looksPrivate(path)).toList();
-List<String> certain = candidates.stream().filter(path -> CERTAIN.matcher(StarterFolder.withoutVersion(path)).matches())
-// The page at the top may be the solution's copy of the one in the starter.
-.filter(path -> candidates.stream().noneMatch(other -> !other.equals(path) && StarterFolder.withoutVersion(other).equals(path)))
-.toList();
-return candidates.size() == 1 ? candidates : certain;
-}
+    /** Those paths that surely are instructions, or else the only one that may be. */
+    static List<String> among(Collection<String> paths) {
+        List<String> candidates = paths.stream()
+                .filter(CANDIDATE.asMatchPredicate())
+                .filter(path -> !looksPrivate(path))
+                .toList();
+        List<String> certain = candidates.stream()
+                .filter(path ->
+                        CERTAIN.matcher(StarterFolder.withoutVersion(path)).matches())
+                // The page at the top may be the solution's copy of the one in the starter.
+                .filter(path -> candidates.stream()
+                        .noneMatch(other -> !other.equals(path)
+                                && StarterFolder.withoutVersion(other).equals(path)))
+                .toList();
+        return candidates.size() == 1 ? candidates : certain;
+    }
 
-/** Whether the path suggests a solution, an answer key or a teacher's notes. */
-static boolean looksPrivate(String path) {
-String words = path.replaceAll("(?<=[a-z])(?=[A-Z])", "-");
-return ExerciseFolder.SOLUTION.matcher(words).find() || OF_TEACHER.matcher(words).find();
-}
+    /** Whether the path suggests a solution, an answer key or a teacher's notes. */
+    static boolean looksPrivate(String path) {
+        String words = path.replaceAll("(?<=[a-z])(?=[A-Z])", "-");
+        return ExerciseFolder.SOLUTION.matcher(words).find()
+                || OF_TEACHER.matcher(words).find();
+    }
 }

@@ -28,7 +28,10 @@ record LabChanges(EarlierLab earlier, Draft draft, CheckCatalogue checks) {
             lines.add(note("Static fields", "the tests of a class now share them, as under JUnit"));
         } else {
             for (String folder : List.of("project/", "starter/", "lib/")) {
-                addFiles(folder, CodeSources.contents(updated, path -> path.startsWith(folder) && !path.contains("/.")), lines);
+                addFiles(
+                        folder,
+                        CodeSources.contents(updated, path -> path.startsWith(folder) && !path.contains("/.")),
+                        lines);
             }
         }
         addChecks(lines);

@@ -100,8 +100,8 @@ public final class LabImport {
                             + new LabChanges(earlier, draft, summary.checks()).text(trial, backup())
                     : "Wrote the lab " + lab + " to " + target + "\n\n" + summary.text();
             String lists = new HandoutSummary(draft).text();
-install(trial);
-return text + lists;
+            install(trial);
+            return text + lists;
         } catch (UsageError refused) {
             String message = refused.getMessage()
                     .replace(trial.resolve("project").toString(), folder.toString())

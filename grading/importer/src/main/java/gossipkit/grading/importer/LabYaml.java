@@ -1,7 +1,7 @@
 package gossipkit.grading.importer;
 
-import gossipkit.grading.core.imported.Markers;
 import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.imported.Markers;
 import gossipkit.grading.core.imported.Role;
 import gossipkit.grading.core.lab.Lab;
 import java.nio.file.Path;
@@ -72,8 +72,7 @@ final class LabYaml {
     private static String title(SourceRoles java, OtherFiles others) {
         return others.instructions().stream()
                 .filter(path -> path.toString().endsWith(".md"))
-                .flatMap(path -> HEADING.matcher(
-                                Markers.strip(path.toString(), TextFile.read(path)))
+                .flatMap(path -> HEADING.matcher(Markers.strip(path.toString(), TextFile.read(path)))
                         .results()
                         .limit(1))
                 .map(heading -> heading.group(1))

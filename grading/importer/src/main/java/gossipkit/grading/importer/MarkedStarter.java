@@ -12,40 +12,51 @@ import java.util.stream.Collectors;
 /** Makes a starter of a class whose solution stands between markers. */
 final class MarkedStarter {
 
-private MarkedStarter() {}
+    private MarkedStarter() {}
 
-/** The file without its marked parts. Empty if those have nothing that the tests call, so the rest may be the answer. */
-static Optional<String> of(Source source, SourceRoles roles) {
-JavaText tree = roles.exercise().tree(source);
-Set<String> tested = roles.with(Role.TESTS, Role.PRIVATE).stream().flatMap(test -> test.words().stream()).collect(Collectors.toSet());
-StringBuilder text = new StringBuilder();
-int copied = 0;
-boolean isTested = false;
-for (Markers.Region region : source.marked()) {
-String marked = source.text().substring(region.start(), region.end());
-Optional<MethodTree> method = methodAround(region, tree).filter(any -> region.isSolution() && !JavaLexer.tokens(marked).isEmpty());
-isTested |= method.filter(one -> tested.contains(one.getName().toString())).isPresent();
-text.append(source.text(), copied, region.start()).append(region.replacement());
-if (method.isPresent() && region.replacement().isBlank() && needsEnd(method.get(), source, tree, region)) {
-text.append(marked.replaceFirst("(?s)\\S.*", ""))
-.append("throw new UnsupportedOperationException(\"TODO: " + method.get().getName() + "\");")
-.append(marked.endsWith("\n") ? "\n" : "");
-}
-copied = region.end();
-}
-return isTested ? Optional.of(text + source.text().substring(copied)) : Optional.empty();
-}
+    /** The file without its marked parts. Empty if those have nothing that the tests call, so the rest may be the answer. */
+    static Optional<String> of(Source source, SourceRoles roles) {
+        JavaText tree = roles.exercise().tree(source);
+        Set<String> tested = roles.with(Role.TESTS, Role.PRIVATE).stream()
+                .flatMap(test -> test.words().stream())
+                .collect(Collectors.toSet());
+        StringBuilder text = new StringBuilder();
+        int copied = 0;
+        boolean isTested = false;
+        for (Markers.Region region : source.marked()) {
+            String marked = source.text().substring(region.start(), region.end());
+            Optional<MethodTree> method = methodAround(region, tree)
+                    .filter(any ->
+                            region.isSolution() && !JavaLexer.tokens(marked).isEmpty());
+            isTested |= method.filter(one -> tested.contains(one.getName().toString()))
+                    .isPresent();
+            text.append(source.text(), copied, region.start()).append(region.replacement());
+            if (method.isPresent() && region.replacement().isBlank() && needsEnd(method.get(), source, tree, region)) {
+                text.append(marked.replaceFirst("(?s)\\S.*", ""))
+                        .append("throw new UnsupportedOperationException(\"TODO: "
+                                + method.get().getName() + "\");")
+                        .append(marked.endsWith("\n") ? "\n" : "");
+            }
+            copied = region.end();
+        }
+        return isTested ? Optional.of(text + source.text().substring(copied)) : Optional.empty();
+    }
 
-private static Optional<MethodTree> methodAround(Markers.Region region, JavaText tree) {
-return tree.nodes().stream().map(TreePath::getLeaf).filter(MethodTree.class::isInstance).map(MethodTree.class::cast)
-.filter(method -> tree.start(method) < region.start() && region.end() < tree.end(method))
-.reduce((outer, inner) -> inner);
-}
+    private static Optional<MethodTree> methodAround(Markers.Region region, JavaText tree) {
+        return tree.nodes().stream()
+                .map(TreePath::getLeaf)
+                .filter(MethodTree.class::isInstance)
+                .map(MethodTree.class::cast)
+                .filter(method -> tree.start(method) < region.start() && region.end() < tree.end(method))
+                .reduce((outer, inner) -> inner);
+    }
 
-/** Whether the region ends the method, and no stub elsewhere in it takes its place. */
-private static boolean needsEnd(MethodTree method, Source source, JavaText tree, Markers.Region region) {
-return method.getReturnType() != null && tree.code(region.end(), tree.end(method)).equals("}") && source.marked().stream()
-.filter(other -> tree.start(method) < other.start() && other.end() < tree.end(method))
-.allMatch(other -> JavaLexer.tokens(other.replacement()).isEmpty());
-}
+    /** Whether the region ends the method, and no stub elsewhere in it takes its place. */
+    private static boolean needsEnd(MethodTree method, Source source, JavaText tree, Markers.Region region) {
+        return method.getReturnType() != null
+                && tree.code(region.end(), tree.end(method)).equals("}")
+                && source.marked().stream()
+                        .filter(other -> tree.start(method) < other.start() && other.end() < tree.end(method))
+                        .allMatch(other -> JavaLexer.tokens(other.replacement()).isEmpty());
+    }
 }

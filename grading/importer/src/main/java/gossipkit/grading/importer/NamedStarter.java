@@ -22,72 +22,91 @@ import org.apache.commons.io.FilenameUtils;
  */
 record NamedStarter(SortedMap<String, Path> files, ExerciseFolder exercise) {
 
-boolean exists() {
-return !files.isEmpty();
-}
+    boolean exists() {
+        return !files.isEmpty();
+    }
 
-/** With a build file, it is the whole project that learners get. Without one, it may be only their classes. */
-boolean hasBuildFile() {
-return files.keySet().stream().anyMatch(BuildFile.NAME.asMatchPredicate());
-}
+    /** With a build file, it is the whole project that learners get. Without one, it may be only their classes. */
+    boolean hasBuildFile() {
+        return files.keySet().stream().anyMatch(BuildFile.NAME.asMatchPredicate());
+    }
 
-/** The path of the starter's copy of a file: the one in the same place, or else the only one with its name. */
-Optional<String> copyOf(String path) {
-Path file = exercise.files().get(path);
-List<String> namesakes = files.keySet().stream().filter(one -> files.get(one).endsWith(file.getFileName())).toList();
-return namesakes.stream()
-.filter(one -> files.get(one).equals(file) || isInSamePlace(path, one) || namesakes.size() == 1 && hasUniqueName(file))
-.max(Comparator.comparingInt(String::length));
-}
+    /** The path of the starter's copy of a file: the one in the same place, or else the only one with its name. */
+    Optional<String> copyOf(String path) {
+        Path file = exercise.files().get(path);
+        List<String> namesakes = files.keySet().stream()
+                .filter(one -> files.get(one).endsWith(file.getFileName()))
+                .toList();
+        return namesakes.stream()
+                .filter(one -> files.get(one).equals(file)
+                        || isInSamePlace(path, one)
+                        || namesakes.size() == 1 && hasUniqueName(file))
+                .max(Comparator.comparingInt(String::length));
+    }
 
-private boolean isInSamePlace(String path, String inStarter) {
-return ("/" + path).endsWith("/" + inStarter) && exercise.sources().stream()
-.anyMatch(source -> source.path().startsWith(path.substring(0, path.length() - inStarter.length())));
-}
+    private boolean isInSamePlace(String path, String inStarter) {
+        return ("/" + path).endsWith("/" + inStarter)
+                && exercise.sources().stream()
+                        .anyMatch(source ->
+                                source.path().startsWith(path.substring(0, path.length() - inStarter.length())));
+    }
 
-private boolean hasUniqueName(Path file) {
-return exercise.files().values().stream()
-.noneMatch(other -> other.endsWith(file.getFileName()) && !other.equals(file) && !files.containsValue(other));
-}
+    private boolean hasUniqueName(Path file) {
+        return exercise.files().values().stream()
+                .noneMatch(other ->
+                        other.endsWith(file.getFileName()) && !other.equals(file) && !files.containsValue(other));
+    }
 
-boolean hasSame(String path) {
-return copyOf(path).filter(copy -> isSame(files.get(copy), exercise.files().get(path))).isPresent();
-}
+    boolean hasSame(String path) {
+        return copyOf(path)
+                .filter(copy -> isSame(files.get(copy), exercise.files().get(path)))
+                .isPresent();
+    }
 
-boolean hasOther(String path) {
-return copyOf(path).isPresent() && !hasSame(path);
-}
+    boolean hasOther(String path) {
+        return copyOf(path).isPresent() && !hasSame(path);
+    }
 
-/** Whether two files differ at most in their line ends. */
-static boolean isSame(Path one, Path other) {
-return content(one).equals(content(other));
-}
+    /** Whether two files differ at most in their line ends. */
+    static boolean isSame(Path one, Path other) {
+        return content(one).equals(content(other));
+    }
 
-private static String content(Path file) {
-try {
-return Files.readString(file, StandardCharsets.ISO_8859_1).replace("\r\n", "\n");
-} catch (IOException e) {
-throw new UsageError(file + " cannot be read: " + FileErrors.reason(e), e);
-}
-}
+    private static String content(Path file) {
+        try {
+            return Files.readString(file, StandardCharsets.ISO_8859_1).replace("\r\n", "\n");
+        } catch (IOException e) {
+            throw new UsageError(file + " cannot be read: " + FileErrors.reason(e), e);
+        }
+    }
 
-/** The strings in the code that lead to data which the starter has in another version, or has only a part of. */
-Set<String> stringsOfPrivateData(List<Source> code, ImportOptions options) {
-if (!exists() || code.stream().noneMatch(OtherFiles::readsFiles)) {
-return Set.of();
-}
-Set<String> strings = code.stream().flatMap(Source::strings).collect(Collectors.toSet());
-Set<String> found = new TreeSet<>();
-List<String> data = exercise.files().keySet().stream().filter(path -> !path.endsWith(".java") && options.published().noneMatch(name -> ExerciseFolder.liesIn(path, name))).toList();
-Set<String> sharedFolders = data.stream().filter(path -> copyOf(path).isPresent()).map(FilenameUtils::getPath).collect(Collectors.toSet());
-for (String path : data) {
-List<String> names = strings.stream().filter(text -> OtherFiles.names(text, path) || OtherFiles.isStem(text, path)).toList();
-if (names.isEmpty() && !hasSame(path) && sharedFolders.contains(FilenameUtils.getPath(path))) {
-strings.stream().filter(text -> OtherFiles.leadsInto(text, path)).forEach(found::add);
-} else if (hasOther(path)) {
-found.addAll(names);
-}
-}
-return found;
-}
+    /** The strings in the code that lead to data which the starter has in another version, or has only a part of. */
+    Set<String> stringsOfPrivateData(List<Source> code, ImportOptions options) {
+        if (!exists() || code.stream().noneMatch(OtherFiles::readsFiles)) {
+            return Set.of();
+        }
+        Set<String> strings = code.stream().flatMap(Source::strings).collect(Collectors.toSet());
+        Set<String> found = new TreeSet<>();
+        List<String> data = exercise.files().keySet().stream()
+                .filter(path -> !path.endsWith(".java")
+                        && options.published().noneMatch(name -> ExerciseFolder.liesIn(path, name)))
+                .toList();
+        Set<String> sharedFolders = data.stream()
+                .filter(path -> copyOf(path).isPresent())
+                .map(FilenameUtils::getPath)
+                .collect(Collectors.toSet());
+        for (String path : data) {
+            List<String> names = strings.stream()
+                    .filter(text -> OtherFiles.names(text, path) || OtherFiles.isStem(text, path))
+                    .toList();
+            if (names.isEmpty() && !hasSame(path) && sharedFolders.contains(FilenameUtils.getPath(path))) {
+                strings.stream()
+                        .filter(text -> OtherFiles.leadsInto(text, path))
+                        .forEach(found::add);
+            } else if (hasOther(path)) {
+                found.addAll(names);
+            }
+        }
+        return found;
+    }
 }

@@ -1,13 +1,14 @@
 package gossipkit.grading.importer;
 
-import gossipkit.grading.core.imported.Markers;
 import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.imported.Markers;
 import gossipkit.grading.core.imported.Role;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -16,30 +17,33 @@ import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.io.FilenameUtils;
 
 /** Decides who gets the files that are not Java: data, instructions and the build file. When in doubt, nobody does. */
 final class OtherFiles {
     private static final Pattern RESOURCE = Pattern.compile("((?:.*?/)?resources)/.*");
-    
+
     private static final Pattern OF_PROJECT = Pattern.compile(
             "(?i)pom\\.xml|build\\.xml|(build|settings)\\.gradle(\\.kts)?|gradle(\\.properties|w|w\\.bat|/.*)");
 
-private static final Pattern LICENCE = Pattern.compile("(?i)(licen[sc]e|copying|notice)[^/]*");
+    private static final Pattern LICENCE = Pattern.compile("(?i)(licen[sc]e|copying|notice)[^/]*");
 
-/** Libraries read these, although no code names them. */
-private static final Pattern SETTINGS = Pattern.compile("(.*/)?(junit-platform\\.properties|(META-INF|mockito-extensions)/.*)");
+    /** Libraries read these, although no code names them. */
+    private static final Pattern SETTINGS =
+            Pattern.compile("(.*/)?(junit-platform\\.properties|(META-INF|mockito-extensions)/.*)");
 
-private static final Pattern NOTES = Pattern.compile("(?i).*(marking|rubric|answer.?key)[^/]*");
+    private static final Pattern NOTES = Pattern.compile("(?i).*(marking|rubric|answer.?key)[^/]*");
 
-private static final Pattern READS_FILES = Pattern.compile("\\w*(File|Resource|Bundle)\\w*|Paths?|In|URL");
+    private static final Pattern READS_FILES = Pattern.compile("\\w*(File|Resource|Bundle)\\w*|Paths?|In|URL");
     private static final Pattern ILLUSTRATION = Pattern.compile("(?i).*\\.(png|svg|jpe?g|gif|css|pdf|md|html?)");
     private static final Pattern READS_RESOURCES = Pattern.compile("get(System)?Resource|resources\\s*=");
 
     private final SourceRoles java;
-private final NamedStarter starter;
-private final boolean readsFiles;
-private final Set<String> strings;
+    private final NamedStarter starter;
+    private final boolean readsFiles;
+    private final Set<String> strings;
     private final SortedMap<String, Path> files;
     private final SortedMap<String, Role> roles = new TreeMap<>();
 
@@ -52,10 +56,11 @@ private final Set<String> strings;
 
     OtherFiles(SourceRoles java, ImportOptions options, EarlierLab earlier) {
         this.java = java;
-starter = java.exercise().folder().named();
-List<Source> code = java.exercise().used();
-readsFiles = code.stream().anyMatch(OtherFiles::readsFiles) || !java.exercise().libraries().jars().isEmpty();
-strings = code.stream().flatMap(Source::strings).collect(Collectors.toSet());
+        starter = java.exercise().folder().named();
+        List<Source> code = java.exercise().used();
+        readsFiles = code.stream().anyMatch(OtherFiles::readsFiles)
+                || !java.exercise().libraries().jars().isEmpty();
+        strings = code.stream().flatMap(Source::strings).collect(Collectors.toSet());
         files = new TreeMap<>(java.exercise().folder().files());
         files.keySet().removeIf(path -> path.endsWith(".java"));
         workingDirectory = findWorkingDirectory();
@@ -66,72 +71,78 @@ strings = code.stream().flatMap(Source::strings).collect(Collectors.toSet());
         addResourceFolders();
         roles.replaceAll((path, role) -> HiddenMarks.saysHidden(path, java.written()) ? Role.PRIVATE : role);
         handOut(LICENCE.asMatchPredicate());
-instructions = Instructions.among(files.keySet().stream().filter(path -> !roles.containsKey(path)).toList());
-if (!starter.exists() && !earlier.hasNamedStarter()) {
-handOut(OF_PROJECT.asMatchPredicate());
-handOut(instructions::contains).forEach(this::handOutIllustrations);
-}
+        instructions = Instructions.among(
+                files.keySet().stream().filter(path -> !roles.containsKey(path)).toList());
+        if (!starter.exists() && !earlier.hasNamedStarter()) {
+            handOut(OF_PROJECT.asMatchPredicate());
+            handOut(instructions::contains).forEach(this::handOutIllustrations);
+        }
         files.keySet().forEach(path -> earlier.roleOf(path).ifPresent(role -> roles.put(path, role)));
         files.keySet().forEach(this::compareWithStarter);
-assign(options.given(), Role.GIVEN);
+        assign(options.given(), Role.GIVEN);
         assign(options.visible(), Role.TESTS);
         assign(options.hidden(), Role.PRIVATE);
         assign(options.excluded(), Role.UNUSED);
     }
 
     private void handOutIllustrations(String page) {
-String text = page.matches("(?i).*\\.(pdf|docx?|odt)") ? "" : Markers.strip(page, TextFile.read(files.get(page)));
-handOut(path -> ILLUSTRATION.matcher(path).matches() && text.contains(path.replace(page.replaceFirst("[^/]*$", ""), "")));
-}
+        String text =
+                page.matches("(?i).*\\.(pdf|docx?|odt)") ? "" : Markers.strip(page, TextFile.read(files.get(page)));
+        handOut(path -> ILLUSTRATION.matcher(path).matches()
+                && text.contains(path.replace(page.replaceFirst("[^/]*$", ""), "")));
+    }
 
-private void compareWithStarter(String path) {
-if (starter.hasOther(path) && !SETTINGS.matcher(path).matches()) {
-roles.computeIfPresent(path, (same, role) -> role == Role.UNUSED ? role : Role.PRIVATE);
-} else if (starter.hasSame(path) && starter.files().containsKey(path) && !path.endsWith(".jar")) {
-roles.putIfAbsent(path, Role.GIVEN);
-}
-}
+    private void compareWithStarter(String path) {
+        if (starter.hasOther(path) && !SETTINGS.matcher(path).matches()) {
+            roles.computeIfPresent(path, (same, role) -> role == Role.UNUSED ? role : Role.PRIVATE);
+        } else if (starter.hasSame(path) && starter.files().containsKey(path) && !path.endsWith(".jar")) {
+            roles.putIfAbsent(path, Role.GIVEN);
+        }
+    }
 
-/** The role of a file that code may reach, although no string has its whole name. */
-private Role unlessInDoubt(String path, Role likely) {
-if (SETTINGS.matcher(path).matches() || starter.hasSame(path)) {
-return likely == Role.PRIVATE ? Role.TESTS : likely;
-}
-List<String> stems = strings.stream().filter(text -> isStem(text, path)).toList();
-if (!stems.isEmpty()) {
-boolean isShown = stems.stream().anyMatch(java.hidden()::showsText)
-|| java.with(Role.LEARNER, Role.GIVEN).stream().flatMap(Source::strings).anyMatch(stems::contains);
-return isShown ? likely : Role.PRIVATE;
-}
-boolean isUnreached = !inNamedFolders.containsKey(path) && (starter.exists() && java.exercise().folder().starterHasAllVisibleTests()
-|| !readsFiles && (starter.exists() || Instructions.looksPrivate(FilenameUtils.getName(path))));
-return isUnreached || NOTES.matcher(path).matches() ? Role.PRIVATE : likely;
-}
+    /** The role of a file that code may reach, although no string has its whole name. */
+    private Role unlessInDoubt(String path, Role likely) {
+        if (SETTINGS.matcher(path).matches() || starter.hasSame(path)) {
+            return likely == Role.PRIVATE ? Role.TESTS : likely;
+        }
+        List<String> stems = strings.stream().filter(text -> isStem(text, path)).toList();
+        if (!stems.isEmpty()) {
+            boolean isShown = stems.stream().anyMatch(java.hidden()::showsText)
+                    || java.with(Role.LEARNER, Role.GIVEN).stream()
+                            .flatMap(Source::strings)
+                            .anyMatch(stems::contains);
+            return isShown ? likely : Role.PRIVATE;
+        }
+        boolean isUnreached = !inNamedFolders.containsKey(path)
+                && (starter.exists() && java.exercise().folder().starterHasAllVisibleTests()
+                        || !readsFiles && (starter.exists() || Instructions.looksPrivate(FilenameUtils.getName(path))));
+        return isUnreached || NOTES.matcher(path).matches() ? Role.PRIVATE : likely;
+    }
 
-static boolean readsFiles(Source source) {
-return source.words().stream().anyMatch(READS_FILES.asMatchPredicate());
-}
+    static boolean readsFiles(Source source) {
+        return source.words().stream().anyMatch(READS_FILES.asMatchPredicate());
+    }
 
-/** Whether a string in the code is the path, or its end. */
-static boolean names(String text, String path) {
-return ("/" + path).endsWith("/" + text.replaceFirst("^\\.?/", ""));
-}
+    /** Whether a string in the code is the path, or its end. */
+    static boolean names(String text, String path) {
+        return ("/" + path).endsWith("/" + text.replaceFirst("^\\.?/", ""));
+    }
 
-/** Whether a string is the file's name without its extension. A number or a letter may be so by chance. */
-static boolean isStem(String text, String path) {
-return text.equals(FilenameUtils.getBaseName(path)) && text.matches(".*\\p{L}{3}.*");
-}
+    /** Whether a string is the file's name without its extension. A number or a letter may be so by chance. */
+    static boolean isStem(String text, String path) {
+        return text.equals(FilenameUtils.getBaseName(path)) && text.matches(".*\\p{L}{3}.*");
+    }
 
-/** Whether a string is a folder above the file, or such a folder and the start of its name. */
-static boolean leadsInto(String text, String path) {
-return ("/" + path).contains("/" + startOf(text.replaceFirst("^\\.?/", "")));
-}
+    /** Whether a string is a folder above the file, or such a folder and the start of its name. */
+    static boolean leadsInto(String text, String path) {
+        return ("/" + path).contains("/" + startOf(text.replaceFirst("^\\.?/", "")));
+    }
 
-private static String startOf(String text) {
-return text.contains("/") ? text.replaceFirst("(?<=.)%.*", "") : text + "/";
-}
+    private static String startOf(String text) {
+        return text.contains("/") ? text.replaceFirst("(?<=.)%.*", "") : text + "/";
+    }
 
-private void assign(List<String> places, Role role) {
+    private void assign(List<String> places, Role role) {
         places.stream().flatMap(this::filesAt).forEach(path -> roles.put(path, role));
     }
 
@@ -142,7 +153,7 @@ private void assign(List<String> places, Role role) {
     /** Of the folders above the sources, the one from which most of their strings lead to a file. */
     private String findWorkingDirectory() {
         List<Source> sources = java.exercise().used();
-        
+
         return sources.stream()
                 .flatMap(one -> Stream.iterate(
                         one.sourceRoot(), path -> !path.isEmpty(), path -> path.replaceFirst("[^/]*/$", "")))
@@ -203,7 +214,8 @@ private void assign(List<String> places, Role role) {
 
     /** A resource of the tests that no string names stays private, unless a visible test may read it. */
     private void addResourceFolders() {
-        boolean isPublic = readsFiles && java.with(Role.PRIVATE).isEmpty() && java.cut().isEmpty()
+        boolean isPublic =
+                readsFiles && java.with(Role.PRIVATE).isEmpty() && java.cut().isEmpty()
                         || java.with(Role.TESTS).stream().map(Source::text).anyMatch(READS_RESOURCES.asPredicate());
         Role ofTests = isPublic ? Role.TESTS : Role.PRIVATE;
         for (String path : files.keySet()) {
@@ -211,10 +223,11 @@ private void assign(List<String> places, Role role) {
             if (resource.matches()) {
                 resources.add(resource.group(1));
                 roles.putIfAbsent(path, unlessInDoubt(path, path.contains("main/resources/") ? Role.GIVEN : ofTests));
-} else if (java.exercise().used().stream().anyMatch(one -> path.equals(one.sourceRoot() + "junit-platform.properties"))) {
-resources.add(inCard(FilenameUtils.getPath(path)));
-roles.put(path, Role.TESTS);
-}
+            } else if (java.exercise().used().stream()
+                    .anyMatch(one -> path.equals(one.sourceRoot() + "junit-platform.properties"))) {
+                resources.add(inCard(FilenameUtils.getPath(path)));
+                roles.put(path, Role.TESTS);
+            }
         }
     }
 
@@ -243,8 +256,12 @@ roles.put(path, Role.TESTS);
     }
 
     /** The pages that describe the task, as learners get them. */
-List<Path> instructions() {
-return Stream.concat(Instructions.among(starter.files().keySet()).stream().map(starter.files()::get),
-instructions.stream().filter(path -> roles.get(path) == Role.GIVEN).map(files::get)).toList();
+    List<Path> instructions() {
+        return Stream.concat(
+                        Instructions.among(starter.files().keySet()).stream().map(starter.files()::get),
+                        instructions.stream()
+                                .filter(path -> roles.get(path) == Role.GIVEN)
+                                .map(files::get))
+                .toList();
     }
 }

@@ -25,95 +25,132 @@ import java.util.function.Predicate;
  */
 record Publication(SourceRoles java, SortedMap<String, Role> roles, ImportOptions options) {
 
-private ExerciseFolder folder() {
-return java.exercise().folder();
-}
+    private ExerciseFolder folder() {
+        return java.exercise().folder();
+    }
 
-private Optional<Source> sourceAt(String path) {
-return folder().sources().stream().filter(one -> one.path().equals(path)).findFirst();
-}
+    private Optional<Source> sourceAt(String path) {
+        return folder().sources().stream()
+                .filter(one -> one.path().equals(path))
+                .findFirst();
+    }
 
-boolean isHandedOut(String path) {
-return roles.get(path) == Role.GIVEN || roles.get(path) == Role.TESTS;
-}
+    boolean isHandedOut(String path) {
+        return roles.get(path) == Role.GIVEN || roles.get(path) == Role.TESTS;
+    }
 
-private boolean isWhole(String path) {
-return isHandedOut(path) && sourceAt(path).map(java::cutFrom).orElse(List.of()).isEmpty();
-}
+    private boolean isWhole(String path) {
+        return isHandedOut(path)
+                && sourceAt(path).map(java::cutFrom).orElse(List.of()).isEmpty();
+    }
 
-private boolean isAskedFor(String path) {
-return options.published().anyMatch(name -> ExerciseFolder.liesIn(path, name)) || sourceAt(path).filter(java::isPublishedByOption).isPresent();
-}
+    private boolean isAskedFor(String path) {
+        return options.published().anyMatch(name -> ExerciseFolder.liesIn(path, name))
+                || sourceAt(path).filter(java::isPublishedByOption).isPresent();
+    }
 
-/** The starter's copy of a file of the project. */
-Optional<Path> copyOf(String path) {
-return path.endsWith(".java") ? sourceAt(path).flatMap(folder()::inStarter).map(Source::file)
-: folder().named().copyOf(path).map(folder().named().files()::get);
-}
+    /** The starter's copy of a file of the project. */
+    Optional<Path> copyOf(String path) {
+        return path.endsWith(".java")
+                ? sourceAt(path).flatMap(folder()::inStarter).map(Source::file)
+                : folder().named().copyOf(path).map(folder().named().files()::get);
+    }
 
-boolean isSameInStarter(String path) {
-return path.endsWith(".java") ? sourceAt(path).filter(folder()::isSameInStarter).isPresent() : folder().named().hasSame(path);
-}
+    boolean isSameInStarter(String path) {
+        return path.endsWith(".java")
+                ? sourceAt(path).filter(folder()::isSameInStarter).isPresent()
+                : folder().named().hasSame(path);
+    }
 
-/** The file that the project stores at that path. The solution's copy of the same code may have other comments. */
-Path stored(String path) {
-boolean isShared = path.endsWith(".java") && isHandedOut(path) && isSameInStarter(path) && !isAskedFor(path);
-return isShared ? copyOf(path).orElseThrow() : folder().files().get(path);
-}
+    /** The file that the project stores at that path. The solution's copy of the same code may have other comments. */
+    Path stored(String path) {
+        boolean isShared = path.endsWith(".java") && isHandedOut(path) && isSameInStarter(path) && !isAskedFor(path);
+        return isShared ? copyOf(path).orElseThrow() : folder().files().get(path);
+    }
 
-/** The paths that the search for leaks skips. */
-List<String> published(EarlierLab earlier) {
-return roles.keySet().stream().filter(this::isHandedOut)
-.filter(path -> isAskedFor(path) || earlier.hasPublished(path, stored(path)) || folder().named().exists() && isSameInStarter(path))
-.toList();
-}
+    /** The paths that the search for leaks skips. */
+    List<String> published(EarlierLab earlier) {
+        return roles.keySet().stream()
+                .filter(this::isHandedOut)
+                .filter(path -> isAskedFor(path)
+                        || earlier.hasPublished(path, stored(path))
+                        || folder().named().exists() && isSameInStarter(path))
+                .toList();
+    }
 
-/** The named starter, without what the project stores or an option keeps back. */
-Starter starter() throws IOException {
-Map<Path, List<String>> originals = new HashMap<>();
-roles.keySet().forEach(path -> copyOf(path).ifPresent(copy -> originals.computeIfAbsent(copy, first -> new ArrayList<>()).add(path)));
-boolean usesSolutionsBuild = !folder().named().hasBuildFile() && roles.keySet().stream().filter(this::isHandedOut).anyMatch(BuildFile.NAME.asMatchPredicate());
-SortedMap<String, byte[]> files = new TreeMap<>();
-for (Map.Entry<String, Path> entry : folder().named().files().entrySet()) {
-Path file = entry.getValue();
-Optional<Source> source = folder().starter().stream().filter(one -> one.file().equals(file)).findFirst();
-String target = source.filter(one -> usesSolutionsBuild || one.sourceRoot().isEmpty() && !folder().named().hasBuildFile()).map(one -> Starter.pathOf(one, java)).orElse(entry.getKey());
-List<String> paths = originals.getOrDefault(file, List.of());
-Predicate<String> namesIt = name -> source.filter(one -> one.isNamed(name)).isPresent() || ExerciseFolder.liesIn(entry.getKey(), name)
-|| file.startsWith(folder().root()) && ExerciseFolder.liesIn(PathOrder.nameIn(folder().root(), file), name);
-boolean isKeptBack = options.excluded().stream().anyMatch(namesIt)
-|| options.hidden().stream().anyMatch(namesIt) && paths.stream().allMatch(this::isSameInStarter);
-if (!isKeptBack && paths.stream().noneMatch(path -> projectDecides(path, file, target))) {
-Optional<Source> test = paths.stream().flatMap(path -> sourceAt(path).stream()).findFirst();
-files.put(target, test.isPresent() ? withoutShared(hiddenByOption(test.get()), test.get(), source.orElseThrow()) : Files.readAllBytes(file));
-}
-}
-return new Starter(files, Starter.Origin.NAMED);
-}
+    /** The named starter, without what the project stores or an option keeps back. */
+    Starter starter() throws IOException {
+        Map<Path, List<String>> originals = new HashMap<>();
+        roles.keySet()
+                .forEach(path -> copyOf(path)
+                        .ifPresent(copy -> originals
+                                .computeIfAbsent(copy, first -> new ArrayList<>())
+                                .add(path)));
+        boolean usesSolutionsBuild = !folder().named().hasBuildFile()
+                && roles.keySet().stream().filter(this::isHandedOut).anyMatch(BuildFile.NAME.asMatchPredicate());
+        SortedMap<String, byte[]> files = new TreeMap<>();
+        for (Map.Entry<String, Path> entry : folder().named().files().entrySet()) {
+            Path file = entry.getValue();
+            Optional<Source> source = folder().starter().stream()
+                    .filter(one -> one.file().equals(file))
+                    .findFirst();
+            String target = source.filter(one -> usesSolutionsBuild
+                            || one.sourceRoot().isEmpty() && !folder().named().hasBuildFile())
+                    .map(one -> Starter.pathOf(one, java))
+                    .orElse(entry.getKey());
+            List<String> paths = originals.getOrDefault(file, List.of());
+            Predicate<String> namesIt =
+                    name -> source.filter(one -> one.isNamed(name)).isPresent()
+                            || ExerciseFolder.liesIn(entry.getKey(), name)
+                            || file.startsWith(folder().root())
+                                    && ExerciseFolder.liesIn(PathOrder.nameIn(folder().root(), file), name);
+            boolean isKeptBack = options.excluded().stream().anyMatch(namesIt)
+                    || options.hidden().stream().anyMatch(namesIt)
+                            && paths.stream().allMatch(this::isSameInStarter);
+            if (!isKeptBack && paths.stream().noneMatch(path -> projectDecides(path, file, target))) {
+                Optional<Source> test =
+                        paths.stream().flatMap(path -> sourceAt(path).stream()).findFirst();
+                files.put(
+                        target,
+                        test.isPresent()
+                                ? withoutShared(hiddenByOption(test.get()), test.get(), source.orElseThrow())
+                                : Files.readAllBytes(file));
+            }
+        }
+        return new Starter(files, Starter.Origin.NAMED);
+    }
 
-/** If the starter's file is the exercise's only copy, it is also the only place for a hidden test. */
-private boolean projectDecides(String path, Path copy, String target) {
-Path file = folder().files().get(path);
-if (isHandedOut(path) && isAskedFor(path) && !isSameInStarter(path)) {
-return true;
-} else if (!isWhole(path)) {
-return file.equals(copy) && (roles.get(path) == Role.PRIVATE || roles.get(path) == Role.TESTS);
-}
-boolean isSideBySide = StarterFolder.isInVersion(java.mainClass().path());
-return isSameInStarter(path) && (target.equals(path) || isSideBySide && target.equals(StarterFolder.withoutVersion(path)));
-}
+    /** If the starter's file is the exercise's only copy, it is also the only place for a hidden test. */
+    private boolean projectDecides(String path, Path copy, String target) {
+        Path file = folder().files().get(path);
+        if (isHandedOut(path) && isAskedFor(path) && !isSameInStarter(path)) {
+            return true;
+        } else if (!isWhole(path)) {
+            return file.equals(copy) && (roles.get(path) == Role.PRIVATE || roles.get(path) == Role.TESTS);
+        }
+        boolean isSideBySide = StarterFolder.isInVersion(java.mainClass().path());
+        return isSameInStarter(path)
+                && (target.equals(path) || isSideBySide && target.equals(StarterFolder.withoutVersion(path)));
+    }
 
-private List<String> hiddenByOption(Source test) {
-return new SourceMembers(test.text()).tokens().keySet().stream()
-.filter(member -> options.hidden().stream().anyMatch(name -> name.contains("#") && ("." + member).endsWith("." + name.replaceAll("[#$]", "."))))
-.toList();
-}
+    private List<String> hiddenByOption(Source test) {
+        return new SourceMembers(test.text())
+                .tokens().keySet().stream()
+                        .filter(member -> options.hidden().stream()
+                                .anyMatch(name -> name.contains("#")
+                                        && ("." + member).endsWith("." + name.replaceAll("[#$]", "."))))
+                        .toList();
+    }
 
-/** The starter's copy of a test, without those of the members that it has just as the solution does. */
-static byte[] withoutShared(List<String> members, Source test, Source copy) throws IOException {
-SourceMembers ofCopy = new SourceMembers(copy.text());
-List<String> differing = new SourceMembers(test.text()).differingFrom(ofCopy);
-List<String> shared = members.stream().filter(name -> !differing.contains(name.replaceAll("[#$]", "."))).toList();
-return shared.isEmpty() ? Files.readAllBytes(copy.file()) : ofCopy.without(shared).getBytes(StandardCharsets.UTF_8);
-}
+    /** The starter's copy of a test, without those of the members that it has just as the solution does. */
+    static byte[] withoutShared(List<String> members, Source test, Source copy) throws IOException {
+        SourceMembers ofCopy = new SourceMembers(copy.text());
+        List<String> differing = new SourceMembers(test.text()).differingFrom(ofCopy);
+        List<String> shared = members.stream()
+                .filter(name -> !differing.contains(name.replaceAll("[#$]", ".")))
+                .toList();
+        return shared.isEmpty()
+                ? Files.readAllBytes(copy.file())
+                : ofCopy.without(shared).getBytes(StandardCharsets.UTF_8);
+    }
 }

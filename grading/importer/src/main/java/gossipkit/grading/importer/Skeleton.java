@@ -1,6 +1,5 @@
 package gossipkit.grading.importer;
 
-import gossipkit.grading.core.imported.Markers;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.ExpressionStatementTree;
 import com.sun.source.tree.ImportTree;
@@ -8,6 +7,7 @@ import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
+import gossipkit.grading.core.imported.Markers;
 import gossipkit.grading.remote.host.StarterTodo;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -31,13 +31,13 @@ final class Skeleton {
 
     private final JavaText source;
     private final Set<String> needed;
-private final List<Markers.Region> marked;
+    private final List<Markers.Region> marked;
     private final Set<String> names = new HashSet<>();
     private ToIntFunction<String> taskOf = name -> 1;
 
     /** Prepares one skeleton. {@code needed} has the names that other classes use. */
     Skeleton(JavaText source, Set<String> needed, List<Markers.Region> marked) {
-this.marked = marked;
+        this.marked = marked;
         this.source = source;
         this.needed = needed;
     }
@@ -86,15 +86,14 @@ this.marked = marked;
         }
         int start = source.text().lastIndexOf("/**", source.start(declaration));
         int end = source.text().indexOf("*/", start);
-return isMarked(start, end) ? "" : source.text().substring(start, end)
-                        .replaceAll("\n[ \t]*", "\n ") + "*/\n";
+        return isMarked(start, end) ? "" : source.text().substring(start, end).replaceAll("\n[ \t]*", "\n ") + "*/\n";
     }
 
     private boolean isMarked(int start, int end) {
-return marked.stream().anyMatch(region -> region.start() < end && start < region.end());
-}
+        return marked.stream().anyMatch(region -> region.start() < end && start < region.end());
+    }
 
-private String type(ClassTree type) {
+    private String type(ClassTree type) {
         List<String> members = new ArrayList<>();
         if (type.getKind() == Tree.Kind.ENUM) {
             members.add(source.symbolOf(type).getEnclosedElements().stream()

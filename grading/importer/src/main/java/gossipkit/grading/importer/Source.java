@@ -1,10 +1,10 @@
 package gossipkit.grading.importer;
 
-import gossipkit.grading.core.imported.Markers;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.SourceCode;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.imported.Markers;
 import gossipkit.grading.core.imported.ProjectSources;
 import gossipkit.grading.core.submission.Outline;
 import gossipkit.grading.core.submission.References;
@@ -131,24 +131,27 @@ record Source(
     }
 
     /** The parts that comments such as {@code BEGIN SOLUTION} keep from learners. */
-List<Markers.Region> marked() {
-return Markers.in(path, text);
-}
+    List<Markers.Region> marked() {
+        return Markers.in(path, text);
+    }
 
-static boolean isIn(List<Markers.Region> regions, int position) {
-return regions.stream().anyMatch(region -> region.start() <= position && position < region.end());
-}
+    static boolean isIn(List<Markers.Region> regions, int position) {
+        return regions.stream().anyMatch(region -> region.start() <= position && position < region.end());
+    }
 
-boolean hasMarkedSolution() {
-return marked().stream().anyMatch(part -> part.isSolution() && !JavaLexer.tokens(text.substring(part.start(), part.end())).isEmpty());
-}
+    boolean hasMarkedSolution() {
+        return marked().stream()
+                .anyMatch(part -> part.isSolution()
+                        && !JavaLexer.tokens(text.substring(part.start(), part.end()))
+                                .isEmpty());
+    }
 
-/** The same file with another text, to try whether that compiles. */
-Source withText(String other) {
-return new Source(file, path, packageName, types, other, wordsIn(other), new References(other));
-}
+    /** The same file with another text, to try whether that compiles. */
+    Source withText(String other) {
+        return new Source(file, path, packageName, types, other, wordsIn(other), new References(other));
+    }
 
-boolean hasSameCode(Source other) {
+    boolean hasSameCode(Source other) {
         return SourceCode.ofJava(text).equals(SourceCode.ofJava(other.text));
     }
 

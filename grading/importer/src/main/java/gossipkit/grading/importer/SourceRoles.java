@@ -3,6 +3,7 @@ package gossipkit.grading.importer;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.imported.Role;
 import gossipkit.grading.core.lab.CheckInfo;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,7 +26,7 @@ final class SourceRoles {
     private final Exercise exercise;
     private final ExerciseFolder folder;
     private final EarlierLab earlier;
-private final ImportOptions options;
+    private final ImportOptions options;
     private final List<Source> named;
     private final Map<Source, Role> roles = new HashMap<>();
     private final List<Source> written;
@@ -40,7 +41,7 @@ private final ImportOptions options;
         this.exercise = exercise;
         this.folder = exercise.folder();
         this.earlier = earlier;
-this.options = options;
+        this.options = options;
         named = exercise.named(options.classes());
         assign(named, Role.LEARNER);
         assign(exercise.named(options.given()), Role.GIVEN);
@@ -64,36 +65,49 @@ this.options = options;
         folder.reachedFrom(written).forEach(helper -> roles.putIfAbsent(helper, Role.LEARNER));
         exercise.used().forEach(ofModel -> roles.putIfAbsent(ofModel, Role.PRIVATE));
         Set<String> privateData = folder.named().stringsOfPrivateData(exercise.used(), options);
-boolean allNeedPrivateData = with(Role.LEARNER, Role.GIVEN).stream().flatMap(Source::strings).anyMatch(privateData::contains);
-marks = new HiddenMarks(exercise, written, with(Role.TESTS), options, earlier);
-        hidden = new HiddenTests(with(Role.TESTS).stream().map(exercise::tree).toList(),
-Stream.concat(with(Role.PRIVATE).stream().flatMap(one -> one.qualifiedNames().stream()), privateData.stream()).collect(Collectors.toSet()),
-symbol -> marks.hides(symbol) || allNeedPrivateData);
+        boolean allNeedPrivateData =
+                with(Role.LEARNER, Role.GIVEN).stream().flatMap(Source::strings).anyMatch(privateData::contains);
+        marks = new HiddenMarks(exercise, written, with(Role.TESTS), options, earlier);
+        hidden = new HiddenTests(
+                with(Role.TESTS).stream().map(exercise::tree).toList(),
+                Stream.concat(
+                                with(Role.PRIVATE).stream().flatMap(one -> one.qualifiedNames().stream()),
+                                privateData.stream())
+                        .collect(Collectors.toSet()),
+                symbol -> marks.hides(symbol) || allNeedPrivateData);
         with(Role.TESTS).stream().filter(hidden::covers).forEach(test -> roles.put(test, Role.PRIVATE));
-keepBackWhatOnlyHiddenTestsUse();
-}
+        keepBackWhatOnlyHiddenTestsUse();
+    }
 
-private void keepBackWhatOnlyHiddenTestsUse() {
-List<Source> start = new ArrayList<>(with(Role.LEARNER));
-with(Role.GIVEN).stream()
-.filter(one -> isPublishedByOption(one) || earlier.roleOf(one).isPresent() || isSurelyInStarter(one) || isUsedByVisibleTests(one))
-.forEach(start::add);
-List<Source> isPublic = folder.reachedFrom(start);
-with(Role.GIVEN).stream().filter(one -> !isPublic.contains(one)).forEach(one -> roles.put(one, Role.PRIVATE));
-}
+    private void keepBackWhatOnlyHiddenTestsUse() {
+        List<Source> start = new ArrayList<>(with(Role.LEARNER));
+        with(Role.GIVEN).stream()
+                .filter(one -> isPublishedByOption(one)
+                        || earlier.roleOf(one).isPresent()
+                        || isSurelyInStarter(one)
+                        || isUsedByVisibleTests(one))
+                .forEach(start::add);
+        List<Source> isPublic = folder.reachedFrom(start);
+        with(Role.GIVEN).stream().filter(one -> !isPublic.contains(one)).forEach(one -> roles.put(one, Role.PRIVATE));
+    }
 
-/** An import with a star stays in a visible file, and does not compile if all that it names is gone. */
-private boolean isUsedByVisibleTests(Source source) {
-boolean isBesideLearners = written.stream().anyMatch(one -> one.packageName().equals(source.packageName()));
-return source.qualifiedNames().stream().anyMatch(hidden::showsText) || with(Role.TESTS).stream()
-.anyMatch(test -> test.text().contains(source.qualifiedName() + ".*")
-|| !isBesideLearners && test.references().importedPackages().contains(source.packageName()));
-}
+    /** An import with a star stays in a visible file, and does not compile if all that it names is gone. */
+    private boolean isUsedByVisibleTests(Source source) {
+        boolean isBesideLearners =
+                written.stream().anyMatch(one -> one.packageName().equals(source.packageName()));
+        return source.qualifiedNames().stream().anyMatch(hidden::showsText)
+                || with(Role.TESTS).stream()
+                        .anyMatch(test -> test.text().contains(source.qualifiedName() + ".*")
+                                || !isBesideLearners
+                                        && test.references().importedPackages().contains(source.packageName()));
+    }
 
-/** A guessed starter may be the folder of an autograder, with the only copy of its private classes. */
-private boolean isSurelyInStarter(Source source) {
-return folder.inStarter(source).filter(copy -> folder.named().exists() || !copy.equals(source)).isPresent();
-}
+    /** A guessed starter may be the folder of an autograder, with the only copy of its private classes. */
+    private boolean isSurelyInStarter(Source source) {
+        return folder.inStarter(source)
+                .filter(copy -> folder.named().exists() || !copy.equals(source))
+                .isPresent();
+    }
 
     private void assign(List<Source> sources, Role role) {
         for (Source source : sources) {
@@ -118,9 +132,15 @@ return folder.inStarter(source).filter(copy -> folder.named().exists() || !copy.
 
     /** A second solution that tests compare with. Nothing but its name, or its absence from the starter, tells it from the first. */
     private boolean isModel(Source source) {
-        boolean isPartOfProgram = folder.inStarter(source).isPresent() && exercise.used().stream()
-.anyMatch(user -> user != source && !folder.isOfTests(user) && !isNamedAsModel(user) && folder.usedBy(user).contains(source));
-if (!exercise.hasLogic(source) || isSurelyInStarter(source) || isPartOfProgram
+        boolean isPartOfProgram = folder.inStarter(source).isPresent()
+                && exercise.used().stream()
+                        .anyMatch(user -> user != source
+                                && !folder.isOfTests(user)
+                                && !isNamedAsModel(user)
+                                && folder.usedBy(user).contains(source));
+        if (!exercise.hasLogic(source)
+                || isSurelyInStarter(source)
+                || isPartOfProgram
                 || hasOwnTests(source) && !hasNamesake(source)) {
             return false;
         }
@@ -162,7 +182,9 @@ if (!exercise.hasLogic(source) || isSurelyInStarter(source) || isPartOfProgram
     /** Whatever learners can see needs the types that it names, and these may name further ones. */
     private void followUses() {
         exercise.used().stream()
-                .filter(one -> Logic.isException(exercise.tree(one)) && !exercise.hasLogic(one) && !folder.starterHasAllVisibleTests()
+                .filter(one -> Logic.isException(exercise.tree(one))
+                                && !exercise.hasLogic(one)
+                                && !folder.starterHasAllVisibleTests()
                         || folder.inStarter(one).isPresent()
                         || earlier.roleOf(one).equals(Optional.of(Role.GIVEN)))
                 .forEach(one -> roles.putIfAbsent(one, defaultRole(one, true)));
@@ -193,8 +215,8 @@ if (!exercise.hasLogic(source) || isSurelyInStarter(source) || isPartOfProgram
         if (decided.isPresent()) {
             return decided.get();
         } else if (source.hasMarkedSolution()) {
-return Role.LEARNER;
-} else if (!named.isEmpty() && isUsedByWhatLearnersGet) {
+            return Role.LEARNER;
+        } else if (!named.isEmpty() && isUsedByWhatLearnersGet) {
             return Role.GIVEN;
         }
         boolean isClass = exercise.types(source).anyMatch(type -> type.getKind() == ElementKind.CLASS);
@@ -208,14 +230,14 @@ return Role.LEARNER;
     }
 
     boolean isPublishedByOption(Source source) {
-return options.published().anyMatch(source::isNamed);
-}
+        return options.published().anyMatch(source::isNamed);
+    }
 
-boolean isHiddenByOption(Source source) {
-return options.hidden().stream().anyMatch(source::isNamed);
-}
+    boolean isHiddenByOption(Source source) {
+        return options.hidden().stream().anyMatch(source::isNamed);
+    }
 
-Exercise exercise() {
+    Exercise exercise() {
         return exercise;
     }
 
@@ -224,17 +246,23 @@ Exercise exercise() {
     }
 
     /** The hidden classes and members of a visible file. */
-List<String> cutFrom(Source source) {
-return hidden.covers(source) ? List.of() : hidden.outermost().stream()
-.filter(name -> source.qualifiedNames().contains(name.replaceFirst("[#$].*", ""))).toList();
-}
+    List<String> cutFrom(Source source) {
+        return hidden.covers(source)
+                ? List.of()
+                : hidden.outermost().stream()
+                        .filter(name -> source.qualifiedNames().contains(name.replaceFirst("[#$].*", "")))
+                        .toList();
+    }
 
-/** The hidden classes and members of all visible files. */
-List<String> cut() {
-return with(Role.TESTS).stream().flatMap(source -> cutFrom(source).stream()).sorted().toList();
-}
+    /** The hidden classes and members of all visible files. */
+    List<String> cut() {
+        return with(Role.TESTS).stream()
+                .flatMap(source -> cutFrom(source).stream())
+                .sorted()
+                .toList();
+    }
 
-HiddenMarks marks() {
+    HiddenMarks marks() {
         return marks;
     }
 

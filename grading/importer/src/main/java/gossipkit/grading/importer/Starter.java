@@ -2,12 +2,18 @@ package gossipkit.grading.importer;
 
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.imported.ProjectFolder;
 import gossipkit.grading.core.imported.Role;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -22,62 +28,90 @@ record Starter(SortedMap<String, byte[]> files, Origin origin) {
     private static final int HASH_DIGITS = 12;
 
     /** Where a starter comes from. Its hash begins with the prefix. */
-enum Origin {
-GENERATED("generated-"), GUESSED("own-"), NAMED(ProjectFolder.NAMED_STARTER);
+    enum Origin {
+        GENERATED("generated-"),
+        GUESSED("own-"),
+        NAMED(ProjectFolder.NAMED_STARTER);
 
-private final String prefix;
+        private final String prefix;
 
-Origin(String prefix) {
-this.prefix = prefix;
-}
+        Origin(String prefix) {
+            this.prefix = prefix;
+        }
 
-boolean isOf(String hash) {
-return hash.startsWith(prefix);
-}
-}
+        boolean isOf(String hash) {
+            return hash.startsWith(prefix);
+        }
+    }
 
-/** The starter that lies beside the reference, or else the reference without its solution. */
-static Starter of(SourceRoles roles, List<Task> tasks) throws IOException {
-ExerciseFolder folder = roles.exercise().folder();
-SortedMap<String, byte[]> files = new TreeMap<>();
-Set<String> notTheLearners = roles.with(Role.GIVEN, Role.TESTS, Role.PRIVATE).stream().map(Source::qualifiedName).collect(Collectors.toSet());
-for (Source begun : folder.starter()) {
-boolean looksPrivate = folder.sources().contains(begun) && (roles.isNamedAsModel(begun) || HiddenMarks.saysHidden(begun.path(), roles.written()));
-if (!notTheLearners.contains(begun.qualifiedName()) && !folder.isOfTests(begun) && !looksPrivate && !roles.isHiddenByOption(begun)) {
-files.put(pathOf(begun, roles), Files.readAllBytes(begun.file()));
-}
-}
-Origin origin = files.isEmpty() ? Origin.GENERATED : Origin.GUESSED;
-List<Source> missing = roles.written().stream()
-.filter(one -> origin == Origin.GENERATED || one.hasMarkedSolution() && folder.inStarter(one).isEmpty()).toList();
-generate(missing, roles, tasks).forEach((source, text) -> files.put(source.path(), text.getBytes(StandardCharsets.UTF_8)));
-for (Source test : roles.with(Role.TESTS)) {
-if (folder.inStarter(test).isPresent() && !folder.isSameInStarter(test) && !roles.isPublishedByOption(test)) {
-files.put(test.path(), Publication.withoutShared(roles.cutFrom(test), test, folder.inStarter(test).get()));
-}
-}
-return new Starter(files, origin);
-}
+    /** The starter that lies beside the reference, or else the reference without its solution. */
+    static Starter of(SourceRoles roles, List<Task> tasks) throws IOException {
+        ExerciseFolder folder = roles.exercise().folder();
+        SortedMap<String, byte[]> files = new TreeMap<>();
+        Set<String> notTheLearners = roles.with(Role.GIVEN, Role.TESTS, Role.PRIVATE).stream()
+                .map(Source::qualifiedName)
+                .collect(Collectors.toSet());
+        for (Source begun : folder.starter()) {
+            boolean looksPrivate = folder.sources().contains(begun)
+                    && (roles.isNamedAsModel(begun) || HiddenMarks.saysHidden(begun.path(), roles.written()));
+            if (!notTheLearners.contains(begun.qualifiedName())
+                    && !folder.isOfTests(begun)
+                    && !looksPrivate
+                    && !roles.isHiddenByOption(begun)) {
+                files.put(pathOf(begun, roles), Files.readAllBytes(begun.file()));
+            }
+        }
+        Origin origin = files.isEmpty() ? Origin.GENERATED : Origin.GUESSED;
+        List<Source> missing = roles.written().stream()
+                .filter(one -> origin == Origin.GENERATED
+                        || one.hasMarkedSolution() && folder.inStarter(one).isEmpty())
+                .toList();
+        generate(missing, roles, tasks)
+                .forEach((source, text) -> files.put(source.path(), text.getBytes(StandardCharsets.UTF_8)));
+        for (Source test : roles.with(Role.TESTS)) {
+            if (folder.inStarter(test).isPresent()
+                    && !folder.isSameInStarter(test)
+                    && !roles.isPublishedByOption(test)) {
+                files.put(
+                        test.path(),
+                        Publication.withoutShared(
+                                roles.cutFrom(test),
+                                test,
+                                folder.inStarter(test).get()));
+            }
+        }
+        return new Starter(files, origin);
+    }
 
-/** Declarations alone always compile, so they serve where a file without its marked parts does not. */
-private static Map<Source, String> generate(List<Source> sources, SourceRoles roles, List<Task> tasks) throws IOException {
-Map<Source, String> texts = new LinkedHashMap<>();
-for (Source source : sources) {
-Optional<String> stripped = MarkedStarter.of(source, roles);
-List<Source> together = new ArrayList<>(roles.with(Role.GIVEN, Role.TESTS, Role.PRIVATE));
-together.addAll(roles.exercise().folder().reachedFrom(roles.written().stream().filter(other -> other != source).toList()));
-together.removeIf(source::equals);
-stripped.map(source::withText).ifPresent(together::add);
-texts.put(source, stripped.isPresent() && roles.exercise().compiles(new LinkedHashSet<>(together)) ? stripped.get()
-: roles.skeleton(source).starter(member -> taskOf(tasks, source, member)));
-}
-return texts;
-}
+    /** Declarations alone always compile, so they serve where a file without its marked parts does not. */
+    private static Map<Source, String> generate(List<Source> sources, SourceRoles roles, List<Task> tasks)
+            throws IOException {
+        Map<Source, String> texts = new LinkedHashMap<>();
+        for (Source source : sources) {
+            Optional<String> stripped = MarkedStarter.of(source, roles);
+            List<Source> together = new ArrayList<>(roles.with(Role.GIVEN, Role.TESTS, Role.PRIVATE));
+            together.addAll(roles.exercise()
+                    .folder()
+                    .reachedFrom(roles.written().stream()
+                            .filter(other -> other != source)
+                            .toList()));
+            together.removeIf(source::equals);
+            stripped.map(source::withText).ifPresent(together::add);
+            texts.put(
+                    source,
+                    stripped.isPresent() && roles.exercise().compiles(new LinkedHashSet<>(together))
+                            ? stripped.get()
+                            : roles.skeleton(source).starter(member -> taskOf(tasks, source, member)));
+        }
+        return texts;
+    }
 
     /** Where the reference has that class, so that the teacher's build file finds it. */
     static String pathOf(Source source, SourceRoles roles) {
-Source neighbour = roles.exercise().folder().isOfTests(source) ? roles.with(Role.TESTS, Role.PRIVATE).get(0) : roles.mainClass();
-return roles.exercise().used().stream()
+        Source neighbour = roles.exercise().folder().isOfTests(source)
+                ? roles.with(Role.TESTS, Role.PRIVATE).get(0)
+                : roles.mainClass();
+        return roles.exercise().used().stream()
                 .filter(one -> one.qualifiedName().equals(source.qualifiedName()))
                 .map(Source::path)
                 .findFirst()

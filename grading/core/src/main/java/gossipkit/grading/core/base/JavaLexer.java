@@ -117,17 +117,18 @@ public final class JavaLexer {
     }
 
     /** The source without its comments. Lines keep their numbers. */
-public static String withoutComments(String text) {
-StringBuilder code = new StringBuilder();
-int copied = 0;
-for (Token token : scan(text)) {
-code.append(text.substring(copied, token.start()).replaceAll("\\S[^\n]*", " ")).append(token.text());
-copied = token.end();
-}
-return code + text.substring(copied).replaceAll("[^\n]+", "");
-}
+    public static String withoutComments(String text) {
+        StringBuilder code = new StringBuilder();
+        int copied = 0;
+        for (Token token : scan(text)) {
+            code.append(text.substring(copied, token.start()).replaceAll("\\S[^\n]*", " "))
+                    .append(token.text());
+            copied = token.end();
+        }
+        return code + text.substring(copied).replaceAll("[^\n]+", "");
+    }
 
-private static boolean isWordPart(char character) {
+    private static boolean isWordPart(char character) {
         return Character.isSurrogate(character)
                 || Character.isJavaIdentifierPart(character) && !Character.isIdentifierIgnorable(character);
     }

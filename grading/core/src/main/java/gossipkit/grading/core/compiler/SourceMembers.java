@@ -1,8 +1,5 @@
 package gossipkit.grading.core.compiler;
 
-import java.util.Comparator;
-import java.util.TreeMap;
-import java.util.Map;
 import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
@@ -21,10 +18,13 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -72,10 +72,10 @@ public final class SourceMembers {
     private final SourcePositions positions;
 
     public SourceMembers(String text) {
-this(new SourceText("Source.java", text));
-}
+        this(new SourceText("Source.java", text));
+    }
 
-public SourceMembers(SourceText source) {
+    public SourceMembers(SourceText source) {
         text = source.getCharContent(true);
         JavacTask task = (JavacTask) ToolProvider.getSystemJavaCompiler()
                 .getTask(Writer.nullWriter(), null, error -> {}, List.of("-proc:none"), null, List.of(source));
@@ -169,8 +169,10 @@ public SourceMembers(SourceText source) {
     /** The text without those types or members, their comments, and the imports that only they use. */
     public String without(List<String> names) {
         BitSet cut = new BitSet();
-        List<Member> unwanted = names.stream().flatMap(name -> named(name).stream()).toList();
-unwanted.stream().flatMap(member -> spansOf(member, unwanted))
+        List<Member> unwanted =
+                names.stream().flatMap(name -> named(name).stream()).toList();
+        unwanted.stream()
+                .flatMap(member -> spansOf(member, unwanted))
                 .forEach(span -> cut.set(span.start(), span.end()));
         List<Span> imports = unit.getImports().stream().map(this::span).toList();
         imports.forEach(span -> cut.set(span.start(), span.end()));
@@ -185,49 +187,57 @@ unwanted.stream().flatMap(member -> spansOf(member, unwanted))
     }
 
     /** The fields of {@code int a = 1, b = 2;} all start at the type, and each ends after its comma or semicolon. */
-private Stream<Span> spansOf(Member member, List<Member> unwanted) {
-Span span = member.span();
-List<Member> together = members.stream().filter(other -> other.span().start() == span.start()).toList();
-if (unwanted.containsAll(together)) {
-return Stream.of(withComments(span));
-}
-Span comment = new Span(span.end(), withComments(span).end());
-int index = together.indexOf(member);
-if (!unwanted.containsAll(together.subList(0, index))) {
-return Stream.of(new Span(together.get(index - 1).span().end() - 1, span.end() - 1), comment);
-}
-int name = JavaLexer.scan(text).stream()
-.filter(token -> span.contains(token.start()) && member.name().endsWith("." + token.text()))
-.mapToInt(JavaLexer.Token::start).findFirst().orElseThrow();
-return Stream.of(new Span(name, span.end()), comment);
-}
+    private Stream<Span> spansOf(Member member, List<Member> unwanted) {
+        Span span = member.span();
+        List<Member> together = members.stream()
+                .filter(other -> other.span().start() == span.start())
+                .toList();
+        if (unwanted.containsAll(together)) {
+            return Stream.of(withComments(span));
+        }
+        Span comment = new Span(span.end(), withComments(span).end());
+        int index = together.indexOf(member);
+        if (!unwanted.containsAll(together.subList(0, index))) {
+            return Stream.of(new Span(together.get(index - 1).span().end() - 1, span.end() - 1), comment);
+        }
+        int name = JavaLexer.scan(text).stream()
+                .filter(token -> span.contains(token.start()) && member.name().endsWith("." + token.text()))
+                .mapToInt(JavaLexer.Token::start)
+                .findFirst()
+                .orElseThrow();
+        return Stream.of(new Span(name, span.end()), comment);
+    }
 
-/** The tokens of each type and member by its full name. Those of a type leave out its members. */
-public Map<String, List<JavaLexer.Token>> tokens() {
-Map<String, List<JavaLexer.Token>> tokens = new TreeMap<>();
-for (JavaLexer.Token token : JavaLexer.scan(text)) {
-Stream.concat(types.stream(), members.stream())
-.filter(member -> !member.isImport() && member.span().contains(token.start()))
-.min(Comparator.comparingInt(member -> member.span().end()))
-.ifPresent(member -> tokens.computeIfAbsent(member.name(), name -> new ArrayList<>()).add(token));
-}
-return tokens;
-}
+    /** The tokens of each type and member by its full name. Those of a type leave out its members. */
+    public Map<String, List<JavaLexer.Token>> tokens() {
+        Map<String, List<JavaLexer.Token>> tokens = new TreeMap<>();
+        for (JavaLexer.Token token : JavaLexer.scan(text)) {
+            Stream.concat(types.stream(), members.stream())
+                    .filter(member -> !member.isImport() && member.span().contains(token.start()))
+                    .min(Comparator.comparingInt(member -> member.span().end()))
+                    .ifPresent(member -> tokens.computeIfAbsent(member.name(), name -> new ArrayList<>())
+                            .add(token));
+        }
+        return tokens;
+    }
 
-/** The full names of the types and members that another version of the file lacks, or has with other code. */
-public List<String> differingFrom(SourceMembers other) {
-Map<String, List<JavaLexer.Token>> theirs = other.tokens();
-return tokens().entrySet().stream()
-.filter(own -> !codeOf(own.getValue()).equals(codeOf(theirs.getOrDefault(own.getKey(), List.of()))))
-.map(Map.Entry::getKey).toList();
-}
+    /** The full names of the types and members that another version of the file lacks, or has with other code. */
+    public List<String> differingFrom(SourceMembers other) {
+        Map<String, List<JavaLexer.Token>> theirs = other.tokens();
+        return tokens().entrySet().stream()
+                .filter(own -> !codeOf(own.getValue()).equals(codeOf(theirs.getOrDefault(own.getKey(), List.of()))))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
 
-/** Whether a field ends with a comma depends on the next one. */
-private static List<String> codeOf(List<JavaLexer.Token> tokens) {
-return tokens.stream().map(token -> token.text().equals(",") ? ";" : token.text()).toList();
-}
+    /** Whether a field ends with a comma depends on the next one. */
+    private static List<String> codeOf(List<JavaLexer.Token> tokens) {
+        return tokens.stream()
+                .map(token -> token.text().equals(",") ? ";" : token.text())
+                .toList();
+    }
 
-private String without(BitSet cut) {
+    private String without(BitSet cut) {
         StringBuilder rest = new StringBuilder();
         IntStream.range(0, text.length())
                 .filter(i -> !cut.get(i) || text.charAt(i) == '\n')

@@ -3,7 +3,6 @@ package gossipkit.grading.core.imported;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.compiler.SourceMembers;
-import gossipkit.grading.core.compiler.SourceText;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.Outline;
 import java.util.List;

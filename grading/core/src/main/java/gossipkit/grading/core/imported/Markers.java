@@ -42,8 +42,8 @@ public final class Markers {
             String body = match.group()
                     .replaceAll("^(?:/[/*]+|<!--|[#%-]+)|(?:\\*/|-->)$", "")
                     .strip();
-            String words = body.replaceFirst("(?s)(?<=[A-Z]{3})(?::\\s|\\s\\().*", "")
-                    .replaceAll("[^\\p{L}\\p{N}]+", " ");
+            String words =
+                    body.replaceFirst("(?s)(?<=[A-Z]{3})(?::\\s|\\s\\().*", "").replaceAll("[^\\p{L}\\p{N}]+", " ");
             return new Comment(match.start(), match.end(), body, words.strip().toUpperCase(Locale.ROOT));
         }
 
@@ -148,7 +148,8 @@ public final class Markers {
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < inside.size(); i++) {
             if (inside.get(i).is(REPLACES)) {
-                int end = comments.get(comments.indexOf(opening) + inside.size() + 1).start();
+                int end = comments.get(comments.indexOf(opening) + inside.size() + 1)
+                        .start();
                 String sign = text.substring(opening.start(), opening.end()).split("\\s*\\w", 2)[0];
                 return text.substring(inside.get(i).end(), end)
                         .replaceAll("(?m)^([ \t]*)" + Pattern.quote(sign), "$1")

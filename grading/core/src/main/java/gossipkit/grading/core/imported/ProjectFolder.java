@@ -30,9 +30,9 @@ import java.util.stream.Stream;
 public final class ProjectFolder {
 
     /** How the hash of a starter begins if the teacher has named it with {@code --starter}. */
-public static final String NAMED_STARTER = "named-";
+    public static final String NAMED_STARTER = "named-";
 
-private final Path root;
+    private final Path root;
     private final CardNode card;
     private final CardNode imported;
     private final SortedMap<String, Role> roles = new TreeMap<>();
@@ -103,16 +103,16 @@ private final Path root;
     }
 
     /** Whether the teacher has named the starter, which makes all of it public. */
-public boolean hasNamedStarter() {
-return imported.texts("starterHash").stream().anyMatch(hash -> hash.startsWith(NAMED_STARTER));
-}
+    public boolean hasNamedStarter() {
+        return imported.texts("starterHash").stream().anyMatch(hash -> hash.startsWith(NAMED_STARTER));
+    }
 
-/** The paths in the project that an option, or an equal copy in the named starter, has made public. */
-public Set<String> published() {
-return new TreeSet<>(imported.texts("published"));
-}
+    /** The paths in the project that an option, or an equal copy in the named starter, has made public. */
+    public Set<String> published() {
+        return new TreeSet<>(imported.texts("published"));
+    }
 
-/** The text of a given file or a visible test, without its hidden members and private comments. */
+    /** The text of a given file or a visible test, without its hidden members and private comments. */
     public String visibleText(String path) {
         String text = ProjectSources.text(resolve(path));
         List<String> types = Outline.of(text).qualifiedTypes();
@@ -120,25 +120,29 @@ return new TreeSet<>(imported.texts("published"));
                 .filter(member -> types.stream().anyMatch(type -> isIn(member, type)))
                 .toList();
         boolean isWhole = hidden.isEmpty() && published().contains(path);
-String visible = SourceCuts.without(isWhole ? text : PublicText.withoutMarkedComments(path, text), hidden, this::noSuchMember);
-return copyInStarter(path).map(ProjectSources::text).filter(copy -> !copy.equals(visible))
-.map(copy -> PublicText.asInStarter(visible, copy)).orElse(visible);
-}
+        String visible = SourceCuts.without(
+                isWhole ? text : PublicText.withoutMarkedComments(path, text), hidden, this::noSuchMember);
+        return copyInStarter(path)
+                .map(ProjectSources::text)
+                .filter(copy -> !copy.equals(visible))
+                .map(copy -> PublicText.asInStarter(visible, copy))
+                .orElse(visible);
+    }
 
-/** The file of the starter that learners get in place of that given file or visible test. */
-public Optional<Path> copyInStarter(String path) {
-if (!isSource(path) || roles.get(path) != Role.TESTS && !hasNamedStarter()) {
-return Optional.empty();
-}
-return CourseFolder.files(root.resolve("starter")).stream()
-.filter(file -> file.endsWith(resolve(path).getFileName()))
-.filter(file -> packageOf(file).equals(packageOf(resolve(path))))
-.findFirst();
-}
+    /** The file of the starter that learners get in place of that given file or visible test. */
+    public Optional<Path> copyInStarter(String path) {
+        if (!isSource(path) || roles.get(path) != Role.TESTS && !hasNamedStarter()) {
+            return Optional.empty();
+        }
+        return CourseFolder.files(root.resolve("starter")).stream()
+                .filter(file -> file.endsWith(resolve(path).getFileName()))
+                .filter(file -> packageOf(file).equals(packageOf(resolve(path))))
+                .findFirst();
+    }
 
-private static String packageOf(Path source) {
-return Outline.of(ProjectSources.text(source)).packageName();
-}
+    private static String packageOf(Path source) {
+        return Outline.of(ProjectSources.text(source)).packageName();
+    }
 
     private static boolean isIn(String member, String type) {
         return member.matches(Pattern.quote(type) + "([#$.].+)?");
@@ -165,7 +169,8 @@ return Outline.of(ProjectSources.text(source)).packageName();
         ProjectOutline outline = outline();
         ProjectSources sources = new ProjectSources(cardFile(), outline);
         texts(Role.LEARNER).forEach((path, text) -> sources.addReference(nameOf(path, text, outline), resolve(path)));
-        texts(Role.GIVEN).forEach((path, text) -> sources.addSource(Folder.GIVEN, false, resolve(path), visibleText(path)));
+        texts(Role.GIVEN)
+                .forEach((path, text) -> sources.addSource(Folder.GIVEN, false, resolve(path), visibleText(path)));
         texts(Role.TESTS).forEach((path, text) -> {
             String visible = visibleText(path);
             sources.addSource(Folder.TESTS, false, resolve(path), visible);
@@ -233,21 +238,22 @@ return Outline.of(ProjectSources.text(source)).packageName();
     }
 
     /** Whether learners get that file without its marked parts. Tests need their data whole. */
-public boolean isCutPage(String path) {
-return roles.get(path) == Role.GIVEN && !(hasNamedStarter() && published().contains(path));
-}
+    public boolean isCutPage(String path) {
+        return roles.get(path) == Role.GIVEN
+                && !(hasNamedStarter() && published().contains(path));
+    }
 
-private void addFiles(ProjectSources sources, Folder folder, Path top) {
+    private void addFiles(ProjectSources sources, Folder folder, Path top) {
         roles.forEach((path, role) -> {
             boolean isUsed = role != Role.LEARNER && role != Role.UNUSED;
             if (isUsed
                     && !path.matches("(?s).*\\.(java|class|jar)")
                     && resolve(path).startsWith(top)) {
                 String name = PathOrder.nameIn(top, resolve(path));
-sources.addFile(folder, role == Role.PRIVATE, name, resolve(path));
-if (isCutPage(path)) {
-sources.entries().compute(folder.path(false) + name, PublicText::of);
-}
+                sources.addFile(folder, role == Role.PRIVATE, name, resolve(path));
+                if (isCutPage(path)) {
+                    sources.entries().compute(folder.path(false) + name, PublicText::of);
+                }
             }
         });
     }

@@ -10,33 +10,37 @@ import java.util.regex.Pattern;
 /** Takes out of a teacher's files what is private but no code: marked parts of pages, and comments. */
 public final class PublicText {
 
-private static final Pattern PAGE = Pattern.compile("(?i).*\\.(md|txt|html?|rst|adoc|tex|xml|gradle|kts)|(.*/)?readme");
+    private static final Pattern PAGE =
+            Pattern.compile("(?i).*\\.(md|txt|html?|rst|adoc|tex|xml|gradle|kts)|(.*/)?readme");
 
-private PublicText() {}
+    private PublicText() {}
 
-/** A file without its marked parts. Any other file keeps its bytes. */
-public static byte[] of(String path, byte[] content) {
-String text = PAGE.matcher(path).matches() ? TextFile.decode(content) : "";
-return Markers.in(path, text).isEmpty() ? content : Markers.strip(path, text).getBytes(StandardCharsets.UTF_8);
-}
+    /** A file without its marked parts. Any other file keeps its bytes. */
+    public static byte[] of(String path, byte[] content) {
+        String text = PAGE.matcher(path).matches() ? TextFile.decode(content) : "";
+        return Markers.in(path, text).isEmpty()
+                ? content
+                : Markers.strip(path, text).getBytes(StandardCharsets.UTF_8);
+    }
 
-/** A source without its markers and the comments between them. Code and lines stay. */
-static String withoutMarkedComments(String path, String source) {
-StringBuilder text = new StringBuilder();
-int copied = 0;
-for (Markers.Region region : Markers.in(path, source)) {
-text.append(source, copied, region.start()).append(JavaLexer.withoutComments(source.substring(region.start(), region.end())));
-copied = region.end();
-}
-String rest = text + source.substring(copied);
-// Markers may stand inside one long comment.
-return JavaLexer.tokens(rest).equals(JavaLexer.tokens(source)) ? rest : JavaLexer.withoutComments(source);
-}
+    /** A source without its markers and the comments between them. Code and lines stay. */
+    static String withoutMarkedComments(String path, String source) {
+        StringBuilder text = new StringBuilder();
+        int copied = 0;
+        for (Markers.Region region : Markers.in(path, source)) {
+            text.append(source, copied, region.start())
+                    .append(JavaLexer.withoutComments(source.substring(region.start(), region.end())));
+            copied = region.end();
+        }
+        String rest = text + source.substring(copied);
+        // Markers may stand inside one long comment.
+        return JavaLexer.tokens(rest).equals(JavaLexer.tokens(source)) ? rest : JavaLexer.withoutComments(source);
+    }
 
-/** The same code as in the solution's source, with the comments and lines of the starter's copy, or else with no comments. */
-static String asInStarter(String source, String ofStarter) {
-SourceMembers starter = new SourceMembers(ofStarter);
-String shared = starter.without(starter.differingFrom(new SourceMembers(source)));
-return SourceCode.ofJava(shared).equals(SourceCode.ofJava(source)) ? shared : JavaLexer.withoutComments(source);
-}
+    /** The same code as in the solution's source, with the comments and lines of the starter's copy, or else with no comments. */
+    static String asInStarter(String source, String ofStarter) {
+        SourceMembers starter = new SourceMembers(ofStarter);
+        String shared = starter.without(starter.differingFrom(new SourceMembers(source)));
+        return SourceCode.ofJava(shared).equals(SourceCode.ofJava(source)) ? shared : JavaLexer.withoutComments(source);
+    }
 }

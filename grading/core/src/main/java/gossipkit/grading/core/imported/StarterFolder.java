@@ -11,30 +11,31 @@ import java.util.regex.Pattern;
 /** Reads a starter that is handed out as it is. */
 public final class StarterFolder {
 
-/** What version control, builds, editors and file managers leave behind, and Exercism's folder for its reference. */
-private static final Pattern LEFTOVER = Pattern.compile(
-"(?i)(.*/)?(\\.(git|svn|hg|gradle|meta|metadata|history|idea|env|DS_Store|_[^/]*)|__MACOSX|Thumbs\\.db|desktop\\.ini|#[^/]*|[^/]*(~|\\.swp))(/.*)?");
+    /** What version control, builds, editors and file managers leave behind, and Exercism's folder for its reference. */
+    private static final Pattern LEFTOVER = Pattern.compile(
+            "(?i)(.*/)?(\\.(git|svn|hg|gradle|meta|metadata|history|idea|env|DS_Store|_[^/]*)|__MACOSX|Thumbs\\.db|desktop\\.ini|#[^/]*|[^/]*(~|\\.swp))(/.*)?");
 
-/** A top folder with one version of a project that has starter and solution side by side. */
-private static final Pattern VERSION = Pattern.compile(
-"(?i)^([^/]*[-_.])?(sol(n|utions?|ved)?|ref(erence)?|answers?|\\w*l(oe|ö)sung|corrig.|starter|skeleton|template|student)([-_][^/]*)?/");
+    /** A top folder with one version of a project that has starter and solution side by side. */
+    private static final Pattern VERSION = Pattern.compile(
+            "(?i)^([^/]*[-_.])?(sol(n|utions?|ved)?|ref(erence)?|answers?|\\w*l(oe|ö)sung|corrig.|starter|skeleton|template|student)([-_][^/]*)?/");
 
-private StarterFolder() {}
+    private StarterFolder() {}
 
-/** Its files by their paths, with settings such as {@code .gitignore}. None if there is no such folder. */
-public static SortedMap<String, Path> filesIn(Path folder) throws IOException {
-SortedMap<String, Path> files = Files.isDirectory(folder) ? CodeSources.filesIn(folder.toRealPath()) : new TreeMap<>();
-files.keySet().removeIf(LEFTOVER.asMatchPredicate());
-return files;
-}
+    /** Its files by their paths, with settings such as {@code .gitignore}. None if there is no such folder. */
+    public static SortedMap<String, Path> filesIn(Path folder) throws IOException {
+        SortedMap<String, Path> files =
+                Files.isDirectory(folder) ? CodeSources.filesIn(folder.toRealPath()) : new TreeMap<>();
+        files.keySet().removeIf(LEFTOVER.asMatchPredicate());
+        return files;
+    }
 
-/** Whether a path begins with a folder such as {@code solution} or {@code starter}. */
-public static boolean isInVersion(String path) {
-return VERSION.matcher(path).find();
-}
+    /** Whether a path begins with a folder such as {@code solution} or {@code starter}. */
+    public static boolean isInVersion(String path) {
+        return VERSION.matcher(path).find();
+    }
 
-/** The path without a top folder such as {@code solution} or {@code starter}. */
-public static String withoutVersion(String path) {
-return VERSION.matcher(path).replaceFirst("");
-}
+    /** The path without a top folder such as {@code solution} or {@code starter}. */
+    public static String withoutVersion(String path) {
+        return VERSION.matcher(path).replaceFirst("");
+    }
 }

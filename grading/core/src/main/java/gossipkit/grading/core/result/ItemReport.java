@@ -79,9 +79,9 @@ public record ItemReport(Item item, Points points, List<CheckReport> checks) {
         List<CheckReport> essentials =
                 checks.stream().filter(CheckReport::essential).toList();
         boolean essential = (essentials.size() == 1 || essentials.size() < all)
-&& essentials.stream().anyMatch(check -> !check.passed() && !check.isUnwritten());
-String including = essentials.size() == 1 ? ", including the essential one" : ", including an essential one";
-String more = essential ? including : waiting == 0 ? "" : ", " + waiting + wait;
+                && essentials.stream().anyMatch(check -> !check.passed() && !check.isUnwritten());
+        String including = essentials.size() == 1 ? ", including the essential one" : ", including an essential one";
+        String more = essential ? including : waiting == 0 ? "" : ", " + waiting + wait;
         return failed + " of " + all + " checks failed" + more;
     }
 }

@@ -70,6 +70,7 @@ class MarkersTest {
 
     @Test
     void aFileMarkerCoversTheFile() {
-        assertThat(Markers.strip("A.java", "package a;\n// SOLUTION FILE\nclass A {}\n")).isEmpty();
+        assertThat(Markers.strip("A.java", "package a;\n// SOLUTION FILE\nclass A {}\n"))
+                .isEmpty();
     }
 }

@@ -1,9 +1,7 @@
 package gossipkit.grading.instructor.publish;
 
-import gossipkit.grading.core.imported.Role;
-import gossipkit.grading.core.imported.ProjectFolder;
-import gossipkit.grading.core.imported.StarterFolder;
 import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.imported.StarterFolder;
 import gossipkit.grading.core.submission.Outline;
 import gossipkit.grading.core.submission.ProjectPlace;
 import java.util.List;
@@ -26,23 +24,31 @@ final class ProjectLayout {
     private static final String MAVEN_TESTS = "src/test/java/";
     private static final List<String> BUILD_FILES = List.of("pom.xml", "build.gradle", "build.gradle.kts", "build.xml");
 
-    
-
     private final Map<String, String> packages = new TreeMap<>();
     private final Set<String> testFiles;
     private final Set<String> ofNamedStarter;
-private final boolean sideBySide;
+    private final boolean sideBySide;
     private final boolean keepsPaths;
     private String sources;
     private String tests;
 
     /**
+     * A starter that the teacher has named. Its paths are the learners' already.
+     *
+     * @param isBesideSolution whether the reference is in a top folder such as {@code solution}
+     */
+    record NamedStarter(Set<String> paths, boolean isBesideSolution) {}
+
+    /**
      * @param files all that learners get, by the teacher's paths
-     * @param ofStarter the paths of those that come from the starter
      * @param earlier the place in the handout that is updated, where learners already have their files
      */
-    ProjectLayout(ProjectFolder project, Map<String, byte[]> files, Set<String> ofStarter, Set<String> testFiles, Optional<ProjectPlace> earlier) {
-this.ofNamedStarter = project.hasNamedStarter() ? ofStarter : Set.of();
+    ProjectLayout(
+            Map<String, byte[]> files,
+            Set<String> testFiles,
+            Optional<NamedStarter> named,
+            Optional<ProjectPlace> earlier) {
+        this.ofNamedStarter = named.map(NamedStarter::paths).orElse(Set.of());
         this.testFiles = testFiles;
         files.forEach((path, content) -> {
             if (path.endsWith(".java")) {
@@ -51,14 +57,14 @@ this.ofNamedStarter = project.hasNamedStarter() ? ofStarter : Set.of();
             }
         });
         sideBySide = packages.keySet().stream().map(this::rootOf).anyMatch(StarterFolder::isInVersion)
-|| project.hasNamedStarter() && project.roles().entrySet().stream()
-.anyMatch(file -> file.getValue() == Role.LEARNER && StarterFolder.isInVersion(file.getKey()));
+                || named.filter(NamedStarter::isBesideSolution).isPresent();
         sources = commonFolder(roots(false)).orElse(MAVEN_SOURCES);
         tests = commonFolder(roots(true).filter(root -> !root.startsWith(sources)))
                 .orElse(sources.equals(MAVEN_SOURCES) ? MAVEN_TESTS : sources);
         Optional<String> earlierSources =
                 earlier.map(place -> place.sources().substring(place.folder().length()));
-        keepsPaths = (!sideBySide || project.hasNamedStarter()) && files.keySet().stream().map(this::withoutVersion).anyMatch(BUILD_FILES::contains)
+        keepsPaths = (!sideBySide || named.isPresent())
+                && files.keySet().stream().map(this::withoutVersion).anyMatch(BUILD_FILES::contains)
                 && earlierSources.orElse(sources).equals(sources);
         if (!keepsPaths && earlier.isPresent()) {
             sources = earlierSources.orElseThrow();
@@ -83,10 +89,10 @@ this.ofNamedStarter = project.hasNamedStarter() ? ofStarter : Set.of();
             return (testFiles.contains(path) ? tests : sources) + packages.get(path) + FilenameUtils.getName(path);
         }
         return withoutVersion(path);
-}
+    }
 
-private String withoutVersion(String path) {
-return sideBySide && !ofNamedStarter.contains(path) ? StarterFolder.withoutVersion(path) : path;
+    private String withoutVersion(String path) {
+        return sideBySide && !ofNamedStarter.contains(path) ? StarterFolder.withoutVersion(path) : path;
     }
 
     private Stream<String> roots(boolean ofTests) {

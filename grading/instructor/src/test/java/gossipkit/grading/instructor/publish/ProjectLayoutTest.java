@@ -75,7 +75,7 @@ class ProjectLayoutTest {
         List<String> paths = List.of(teachers.split(" "));
         Map<String, byte[]> files = new TreeMap<>();
         paths.forEach(path -> files.put(path, "package student;".getBytes(StandardCharsets.UTF_8)));
-        ProjectLayout layout = new ProjectLayout(files, Set.of(paths.get(1)), earlier);
+        ProjectLayout layout = new ProjectLayout(files, Set.of(paths.get(1)), Optional.empty(), earlier);
         return paths.stream().map(layout::pathOf).collect(Collectors.joining(" "));
     }
 }
