@@ -90,7 +90,7 @@ final class ProjectFiles {
 
     private void addPom(ProjectPom generated) {
         if (files.containsKey(POM)) {
-            Optional<String> missing = ProjectPom.missingPath(TextFile.decode(files.get(POM)), files.keySet());
+            Optional<String> missing = ProjectPom.missing(TextFile.decode(files.get(POM)), files.keySet());
             if (missing.isEmpty()) {
                 return;
             }

@@ -8,12 +8,15 @@ import gossipkit.grading.core.lab.Project;
 import gossipkit.grading.core.submission.TestLibrary;
 import java.io.StringReader;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
@@ -28,20 +31,64 @@ record ProjectPom(Lab lab, ProjectLayout layout, String folder) {
 
     private static final Pattern BASE_FOLDER = Pattern.compile("^(\\$\\{(project\\.)?basedir}/?|\\./|\\.$)");
 
-    /** The first parent, module, jar or source folder that a pom names and that is not among the files. */
-    static Optional<String> missingPath(String pom, Set<String> files) {
-        return values(pom, "relativePath|systemPath|module|sourceDirectory").stream()
+    /** Groups whose parent poms are on Maven Central. The kit works offline, so it cannot ask. */
+    private static final Pattern PUBLIC_GROUP = Pattern.compile(
+            "(org\\.(springframework|apache|sonatype|jboss|eclipse|codehaus)|io\\.(quarkus|micronaut|helidon))(\\..*)?");
+
+    /** A plugin's own file, an address, or a path with a property. */
+    private static final Pattern ELSEWHERE = Pattern.compile("^(google|sun)_checks\\.xml$|^https?:|\\$\\{");
+
+    /** What a pom needs that learners get neither with those files nor from a repository. */
+    static Optional<String> missing(String pom, Set<String> files) {
+        return missingPath(pom, files).or(() -> localParent(pom)).or(() -> localDependency(pom));
+    }
+
+    /** Without a relativePath, Maven looks in the folder above. In doubt the parent is there: a generated pom needs none. */
+    private static Optional<String> localParent(String pom) {
+        boolean isFound = !values(pom, "project/parent/relativePath").isEmpty()
+                || values(pom, "project/parent/groupId").stream().anyMatch(PUBLIC_GROUP.asMatchPredicate());
+        return values(pom, "project/parent/artifactId").stream()
+                .filter(parent -> !isFound)
+                .map(parent -> "its parent " + parent + " (if a repository has it, add <relativePath/> to <parent>)")
+                .findFirst();
+    }
+
+    /** Maven Central has no snapshots, and no other module of the teacher's project. */
+    private static Optional<String> localDependency(String pom) {
+        return values(pom, "project/dependencies/dependency/version").stream()
+                .filter(version -> version.endsWith("-SNAPSHOT") || version.equals("${project.version}"))
+                .filter(version ->
+                        values(pom, "repositories/repository|systemPath").isEmpty())
+                .map("a dependency with the version "::concat)
+                .findFirst();
+    }
+
+    private static Stream<String> paths(String pom) {
+        // A plugin reads its files only if the build runs it, and may find them in a dependency of its own.
+        boolean pluginsReadFiles = !values(pom, "execution").isEmpty()
+                && values(pom, "plugin/dependencies/dependency/groupId").stream()
+                        .allMatch("com.puppycrawl.tools"::equals);
+        String names = "relativePath|systemPath|module|sourceDirectory|build/filters/filter|suiteXmlFile|manifestFile"
+                + (pluginsReadFiles ? "|(config|suppressions|header)Location|(in|ex)cludeFilterFile|descriptor" : "");
+        Stream<String> repositories = values(pom, "repositories/repository/url").stream()
+                .filter(url -> url.startsWith("file:"))
+                .map(url -> url.replaceFirst("file:/*", ""));
+        return Stream.concat(values(pom, names).stream(), repositories);
+    }
+
+    private static Optional<String> missingPath(String pom, Set<String> files) {
+        return paths(pom)
                 .map(path -> BASE_FOLDER
                         .matcher(path)
                         .replaceFirst("")
                         .replaceFirst("/$", "")
                         .replace('\\', '/'))
-                .filter(path -> !path.isEmpty() && !path.contains("${"))
+                .filter(path -> !path.isEmpty() && !ELSEWHERE.matcher(path).find())
                 .filter(path -> files.stream().noneMatch(file -> (file + "/").startsWith(path + "/")))
                 .findFirst();
     }
 
-    /** The texts of the elements whose names match. Entities stay unresolved: Maven knows more of them than XML does. */
+    /** The texts of the elements whose paths end with a match. Entities stay unresolved: Maven knows more of them than XML does. */
     static List<String> values(String pom, String names) {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
@@ -51,9 +98,15 @@ record ProjectPom(Lab lab, ProjectLayout layout, String folder) {
         try {
             XMLStreamReader xml = factory.createXMLStreamReader(new StringReader(pom.strip()));
             StringBuilder text = new StringBuilder();
+            Deque<String> path = new ArrayDeque<>();
             for (; xml.hasNext(); xml.next()) {
-                if (xml.isEndElement() && xml.getLocalName().matches(names)) {
-                    values.add(text.toString().strip());
+                if (xml.isStartElement()) {
+                    path.addLast(xml.getLocalName());
+                } else if (xml.isEndElement()) {
+                    if (String.join("/", path).matches("(.*/)?(" + names + ")")) {
+                        values.add(text.toString().strip());
+                    }
+                    path.removeLast();
                 }
                 if (xml.isCharacters()) {
                     text.append(xml.getText());

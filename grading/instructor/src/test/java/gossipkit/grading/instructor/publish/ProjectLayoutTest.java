@@ -56,11 +56,32 @@ class ProjectLayoutTest {
             <module ><!-- ours -->q&amp;a</module>, q&a
             <name>S&oslash;ren</name><module>solution</module>, solution
             <module><name>app</name></module>,
+            <execution/><configLocation>config/style.xml</configLocation>, config/style.xml
+            <execution/><configLocation>google_checks.xml</configLocation>,
+            <configLocation>unused.xml</configLocation>,
+            <repositories><repository><url>file://${basedir}/repo</url></repository></repositories>, repo
+            <dependencies><dependency><version>1-SNAPSHOT</version></dependency></dependencies>, a dependency with the version 1-SNAPSHOT
             <module>solution</module><unclosed>, solution
             """)
     void aPomMayNeedAPathThatLearnersLack(String pom, String missing) {
-        assertThat(ProjectPom.missingPath("<project>" + pom + "</project>", Set.of("lib/a.jar", "src/A.java")))
+        assertThat(ProjectPom.missing("<project>" + pom + "</project>", Set.of("lib/a.jar", "src/A.java")))
                 .isEqualTo(Optional.ofNullable(missing));
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            example.school, '', true
+            example.school, <relativePath>..</relativePath>, true
+            example.school, <relativePath>lib</relativePath>, false
+            example.school, <relativePath/>, false
+            org.springframework.boot, '', false
+            """)
+    void aParentMustBeHandedOutOrPublished(String group, String path, boolean isMissing) {
+        String pom = "<project><parent><groupId>%s</groupId><artifactId>term</artifactId>%s</parent></project>";
+
+        assertThat(ProjectPom.missing(pom.formatted(group, path), Set.of("lib/pom.xml"))
+                        .isPresent())
+                .isEqualTo(isMissing);
     }
 
     @Test
