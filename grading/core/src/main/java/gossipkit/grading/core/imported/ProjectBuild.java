@@ -12,6 +12,7 @@ import gossipkit.grading.core.lab.ProjectJar;
 import gossipkit.grading.core.lab.ProjectJar.Folder;
 import gossipkit.grading.core.linking.Simulated;
 import gossipkit.grading.core.submission.TestLibrary;
+import gossipkit.grading.remote.testrunner.Engines;
 import gossipkit.tests.Checks;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +30,8 @@ import org.objectweb.asm.Type;
 
 /** Compiles an imported lab with its reference, and records what grading must know without the reference. */
 public final class ProjectBuild {
+
+    private static final String JUNIT_SETTINGS = "junit-platform.properties";
 
     private final ProjectSources sources;
     private final CardNode card;
@@ -52,6 +55,7 @@ public final class ProjectBuild {
     }
 
     private Lab build() {
+        addJunitSettings();
         ReferenceCompiler compiler = new ReferenceCompiler(lab, sources::origin);
         SortedMap<String, byte[]> reference = compiler.reference(sources.reference());
         // All tests first: then an error in the visible ones means that they need something private.
@@ -78,6 +82,17 @@ public final class ProjectBuild {
         tests.classes().forEach((name, bytes) -> entries.put(Folder.CLASSES.path(hidden) + name, bytes));
         tests.declarations().forEach((name, bytes) -> entries.put(Folder.DECLARATIONS.path(hidden) + name, bytes));
         addIndex(FixedNames.INDEX, hidden, tests.fixedNames());
+    }
+
+    /** They apply only under {@code given}. Earlier imports list the file with the tests, and their marks must stay. */
+    private void addJunitSettings() {
+        String resources = Folder.RESOURCES.path(false);
+        boolean isGiven = card.get("exercise").get("imported").find("files").stream()
+                .flatMap(files -> files.texts(Role.GIVEN.key()).stream())
+                .anyMatch(path -> path.endsWith(JUNIT_SETTINGS));
+        if (isGiven && entries.containsKey(resources + JUNIT_SETTINGS)) {
+            entries.put(resources + Engines.LAB_SETTINGS, entries.get(resources + JUNIT_SETTINGS));
+        }
     }
 
     private void addIndex(String name, boolean hidden, Collection<String> lines) {

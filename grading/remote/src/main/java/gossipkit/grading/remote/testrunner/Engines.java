@@ -1,9 +1,16 @@
 package gossipkit.grading.remote.testrunner;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URL;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.EngineFilter;
@@ -20,6 +27,15 @@ import org.junit.platform.launcher.core.LauncherFactory;
 public final class Engines {
     /** These engines keep nothing of a run, so one instance serves a whole process. */
     public static final Engines SHARED = new Engines();
+
+    /** The resource of an imported lab that holds the teacher's settings, if they apply. */
+    public static final String LAB_SETTINGS = "gossipkit-junit.properties";
+
+    /** What a lab may set. Other settings could bring in threads, the clock or real files. */
+    private static final Pattern ALLOWED =
+            Pattern.compile("junit\\.jupiter\\.(testinstance|testmethod|testclass|displayname|params|conditions"
+                    + "|execution\\.order|extensions\\.testinstantiation)\\..*"
+                    + "|jqwik\\.(tries|maxdiscardratio|generation|edgecases)\\.default");
 
     private static final Map<String, String> SETTINGS = Map.of(
             "jqwik.database", "",
@@ -71,6 +87,25 @@ public final class Engines {
         return LauncherDiscoveryRequestBuilder.request()
                 .enableImplicitConfigurationParameters(false)
                 .selectors(selectors)
-                .configurationParameters(SETTINGS);
+                .configurationParameters(SETTINGS)
+                .configurationParameters(labSettings());
+    }
+
+    private static Map<String, String> labSettings() {
+        URL file = Thread.currentThread().getContextClassLoader() instanceof TestLoader tests
+                ? tests.findResource(LAB_SETTINGS)
+                : null;
+        if (file == null) {
+            return Map.of();
+        }
+        Properties all = new Properties();
+        try (InputStream content = file.openStream()) {
+            all.load(content);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return all.stringPropertyNames().stream()
+                .filter(ALLOWED.asMatchPredicate())
+                .collect(Collectors.toMap(key -> key, all::getProperty));
     }
 }
