@@ -3,8 +3,11 @@ package gossipkit.grading.importer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gossipkit.grading.core.base.WireText;
 import gossipkit.grading.core.imported.CheckSandbox;
 import gossipkit.grading.core.imported.LinkedSubject;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
@@ -191,10 +194,15 @@ class ImportedLabTest {
     }
 
     @Test
-    void whatIsPrintedInAHiddenCheckIsDropped() throws Ungradable {
-        assertThat(exercise.grade(JAR.replace("coins +=", "System.out.println(count); coins +="), Optional.of(process))
-                        .printed())
-                .contains("2")
+    void onlyTheInstructorSeesWhatIsPrintedOrThrownInAHiddenCheck() throws Ungradable {
+        String telling = """
+                System.out.println("out" + count); System.err.println("err" + count);
+                if (count > 0) throw new IllegalStateException("thrown" + count); coins +=""";
+        GradeReport report = exercise.grade(JAR.replace("coins +=", telling), Optional.of(process));
+
+        assertThat(WireText.of(LearnersView.EVERYTHING.of(report))).contains("out4711", "err4711", "thrown4711");
+        assertThat(WireText.of(new LearnersView(false, true).of(report)))
+                .contains("out2", "err2", "thrown1")
                 .doesNotContain("4711");
     }
 

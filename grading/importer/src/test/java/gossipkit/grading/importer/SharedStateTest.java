@@ -229,7 +229,7 @@ class SharedStateTest {
             CheckInfo secret = checks.check("story.secret").orElseThrow();
             new Suite(checks, SuiteSettings.explaining()).run(subject, 1, List.of(secret), Progress.NONE);
 
-            assertThat(run(subject).printed()).contains("was6").doesNotContain("was4711");
+            assertThat(run(subject).visiblePrinted()).contains("was6").doesNotContain("was4711");
         }
     }
 }

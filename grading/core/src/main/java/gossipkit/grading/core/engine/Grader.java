@@ -151,6 +151,7 @@ public final class Grader {
                     ofBonus.isEmpty() ? List.of() : Rubric.bonus(lab(), ofBonus),
                     bonus.problem(),
                     all.printed(),
+                    all.visiblePrinted(),
                     Optional.empty());
             List<CheckResult> both =
                     Stream.concat(checks.stream(), ofBonus.stream()).toList();

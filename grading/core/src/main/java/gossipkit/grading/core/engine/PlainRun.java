@@ -85,6 +85,7 @@ public final class PlainRun implements TestExecutionListener {
                 PACKAGES.computeIfAbsent(check.type(), PlainRun::untimedPackageOf),
                 LinkedClasses.NONE,
                 Optional.empty());
+        subject.prepareFor(check.hidden());
         Binding binding = Binding.bind(subject, seed, recorder);
         RepeatableJdk.reset(Subject.seedFor(check.id()));
         current = this;

@@ -1,9 +1,12 @@
 package gossipkit.grading.core.engine;
 
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.remote.host.Printed;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Supplier;
 
 /** Takes what the subject prints, up to a limit, while it is open: standard output belongs to the report. */
 public final class PrintedOutput implements AutoCloseable {
@@ -14,10 +17,34 @@ public final class PrintedOutput implements AutoCloseable {
     private final Printed printed = new Printed(BYTES_MAX + 1, OutputStream.nullOutputStream());
 
     private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream visible = new ByteArrayOutputStream();
+
+    /** Runs checks. The output of visible ones has a limit of its own, so that not even its length depends on hidden ones. */
+    <T> T during(List<CheckInfo> checks, Supplier<T> run) {
+        if (checks.stream().anyMatch(CheckInfo::hidden)) {
+            return run.get();
+        }
+        Printed copy = new Printed(BYTES_MAX + 1 - visible.size(), printed);
+        try {
+            return run.get();
+        } finally {
+            copy.uninstall();
+            visible.writeBytes(copy.takeRecent());
+        }
+    }
+
+    /** What was printed {@link #during} visible checks. */
+    String visibleText() {
+        return textOf(visible);
+    }
 
     /** What was printed so far, as it came: not yet safe to print. */
     public String text() {
         kept.writeBytes(printed.takeRecent());
+        return textOf(kept);
+    }
+
+    private static String textOf(ByteArrayOutputStream kept) {
         String text = new String(kept.toByteArray(), 0, Math.min(kept.size(), BYTES_MAX), StandardCharsets.UTF_8);
         return text.replace(System.lineSeparator(), "\n") + (kept.size() > BYTES_MAX ? "\n... and more" : "");
     }

@@ -101,6 +101,7 @@ public final class Replay {
                 return result(check, new Ran(diagnosis, story, run.prints(), run.calls(), Optional.empty()))
                         .withToken(token);
             }
+            subject.prepareFor(check.hidden());
             Binding.bind(subject, token.seed(), recorder);
             Ran ran = killSwitch.call(() -> Ran.of(invoke(check, arguments), recorder));
             subject.endRun();

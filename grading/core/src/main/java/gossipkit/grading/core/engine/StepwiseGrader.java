@@ -84,6 +84,7 @@ public final class StepwiseGrader {
         return new SuiteResult(
                 step.checks(),
                 step.printed(),
+                step.visiblePrinted(),
                 passedInSteps.values().stream().flatMap(List::stream).toList());
     }
 }

@@ -104,7 +104,7 @@ public final class Suite {
                     .toList();
             for (CheckInfo check : plain) {
                 long calls = GuardedObject.calls();
-                results.put(check, runPlain(subject, seed, check));
+                results.put(check, printed.during(List.of(check), () -> runPlain(subject, seed, check)));
                 if (settings.explain() && results.get(check).passed()) {
                     passed.add(new Sample(check, List.of(), GuardedObject.calls() - calls));
                 }
@@ -123,11 +123,14 @@ public final class Suite {
                 int before = results.size();
                 Supplier<SuiteResult> run = () -> runTogether(
                         subject, seed, group, progress.between(before, checks.size() - before - group.size()));
-                SuiteResult together = hidden ? subject.budget().withOwnSteps(run) : run.get();
+                subject.prepareFor(hidden);
+                SuiteResult together =
+                        printed.during(group, hidden ? () -> subject.budget().withOwnSteps(run) : run);
                 together.checks().forEach(result -> results.put(result.check(), result));
                 passed.addAll(together.passed());
             });
-            return new SuiteResult(checks.stream().map(results::get).toList(), printed.text(), passed);
+            return new SuiteResult(
+                    checks.stream().map(results::get).toList(), printed.text(), printed.visibleText(), passed);
         }
     }
 
@@ -157,7 +160,7 @@ public final class Suite {
         List<CheckResult> results = checks.stream()
                 .map(check -> result(subject, seed, check, run.runOf(check), run.wasSuccessful(check)))
                 .toList();
-        return new SuiteResult(otherOrder.judge(results, binding.sample()), "", run.passed());
+        return new SuiteResult(otherOrder.judge(results, binding.sample()), "", "", run.passed());
     }
 
     private CheckResult result(LoadedSubject subject, long seed, CheckInfo check, CheckRun run, boolean successful) {

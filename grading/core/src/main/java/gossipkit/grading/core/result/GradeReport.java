@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param bonusItems those of the bonus, if all was asked for and there is something in it
  * @param bonusProblem why the bonus could not be graded, if there is one that could not
  * @param printed what the subject printed, not part of {@code report.json}
+ * @param visiblePrinted what it printed during visible checks
  * @param files which of the subject's files were graded; empty if none was found, or it is the kit's own
  */
 public record GradeReport(
@@ -37,6 +38,7 @@ public record GradeReport(
         List<ItemReport> bonusItems,
         Optional<String> bonusProblem,
         String printed,
+        String visiblePrinted,
         Optional<FileSelection> files) {
 
     /** The version of the report's format. */
@@ -53,7 +55,17 @@ public record GradeReport(
     /** A report without guarantees, bonus and files. */
     public GradeReport(
             GradeHeader header, Verdict verdict, Optional<String> reason, List<ItemReport> items, String printed) {
-        this(header, verdict, reason, items, List.of(), List.of(), Optional.empty(), printed, Optional.empty());
+        this(
+                header,
+                verdict,
+                reason,
+                items,
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                printed,
+                printed,
+                Optional.empty());
     }
 
     /** Makes the text safe to print. */
@@ -63,6 +75,7 @@ public record GradeReport(
         printed = Harmless.block(printed);
         // Absent in the grades that earlier releases have kept.
         guarantees = guarantees == null ? List.of() : guarantees;
+        visiblePrinted = visiblePrinted == null ? "" : Harmless.block(visiblePrinted);
     }
 
     /** The lab that was graded. */
@@ -91,19 +104,53 @@ public record GradeReport(
     }
 
     GradeReport with(GradeHeader another) {
-        return new GradeReport(another, verdict, reason, items, guarantees, bonusItems, bonusProblem, printed, files);
+        return new GradeReport(
+                another, verdict, reason, items, guarantees, bonusItems, bonusProblem, printed, visiblePrinted, files);
     }
 
     /** The same with other items, and what the subject printed while they were graded. */
     public GradeReport with(List<ItemReport> others, String printedThen) {
         return new GradeReport(
-                header, verdict, reason, others, guarantees, bonusItems, bonusProblem, printedThen, files);
+                header,
+                verdict,
+                reason,
+                others,
+                guarantees,
+                bonusItems,
+                bonusProblem,
+                printedThen,
+                visiblePrinted,
+                files);
+    }
+
+    /** This report with the output of visible checks only, and with its reason and the bonus's problem redacted. */
+    GradeReport redacted(UnaryOperator<String> redaction) {
+        return new GradeReport(
+                header,
+                verdict,
+                reason.map(redaction),
+                items,
+                guarantees,
+                bonusItems,
+                bonusProblem.map(redaction),
+                visiblePrinted,
+                visiblePrinted,
+                files);
     }
 
     /** The same with other items. */
     public GradeReport with(List<ItemReport> others, List<ItemReport> othersOfBonus) {
         return new GradeReport(
-                header, verdict, reason, others, guarantees, othersOfBonus, bonusProblem, printed, files);
+                header,
+                verdict,
+                reason,
+                others,
+                guarantees,
+                othersOfBonus,
+                bonusProblem,
+                printed,
+                visiblePrinted,
+                files);
     }
 
     /** Applies the change to each check of the tasks, the bonus and the guarantees. The points stay. */
@@ -118,7 +165,8 @@ public record GradeReport(
 
     /** This report with other results of the guarantees. */
     public GradeReport withGuarantees(List<CheckReport> others) {
-        return new GradeReport(header, verdict, reason, items, others, bonusItems, bonusProblem, printed, files);
+        return new GradeReport(
+                header, verdict, reason, items, others, bonusItems, bonusProblem, printed, visiblePrinted, files);
     }
 
     /** The same of a subject with those files. They are no part of a grade: identical sources share one. */
@@ -134,6 +182,7 @@ public record GradeReport(
                 bonusItems,
                 bonusProblem.map(explained),
                 printed,
+                visiblePrinted,
                 chosen);
     }
 

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.result;
 
+import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
@@ -7,12 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What of a report its readers may see. Points and outcomes are the same in every view.
  *
  * @param hiddenChecks whether hidden checks are told like all others; otherwise each is {@code ITEM.hidden-1} and so
- *     on, with its outcome and nothing else
+ *     on, with its outcome and nothing else, not even what the submission printed in it
  * @param seed whether the seed is told, and all that it could be read from: tokens and the headers of diagrams
  */
 public record LearnersView(boolean hiddenChecks, boolean seed) {
@@ -22,10 +24,27 @@ public record LearnersView(boolean hiddenChecks, boolean seed) {
 
     /** The report with nothing in it that its readers are not to see. */
     public GradeReport of(GradeReport report) {
-        GradeReport named = report.with(
+        GradeReport redacted = hiddenChecks ? report : report.redacted(problem -> redact(problem, report));
+        GradeReport named = redacted.with(
                 report.items().stream().map(this::of).toList(),
                 report.bonusItems().stream().map(this::of).toList());
         return seed ? named : named.with(report.header().withoutSeed()).withEachCheck(CheckReport::withoutSeed);
+    }
+
+    /** A hidden check that breaks down may quote its arguments, or the submission's answer. */
+    private static String redact(String problem, GradeReport report) {
+        Stream<String> hidden = report.allChecks().filter(CheckReport::hidden).map(CheckReport::id);
+        if (report.bonusProblem().isPresent()) {
+            // Such a report does not list the checks of the bonus.
+            hidden = CheckCatalogue.of(report.lab()).bonus().stream()
+                    .filter(CheckInfo::hidden)
+                    .map(CheckInfo::id);
+        } else if (report.verdict() != Verdict.GRADER_ERROR) {
+            return problem;
+        }
+        return hidden.anyMatch(id -> problem.contains(id + " "))
+                ? "a hidden check could not be completed. The instructor can see why with kit grade --show-hidden"
+                : problem;
     }
 
     private ItemReport of(ItemReport item) {

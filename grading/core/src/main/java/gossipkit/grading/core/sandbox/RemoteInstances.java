@@ -40,6 +40,11 @@ final class RemoteInstances implements Instances {
     private final List<HostProcess> started = new ArrayList<>();
     private final SplittableRandom choice;
     private HostProcess host;
+
+    /** The process of the visible checks while hidden ones run, and vice versa. */
+    private HostProcess paused;
+
+    private boolean runsHidden;
     private int deaths;
     private int made;
     private boolean earlierHostUsedOrder;
@@ -87,6 +92,26 @@ final class RemoteInstances implements Instances {
     public Observations observations() {
         Observations seen = host == null ? Observations.NONE : host.observations();
         return earlierHostUsedOrder ? seen.withOrderUsed() : seen;
+    }
+
+    /** Hidden checks get their own process, since the JDK's caches could carry their data into a visible check. */
+    @Override
+    public void prepareFor(boolean hidden) {
+        // After forbidden code nothing runs, and the process that reports it must stay.
+        if (hidden != runsHidden && observations().forbiddenCall().isEmpty()) {
+            earlierHostUsedOrder = observations().usedOrder();
+            HostProcess next = paused;
+            paused = host;
+            host = next;
+            runsHidden = hidden;
+        }
+    }
+
+    private void closePaused() {
+        if (paused != null) {
+            paused.close();
+            paused = null;
+        }
     }
 
     private Recording recording() {
@@ -140,6 +165,8 @@ final class RemoteInstances implements Instances {
 
     @Override
     public void abandonRun() {
+        // A sandbox may end with the thread that has started it.
+        closePaused();
         if (host != null) {
             host.abandon();
         }
@@ -163,6 +190,7 @@ final class RemoteInstances implements Instances {
 
     @Override
     public void close() {
+        closePaused();
         if (host != null) {
             host.close();
         }

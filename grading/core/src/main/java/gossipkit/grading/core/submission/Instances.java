@@ -73,6 +73,11 @@ public interface Instances extends AutoCloseable {
         return Coverage.take();
     }
 
+    /** The next objects are for hidden checks, or for visible ones. Nothing may pass from the former to the latter. */
+    default void prepareFor(boolean hidden) {
+        // Each object has its own static fields, which is enough for trusted code.
+    }
+
     /** A run is over: none of the objects made so far will be called again. */
     default void endRun() {
         // The garbage collector sees to it.

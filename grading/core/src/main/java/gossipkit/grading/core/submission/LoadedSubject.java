@@ -79,6 +79,12 @@ public record LoadedSubject(
                 + bonus.usable().map(Instances::roundTrips).orElse(0L);
     }
 
+    /** Hidden or visible checks run next, see {@link Instances#prepareFor}. */
+    public void prepareFor(boolean hidden) {
+        instances.prepareFor(hidden);
+        bonus.usable().ifPresent(second -> second.prepareFor(hidden));
+    }
+
     /** A run is over, see {@link Instances#endRun()}. */
     public void endRun() {
         instances.endRun();

@@ -12,6 +12,7 @@ import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.result.LearnersView;
+import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.search.Subjects;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** What instructors keep to themselves: checks and seeds. */
@@ -39,6 +42,8 @@ class HiddenChecksTest {
 
     private static final CheckCatalogue CHECKS =
             Swim.checks(List.of(BootstrapSpecimens.class), List.of(HiddenSpecimens.class));
+    private static final CheckCatalogue MARKED =
+            Swim.checks(List.of(BootstrapSpecimens.class), List.of(MarkerSpecimens.class));
     private static final String SECRET = "tinker tailor soldier";
     private static final long NUMBER = Seed.hidden(SECRET).value();
 
@@ -47,6 +52,7 @@ class HiddenChecksTest {
 
     private String submission;
     private String secretFile;
+    private String isolation = "none";
 
     @BeforeEach
     void submit() throws IOException {
@@ -76,6 +82,56 @@ class HiddenChecksTest {
                 .contains("bootstrap.confidential-matter", "whispered once", "something else that is", "\"M5\"")
                 .contains("grading/kit replay bootstrap.confidential-matter~")
                 .doesNotContain("hidden-1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "process"})
+    void onlyTheInstructorSeesWhatIsPrintedOrThrownInAHiddenCheck(String where) throws IOException {
+        isolation = where;
+        inConstructor("""
+                class Kept { static String all = ""; }
+                Kept.all += name;
+                System.out.println("out " + Kept.all);
+                System.err.println("err " + Kept.all);
+                throw new IllegalStateException("thrown " + Kept.all);
+                """);
+
+        assertThat(grade(MARKED))
+                .contains("out node1", "err node1", "thrown node1")
+                .doesNotContain("planted");
+        assertThat(grade(MARKED, "--show-hidden")).contains("out planted1", "err planted2", "thrown planted1");
+    }
+
+    @Test
+    void aHiddenCheckLeavesNothingInTheOutputOrInTheJdk() throws IOException {
+        isolation = "process";
+        inConstructor("""
+                System.out.println("out " + name);
+                new java.util.Locale("x", "", name);
+                String guess = name.replace("node", "planted");
+                if (new java.util.Locale("x", "", guess).getVariant() != guess) { System.out.println(guess); }
+                """);
+
+        assertThat(grade(MARKED)).contains("out node1").doesNotContain("planted");
+        assertThat(grade(MARKED, "--show-hidden")).contains("out planted1", "out planted2");
+    }
+
+    @Test
+    void onlyTheInstructorSeesWhyAHiddenCheckHasBrokenDown() throws IOException {
+        CheckCatalogue checks = Swim.checks(List.of(BootstrapSpecimens.class), List.of(MarkerSpecimens.Broken.class));
+
+        assertThat(grade(checks)).contains("GRADER_ERROR", "--show-hidden").doesNotContain("planted", "parses");
+        assertThat(grade(checks, "--show-hidden")).contains("planted3");
+    }
+
+    private void inConstructor(String code) throws IOException {
+        Path file = Path.of(submission);
+        Files.writeString(
+                file,
+                Files.readString(file)
+                        .replaceFirst(
+                                "GossipProtocol\\(\\s*MemberId (\\w+)[^{]*\\{",
+                                "$0 if (true) { String name = $1.value(); " + code + "}"));
     }
 
     @Test
@@ -258,7 +314,15 @@ class HiddenChecksTest {
         kit(checks)
                 .setOut(new PrintWriter(screen))
                 .execute(Stream.concat(
-                                Stream.of("grade", submission, "--isolation", "none", "--hint", "3", "--out", out + ""),
+                                Stream.of(
+                                        "grade",
+                                        submission,
+                                        "--isolation",
+                                        isolation,
+                                        "--hint",
+                                        "3",
+                                        "--out",
+                                        out + ""),
                                 Stream.of(options))
                         .toArray(String[]::new));
         return screen + texts(out);
@@ -266,7 +330,12 @@ class HiddenChecksTest {
 
     private static CommandLine kit(CheckCatalogue checks) {
         return Kit.commandLine(new Equipment(
-                new Subjects(), new Subjects(), () -> null, lab -> checks, SuiteSettings.explaining(), List::of));
+                new Subjects(),
+                new Subjects(),
+                IsolatedSubjects::start,
+                lab -> checks,
+                SuiteSettings.explaining(),
+                List::of));
     }
 
     private static List<String> points(String all) {

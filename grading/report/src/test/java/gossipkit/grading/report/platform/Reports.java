@@ -126,6 +126,7 @@ public final class Reports {
                 bonusItems,
                 problem,
                 base.printed(),
+                base.visiblePrinted(),
                 Optional.empty());
     }
 
