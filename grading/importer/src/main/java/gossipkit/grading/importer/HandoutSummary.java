@@ -1,5 +1,6 @@
 package gossipkit.grading.importer;
 
+import org.apache.commons.io.FilenameUtils;
 import gossipkit.grading.core.imported.Role;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -34,7 +35,7 @@ final class HandoutSummary {
     }
 
     private static String line(String what, Stream<String> names) {
-        List<String> all = names.distinct().toList();
+        List<String> all = names.distinct().map(name -> name.endsWith(".java") ? FilenameUtils.getName(name) : name).toList();
         return all.isEmpty() ? "" : "  " + what + ": " + ImportSummary.firstOf(all) + "\n";
     }
 

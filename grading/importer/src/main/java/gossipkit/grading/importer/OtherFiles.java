@@ -30,7 +30,9 @@ final class OtherFiles {
 
     private static final Pattern LICENCE = Pattern.compile("(?i)(licen[sc]e|copying|notice)[^/]*");
 
-    /** Libraries read these, although no code names them. */
+    private static final String JUNIT_SETTINGS = "junit-platform.properties";
+
+/** Libraries read these, although no code names them. */
     private static final Pattern SETTINGS =
             Pattern.compile("(.*/)?(junit-platform\\.properties|(META-INF|mockito-extensions)/.*)");
 
@@ -102,7 +104,9 @@ final class OtherFiles {
 
     /** The role of a file that code may reach, although no string has its whole name. */
     private Role unlessInDoubt(String path, Role likely) {
-        if (SETTINGS.matcher(path).matches() || starter.hasSame(path)) {
+        if (path.endsWith(JUNIT_SETTINGS)) {
+return Role.GIVEN;
+} else if (SETTINGS.matcher(path).matches() || starter.hasSame(path)) {
             return likely == Role.PRIVATE ? Role.TESTS : likely;
         }
         List<String> stems = strings.stream().filter(text -> isStem(text, path)).toList();
@@ -224,9 +228,9 @@ final class OtherFiles {
                 resources.add(resource.group(1));
                 roles.putIfAbsent(path, unlessInDoubt(path, path.contains("main/resources/") ? Role.GIVEN : ofTests));
             } else if (java.exercise().used().stream()
-                    .anyMatch(one -> path.equals(one.sourceRoot() + "junit-platform.properties"))) {
+                    .anyMatch(one -> path.equals(one.sourceRoot() + JUNIT_SETTINGS))) {
                 resources.add(inCard(FilenameUtils.getPath(path)));
-                roles.put(path, Role.TESTS);
+                roles.put(path, Role.GIVEN);
             }
         }
     }

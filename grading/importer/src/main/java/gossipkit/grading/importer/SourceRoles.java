@@ -132,15 +132,10 @@ final class SourceRoles {
 
     /** A second solution that tests compare with. Nothing but its name, or its absence from the starter, tells it from the first. */
     private boolean isModel(Source source) {
-        boolean isPartOfProgram = folder.inStarter(source).isPresent()
-                && exercise.used().stream()
-                        .anyMatch(user -> user != source
-                                && !folder.isOfTests(user)
-                                && !isNamedAsModel(user)
-                                && folder.usedBy(user).contains(source));
+        
         if (!exercise.hasLogic(source)
                 || isSurelyInStarter(source)
-                || isPartOfProgram
+                || isPartOfStartersProgram(source)
                 || hasOwnTests(source) && !hasNamesake(source)) {
             return false;
         }
@@ -157,7 +152,12 @@ final class SourceRoles {
                                 && Collections.disjoint(source.words(), Set.of("extends", "implements")));
     }
 
-    private boolean hasNamesake(Source source) {
+    private boolean isPartOfStartersProgram(Source source) {
+return folder.inStarter(source).isPresent() && exercise.used().stream()
+.anyMatch(user -> user != source && !folder.isOfTests(user) && !isNamedAsModel(user) && folder.usedBy(user).contains(source));
+}
+
+private boolean hasNamesake(Source source) {
         return exercise.used().stream()
                         .filter(other -> other.name().equals(source.name()))
                         .count()
