@@ -29,7 +29,9 @@ record CourseClasses(KitFolder kit, Collection<Lab> labs) {
         modules.get("gossipkit-exercise").putAll(entries(ActiveCourse.vocabularies(), "exercise"));
         SortedMap<String, byte[]> checks = modules.get("gossipkit-tests");
         checks.putAll(entries(ActiveCourse.checks(), "tests"));
-        labs.forEach(lab -> checks.putAll(HandoutForm.of(lab).graderEntries(kit, withHidden)));
+        for (Lab lab : labs) {
+checks.putAll(HandoutForm.of(lab).graderEntries(kit, withHidden));
+}
         checks.keySet().removeIf(path -> !withHidden && Contents.isHidden(path));
         if (ActiveCourse.settings().isPresent()) {
             checks.put(ActiveCourse.SETTINGS, CourseSettings.textFor(labs).getBytes(StandardCharsets.UTF_8));

@@ -30,7 +30,10 @@ public interface HandoutForm {
     List<String> OF_OWN_LAB = List.of("exercise/%s", "exercise/src/main", "tests/src/main/java");
 
     static HandoutForm of(Lab lab) {
-        return lab.isProject() ? new ProjectForm(lab) : () -> lab;
+        if (!lab.isImported()) {
+return () -> lab;
+}
+return lab.isProject() ? new ProjectForm(lab) : new ConvertedForm(lab);
     }
 
     Lab lab();
@@ -75,11 +78,8 @@ public interface HandoutForm {
     }
 
     /** What a built grader gets of the teacher's project, by path on the class path. */
-    default SortedMap<String, byte[]> graderEntries(KitFolder kit, boolean withHidden) {
-        if (!lab().isImported()) {
-            return new TreeMap<>();
-        }
-        return withHidden ? lab().project().entries() : new PublicProject(lab()).entries();
+    default SortedMap<String, byte[]> graderEntries(KitFolder kit, boolean withHidden) throws IOException {
+return new TreeMap<>();
     }
 
     /** The folders with sources whose names and lines no handout may have. */

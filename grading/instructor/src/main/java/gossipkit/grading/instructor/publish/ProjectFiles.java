@@ -42,7 +42,7 @@ final class ProjectFiles {
         for (Path file : CourseFolder.files(kit.exercise(lab))) {
             all.putIfAbsent(PathOrder.nameIn(kit.exercise(lab), file), Files.readAllBytes(file));
         }
-        new PrivateTypes(project).requireNoneIn(all);
+        new LeakSearch(project).requireNoneIn(all);
         ProjectLayout layout = new ProjectLayout(all, tests.keySet(), earlier);
         all.forEach((path, content) -> {
             String target = layout.pathOf(path);

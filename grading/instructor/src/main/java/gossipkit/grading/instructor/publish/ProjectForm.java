@@ -46,7 +46,7 @@ record ProjectForm(Lab lab) implements HandoutForm {
         ProjectFolder project = new ProjectFolder(root);
         SortedMap<String, byte[]> given = ProjectFiles.read(project, Role.GIVEN);
         given.putAll(ProjectFiles.read(project, Role.TESTS));
-        new PrivateTypes(project).requireNoneIn(given);
+        new LeakSearch(project).requireNoneIn(given);
         String instructions = given.containsKey(README)
                 ? TextFile.decode(given.remove(README))
                 : "# " + MarkdownText.escape(lab.title());
@@ -57,12 +57,8 @@ record ProjectForm(Lab lab) implements HandoutForm {
     }
 
     @Override
-    public SortedMap<String, byte[]> graderEntries(KitFolder kit, boolean withHidden) {
-        SortedMap<String, byte[]> entries = HandoutForm.super.graderEntries(kit, withHidden);
-        if (!withHidden) {
-            new PrivateTypes(new ProjectFolder(kit.rootOf(lab))).requireNoneIn(entries);
-        }
-        return entries;
+    public SortedMap<String, byte[]> graderEntries(KitFolder kit, boolean withHidden) throws IOException {
+return withHidden ? lab.project().entries() : new PublicProject(lab).entries(new LeakSearch(new ProjectFolder(kit.rootOf(lab))));
     }
 
     /** The names and lines of a project may well be in the kit too. */

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class PublicProject {
 
     private static final Pattern OF_FILES =
-            Pattern.compile("/exercise/imported/(files|hidden|resources|workingDirectory)");
+            Pattern.compile("/exercise/imported/(files|hidden|published|resources|workingDirectory)");
     private static final Pattern OF_CHECK = Pattern.compile("/exercise/items/([^/]+)/(?:\\w+/|essential=)([^=]+)");
     private static final Pattern OF_CLASS = Pattern.compile("/exercise/items/[^/]+/class=(.*)");
     private static final String LEFT_OUT = "/exercise/imported/leftOut=";
@@ -58,8 +58,9 @@ final class PublicProject {
                 .toList();
     }
 
-    /** Its files, by their paths on the class path. */
-    SortedMap<String, byte[]> entries() {
+    /** Its files, by their paths on the class path, if the search finds nothing in them. */
+    SortedMap<String, byte[]> entries(LeakSearch search) {
+search.requireNoneIn(files);
         String root = ProjectJar.rootOf(lab.id());
         SortedMap<String, byte[]> entries = new TreeMap<>();
         files.forEach((path, content) -> entries.put(root + path, content));

@@ -1,0 +1,37 @@
+package gossipkit.grading.instructor.publish;
+
+import gossipkit.grading.core.imported.Role;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KitFolder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A lab that release 1.2.0 or 1.3.0 has imported into four modules. Its folders decide what is secret. */
+record ConvertedForm(Lab lab) implements HandoutForm {
+
+    @Override
+    public void addToModules(Path root, HandoutFiles files) throws IOException {
+        HandoutFiles own = new HandoutFiles(new TreeMap<>(), new TreeMap<>());
+        HandoutForm.super.addToModules(root, own);
+        own.ofKit().keySet().removeIf(Contents::isHidden);
+        search(root).requireNoneIn(own.ofKit());
+        files.ofKit().putAll(own.ofKit());
+    }
+
+    @Override
+    public SortedMap<String, byte[]> graderEntries(KitFolder kit, boolean withHidden) throws IOException {
+        return withHidden ? lab.project().entries() : new PublicProject(lab).entries(search(kit.rootOf(lab)));
+    }
+
+    private LeakSearch search(Path root) throws IOException {
+        List<LabFile> files = new ArrayList<>();
+        files.addAll(LabFile.in(root.resolve("solution/src/main"), LabFile.Place.OTHER, Role.LEARNER, false));
+        files.addAll(LabFile.in(root.resolve("tests/src/main"), LabFile.Place.OTHER, Role.TESTS, false));
+        files.addAll(LabFile.in(root.resolve("exercise"), LabFile.Place.STARTER, Role.GIVEN, false));
+        return new LeakSearch(lab.id(), files);
+    }
+}

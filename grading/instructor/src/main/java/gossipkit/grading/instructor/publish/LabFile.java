@@ -1,0 +1,84 @@
+package gossipkit.grading.instructor.publish;
+
+import gossipkit.grading.core.base.PathOrder;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.imported.ProjectFolder;
+import gossipkit.grading.core.imported.Role;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.commons.io.FilenameUtils;
+
+/**
+ * A file of an imported lab, as the search for leaks sees it.
+ *
+ * @param path from the folder of its project or starter
+ * @param visible what its role gives learners of its text
+ * @param isPublished whether the teacher has made it public on purpose
+ */
+record LabFile(Path file, String path, Place place, Role role, String text, String visible, boolean isPublished) {
+
+    /** The options of the import reach only the files of the project. */
+    enum Place {
+        PROJECT,
+        STARTER,
+        OTHER
+    }
+
+    static List<LabFile> of(ProjectFolder project) throws IOException {
+        List<LabFile> files = new ArrayList<>();
+        Set<String> published = project.published();
+        for (String path : project.roles().keySet()) {
+            Role role = project.roles().get(path);
+            if (role == Role.LEARNER || role == Role.PRIVATE) {
+                Path file = project.project().resolve(path);
+                files.add(new LabFile(file, path, Place.PROJECT, role, textOf(Files.readAllBytes(file)), "", false));
+            }
+        }
+        for (Role role : List.of(Role.GIVEN, Role.TESTS)) {
+            for (Map.Entry<String, byte[]> shown : ProjectFiles.read(project, role).entrySet()) {
+                String path = shown.getKey();
+                Path file = project.project().resolve(path);
+                String text = textOf(Files.readAllBytes(file));
+                files.add(new LabFile(file, path, Place.PROJECT, role, text, textOf(shown.getValue()), published.contains(path)));
+            }
+        }
+        files.addAll(in(project.project().resolveSibling("starter"), Place.STARTER, Role.GIVEN, project.hasNamedStarter()));
+        return files;
+    }
+
+    /** The files of a folder. Hidden checks among them are private. */
+    static List<LabFile> in(Path folder, Place place, Role usual, boolean isPublished) throws IOException {
+        List<LabFile> files = new ArrayList<>();
+        for (Path file : CourseFolder.files(folder)) {
+            String path = PathOrder.nameIn(folder, file);
+            Role role = Contents.isHidden(path) ? Role.PRIVATE : usual;
+            String text = textOf(Files.readAllBytes(file));
+            String visible = role == Role.GIVEN || role == Role.TESTS ? text : "";
+            files.add(new LabFile(file, path, place, role, text, visible, isPublished));
+        }
+        return files;
+    }
+
+    /** Copies of a file have the same text, even if the file is binary. */
+    static String textOf(byte[] content) {
+        return TextFile.decode(content).replace("\r\n", "\n").replace('\r', '\n');
+    }
+
+    String name() {
+        return FilenameUtils.getName(path);
+    }
+
+    boolean isJava() {
+        return path.endsWith(".java");
+    }
+
+    boolean hasPrivatePart() {
+        return !visible.equals(text);
+    }
+}

@@ -1,0 +1,15 @@
+package gossipkit.grading.instructor.publish;
+
+import org.apache.commons.lang3.StringUtils;
+
+/**
+ * Something private in a file for learners.
+ *
+ * @param line 0 if it is the whole file
+ */
+record Leak(int line, String what) {
+
+    static Leak at(String text, int index, String what) {
+        return new Leak(StringUtils.countMatches(text.substring(0, index), '\n') + 1, what);
+    }
+}

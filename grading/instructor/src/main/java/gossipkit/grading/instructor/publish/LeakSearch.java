@@ -1,0 +1,163 @@
+package gossipkit.grading.instructor.publish;
+
+import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.base.JarBytes;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.imported.ProjectFolder;
+import gossipkit.grading.core.imported.Role;
+import gossipkit.grading.core.submission.Outline;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.commons.io.FilenameUtils;
+
+/** Searches what learners would get of an imported lab for its solution and its private parts, whatever the roles say. */
+final class LeakSearch {
+
+    private static final int DEPTH_MAX = 4;
+
+    /** Shorter data, such as an expected number, is equal by chance. */
+    private static final int DATA_CHARS_MIN = 24;
+
+    /** Shorter data, such as an expected message, may well be quoted in the instructions. */
+    private static final int QUOTED_CHARS_MIN = 120;
+
+    private final String lab;
+    private final List<LabFile> files;
+    private final PrivateCode code;
+    private final PrivateSigns signs;
+    private final Set<String> types = new HashSet<>();
+    private final List<LabFile> data;
+
+    LeakSearch(ProjectFolder project) throws IOException {
+        this(project.project().getParent().getFileName().toString(), LabFile.of(project));
+    }
+
+    LeakSearch(String lab, List<LabFile> ofLab) throws IOException {
+        this.lab = lab;
+        files = new ArrayList<>(ofLab);
+        if (ActiveCourse.folder().isPresent()) {
+            Path checks = ActiveCourse.folder().get().checks().resolve(lab);
+            files.addAll(LabFile.in(checks, LabFile.Place.OTHER, Role.PRIVATE, false));
+        }
+        code = new PrivateCode(files);
+        signs = new PrivateSigns(files);
+        files.stream()
+                .filter(file -> file.isJava() && file.hasPrivatePart())
+                .forEach(file -> types.addAll(Outline.of(file.text()).qualifiedTypes()));
+        data = files.stream()
+                .filter(file -> file.role() == Role.PRIVATE && !file.isJava())
+                .filter(file -> file.text().strip().length() >= DATA_CHARS_MIN)
+                .filter(file -> files.stream().noneMatch(other -> sharesOnPurpose(other, file)))
+                .toList();
+    }
+
+    /** Hidden tests often repeat the cases of visible ones, or expect the same output. */
+    private boolean sharesOnPurpose(LabFile shown, LabFile secret) {
+        return shown.visible().contains(secret.text().strip())
+                && (shown.isPublished()
+                        || shown.role() == Role.TESTS && shown.name().replaceAll("\\d", "").equals(secret.name().replaceAll("\\d", ""))
+                        || files.stream().anyMatch(test -> test.isJava() && test.visible().contains(shown.name() + "\"")));
+    }
+
+    /** @throws UsageError that lists the files with something private, each with its first finding and a remedy */
+    void requireNoneIn(Map<String, byte[]> built) {
+        Set<String> findings = new TreeSet<>();
+        built.forEach((path, content) -> {
+            String text = LabFile.textOf(content);
+            if (files.stream().noneMatch(file -> file.isPublished() && file.visible().equals(text))) {
+                Optional<LabFile> origin = originOf(path, text);
+                String name = origin.map(file -> file.file().toString()).orElse(FilenameUtils.getName(path));
+                boolean isOfStarter = origin.filter(file -> file.place() == LabFile.Place.STARTER).isPresent();
+                search(path, content, isOfStarter, 0).ifPresent(leak -> findings.add(name + leak + "\n  " + remedy(origin)));
+            }
+        });
+        if (!findings.isEmpty()) {
+            throw new UsageError("nothing written: learners would get what looks private in the lab " + lab + "\n"
+                    + String.join("\n", findings));
+        }
+    }
+
+    /** A handout and its grader have the teacher's files under other paths. */
+    private Optional<LabFile> originOf(String path, String text) {
+        return files.stream()
+                .filter(file -> file.role() == Role.GIVEN || file.role() == Role.TESTS)
+                .filter(file -> file.name().equals(FilenameUtils.getName(path)) || file.visible().equals(text))
+                .max(Comparator.comparing((LabFile file) -> file.visible().equals(text))
+                        .thenComparing(file -> file.path().equals(path))
+                        .thenComparing(file -> path.endsWith(file.name())));
+    }
+
+    private String remedy(Optional<LabFile> origin) {
+        if (origin.isEmpty() || origin.get().place() != LabFile.Place.PROJECT) {
+            return "Remove that from the file, or remove the file from labs/" + lab + ".";
+        }
+        LabFile file = origin.get();
+        String path = file.path().matches("[\\w./-]+") ? file.path() : "\"" + file.path() + "\"";
+        return "Remove that, or keep the file back: kit lab import " + lab + " --update --hidden " + path
+                + " (with your --course)\n  In place of --hidden, "
+                + (file.role() == Role.TESTS ? "--visible" : "--given") + " hands it out on purpose"
+                + (file.isJava() && file.role() == Role.GIVEN ? ", and --class makes learners write it." : ".");
+    }
+
+    /** The first finding, as it follows the name of the file. */
+    private Optional<String> search(String path, byte[] content, boolean isOfStarter, int depth) {
+        Optional<Leak> leak = depth == 0 && path.endsWith(".java") ? Optional.empty() : privateType(path, content);
+        if (leak.isEmpty() && !path.endsWith(".class")) {
+            String text = LabFile.textOf(content);
+            leak = signs.inName(path).or(() -> privateData(text));
+            if (text.indexOf(0) < 0) {
+                leak = leak.or(() -> code.in(path, text)).or(() -> signs.in(path, text, isOfStarter));
+            }
+        }
+        boolean isArchive = path.matches("(?i).*\\.(jar|zip|docx)") && depth < DEPTH_MAX;
+        return leak.map(found -> (found.line() > 0 ? ":" + found.line() : "") + ": " + found.what())
+                .or(() -> isArchive ? searchArchive(content, depth + 1) : Optional.empty());
+    }
+
+    private Optional<String> searchArchive(byte[] content, int depth) {
+        try {
+            return JarBytes.entriesOf(content).entrySet().stream()
+                    .flatMap(entry -> search(entry.getKey(), entry.getValue(), false, depth)
+                            .map(leak -> "!/" + entry.getKey() + leak).stream())
+                    .findFirst();
+        } catch (IOException | IllegalArgumentException e) {
+            return Optional.of(": an archive that cannot be searched (" + e.getMessage() + ")");
+        }
+    }
+
+    private Optional<Leak> privateData(String text) {
+        for (LabFile file : data) {
+            String secret = file.text().strip();
+            if (secret.length() >= QUOTED_CHARS_MIN ? text.contains(secret) : text.strip().equals(secret)) {
+                return Optional.of(Leak.at(text, text.indexOf(secret), "a copy of the private file " + file.path()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** In a class file, a backup, or a source in an archive. */
+    private Optional<Leak> privateType(String path, byte[] content) {
+        List<String> declared = List.of();
+        if (path.endsWith(".class")) {
+            String name = ClassFiles.topLevel(FilenameUtils.getBaseName(path));
+            if (types.stream().map(ClassFiles::simpleName).anyMatch(name::equals)) {
+                declared = List.of(ClassFiles.topLevel(ClassFiles.parse(content).name.replace('/', '.')));
+            }
+        } else if (FilenameUtils.getName(path).contains(".java")) {
+            String text = LabFile.textOf(content);
+            if (files.stream().noneMatch(file -> file.isJava() && file.visible().equals(text))) {
+                declared = Outline.of(text).qualifiedTypes();
+            }
+        }
+        return declared.stream().filter(types::contains).findFirst().map(type -> new Leak(0, "a copy of " + type));
+    }
+}
