@@ -7,6 +7,7 @@ import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
+import gossipkit.grading.core.imported.Markers;
 import gossipkit.grading.remote.host.StarterTodo;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -30,11 +31,13 @@ final class Skeleton {
 
     private final JavaText source;
     private final Set<String> needed;
+    private final List<Markers.Region> marked;
     private final Set<String> names = new HashSet<>();
     private ToIntFunction<String> taskOf = name -> 1;
 
     /** Prepares one skeleton. {@code needed} has the names that other classes use. */
-    Skeleton(JavaText source, Set<String> needed) {
+    Skeleton(JavaText source, Set<String> needed, List<Markers.Region> marked) {
+        this.marked = marked;
         this.source = source;
         this.needed = needed;
     }
@@ -82,9 +85,12 @@ final class Skeleton {
             return "";
         }
         int start = source.text().lastIndexOf("/**", source.start(declaration));
-        return source.text()
-                        .substring(start, source.text().indexOf("*/", start))
-                        .replaceAll("\n[ \t]*", "\n ") + "*/\n";
+        int end = source.text().indexOf("*/", start);
+        return isMarked(start, end) ? "" : source.text().substring(start, end).replaceAll("\n[ \t]*", "\n ") + "*/\n";
+    }
+
+    private boolean isMarked(int start, int end) {
+        return marked.stream().anyMatch(region -> region.start() < end && start < region.end());
     }
 
     private String type(ClassTree type) {
@@ -215,7 +221,7 @@ final class Skeleton {
                                 .sorted()
                                 .map(word -> word + " ")
                                 .collect(Collectors.joining()) + field.getType() + " " + name;
-        if (symbol.getConstantValue() != null) {
+        if (symbol.getConstantValue() != null && !isMarked(source.start(field), source.end(field))) {
             return declaration + " = " + source.task().getElements().getConstantExpression(symbol.getConstantValue())
                     + ";";
         }

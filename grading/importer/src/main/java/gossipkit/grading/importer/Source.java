@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.SourceCode;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.imported.Markers;
 import gossipkit.grading.core.imported.ProjectSources;
 import gossipkit.grading.core.submission.Outline;
 import gossipkit.grading.core.submission.References;
@@ -127,6 +128,27 @@ record Source(
                 .filter(word -> word.matches("\".+\""))
                 .map(word -> word.substring(1, word.length() - 1))
                 .sorted();
+    }
+
+    /** The parts that comments such as {@code BEGIN SOLUTION} keep from learners. */
+    List<Markers.Region> marked() {
+        return Markers.in(path, text);
+    }
+
+    static boolean isIn(List<Markers.Region> regions, int position) {
+        return regions.stream().anyMatch(region -> region.start() <= position && position < region.end());
+    }
+
+    boolean hasMarkedSolution() {
+        return marked().stream()
+                .anyMatch(part -> part.isSolution()
+                        && !JavaLexer.tokens(text.substring(part.start(), part.end()))
+                                .isEmpty());
+    }
+
+    /** The same file with another text, to try whether that compiles. */
+    Source withText(String other) {
+        return new Source(file, path, packageName, types, other, wordsIn(other), new References(other));
     }
 
     boolean hasSameCode(Source other) {
