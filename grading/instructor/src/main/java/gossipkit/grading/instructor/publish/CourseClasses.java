@@ -30,8 +30,8 @@ record CourseClasses(KitFolder kit, Collection<Lab> labs) {
         SortedMap<String, byte[]> checks = modules.get("gossipkit-tests");
         checks.putAll(entries(ActiveCourse.checks(), "tests"));
         for (Lab lab : labs) {
-checks.putAll(HandoutForm.of(lab).graderEntries(kit, withHidden));
-}
+            checks.putAll(HandoutForm.of(lab).graderEntries(kit, withHidden));
+        }
         checks.keySet().removeIf(path -> !withHidden && Contents.isHidden(path));
         if (ActiveCourse.settings().isPresent()) {
             checks.put(ActiveCourse.SETTINGS, CourseSettings.textFor(labs).getBytes(StandardCharsets.UTF_8));

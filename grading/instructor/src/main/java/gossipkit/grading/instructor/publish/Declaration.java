@@ -8,6 +8,7 @@ import com.sun.source.tree.IfTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.ThrowTree;
+import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.SourcePositions;
@@ -16,7 +17,6 @@ import com.sun.source.util.Trees;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.compiler.SourceText;
 import gossipkit.grading.remote.testrunner.TestMethods;
-import com.sun.source.tree.Tree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -119,9 +119,11 @@ record Declaration(Tree tree, String owner, int start, String text, String body)
         return nodes(tree, any -> true).stream()
                 .filter(MethodTree.class::isInstance)
                 .map(MethodTree.class::cast)
-                .filter(method -> nameOf(method).startsWith("test") && method.getParameters().isEmpty()
+                .filter(method -> nameOf(method).startsWith("test")
+                                && method.getParameters().isEmpty()
                         || method.getModifiers().getAnnotations().stream()
-                                .map(one -> ClassFiles.simpleName(one.getAnnotationType().toString()))
+                                .map(one -> ClassFiles.simpleName(
+                                        one.getAnnotationType().toString()))
                                 .anyMatch(TestMethods.ANNOTATIONS::contains))
                 .toList();
     }
@@ -130,7 +132,9 @@ record Declaration(Tree tree, String owner, int start, String text, String body)
     boolean hasLogic() {
         List<Tree> nodes = nodes(tree, node -> !isBoilerplate(node));
         return nodes.stream().filter(MethodInvocationTree.class::isInstance).count() >= CALLS_MIN
-                || nodes.stream().anyMatch(node -> node instanceof BinaryTree || LOGIC.matcher(node.getKind().name()).matches());
+                || nodes.stream()
+                        .anyMatch(node -> node instanceof BinaryTree
+                                || LOGIC.matcher(node.getKind().name()).matches());
     }
 
     private static boolean isBoilerplate(Tree tree) {

@@ -31,9 +31,9 @@ public interface HandoutForm {
 
     static HandoutForm of(Lab lab) {
         if (!lab.isImported()) {
-return () -> lab;
-}
-return lab.isProject() ? new ProjectForm(lab) : new ConvertedForm(lab);
+            return () -> lab;
+        }
+        return lab.isProject() ? new ProjectForm(lab) : new ConvertedForm(lab);
     }
 
     Lab lab();
@@ -79,7 +79,7 @@ return lab.isProject() ? new ProjectForm(lab) : new ConvertedForm(lab);
 
     /** What a built grader gets of the teacher's project, by path on the class path. */
     default SortedMap<String, byte[]> graderEntries(KitFolder kit, boolean withHidden) throws IOException {
-return new TreeMap<>();
+        return new TreeMap<>();
     }
 
     /** The folders with sources whose names and lines no handout may have. */

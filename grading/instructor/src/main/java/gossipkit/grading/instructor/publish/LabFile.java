@@ -1,10 +1,12 @@
 package gossipkit.grading.instructor.publish;
 
+import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.imported.ProjectFolder;
 import gossipkit.grading.core.imported.Role;
+import gossipkit.grading.core.imported.StarterFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.apache.commons.io.FilenameUtils;
 
 /**
@@ -41,21 +44,28 @@ record LabFile(Path file, String path, Place place, Role role, String text, Stri
             }
         }
         for (Role role : List.of(Role.GIVEN, Role.TESTS)) {
-            for (Map.Entry<String, byte[]> shown : ProjectFiles.read(project, role).entrySet()) {
+            for (Map.Entry<String, byte[]> shown :
+                    ProjectFiles.read(project, role).entrySet()) {
                 String path = shown.getKey();
                 Path file = project.project().resolve(path);
                 String text = textOf(Files.readAllBytes(file));
-                files.add(new LabFile(file, path, Place.PROJECT, role, text, textOf(shown.getValue()), published.contains(path)));
+                files.add(new LabFile(
+                        file, path, Place.PROJECT, role, text, textOf(shown.getValue()), published.contains(path)));
             }
         }
-        files.addAll(in(project.project().resolveSibling("starter"), Place.STARTER, Role.GIVEN, project.hasNamedStarter()));
+        files.addAll(
+                in(project.project().resolveSibling("starter"), Place.STARTER, Role.GIVEN, project.hasNamedStarter()));
         return files;
     }
 
     /** The files of a folder. Hidden checks among them are private. */
     static List<LabFile> in(Path folder, Place place, Role usual, boolean isPublished) throws IOException {
         List<LabFile> files = new ArrayList<>();
-        for (Path file : CourseFolder.files(folder)) {
+        Set<Path> found = new TreeSet<>(CourseFolder.files(folder));
+        if (isPublished) {
+            found.addAll(StarterFolder.filesIn(folder).values());
+        }
+        for (Path file : found) {
             String path = PathOrder.nameIn(folder, file);
             Role role = Contents.isHidden(path) ? Role.PRIVATE : usual;
             String text = textOf(Files.readAllBytes(file));
@@ -79,6 +89,6 @@ record LabFile(Path file, String path, Place place, Role role, String text, Stri
     }
 
     boolean hasPrivatePart() {
-        return !visible.equals(text);
+        return !JavaLexer.tokens(visible).equals(JavaLexer.tokens(text));
     }
 }

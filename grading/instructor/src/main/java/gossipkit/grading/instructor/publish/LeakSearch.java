@@ -64,8 +64,13 @@ final class LeakSearch {
     private boolean sharesOnPurpose(LabFile shown, LabFile secret) {
         return shown.visible().contains(secret.text().strip())
                 && (shown.isPublished()
-                        || shown.role() == Role.TESTS && shown.name().replaceAll("\\d", "").equals(secret.name().replaceAll("\\d", ""))
-                        || files.stream().anyMatch(test -> test.isJava() && test.visible().contains(shown.name() + "\"")));
+                        || shown.role() == Role.TESTS
+                                && shown.name()
+                                        .replaceAll("\\d", "")
+                                        .equals(secret.name().replaceAll("\\d", ""))
+                        || files.stream()
+                                .anyMatch(
+                                        test -> test.isJava() && test.visible().contains(shown.name() + "\"")));
     }
 
     /** @throws UsageError that lists the files with something private, each with its first finding and a remedy */
@@ -73,11 +78,14 @@ final class LeakSearch {
         Set<String> findings = new TreeSet<>();
         built.forEach((path, content) -> {
             String text = LabFile.textOf(content);
-            if (files.stream().noneMatch(file -> file.isPublished() && file.visible().equals(text))) {
+            if (files.stream()
+                    .noneMatch(file -> file.isPublished() && file.visible().equals(text))) {
                 Optional<LabFile> origin = originOf(path, text);
                 String name = origin.map(file -> file.file().toString()).orElse(FilenameUtils.getName(path));
-                boolean isOfStarter = origin.filter(file -> file.place() == LabFile.Place.STARTER).isPresent();
-                search(path, content, isOfStarter, 0).ifPresent(leak -> findings.add(name + leak + "\n  " + remedy(origin)));
+                boolean isOfStarter = origin.filter(file -> file.place() == LabFile.Place.STARTER)
+                        .isPresent();
+                search(path, content, isOfStarter, 0)
+                        .ifPresent(leak -> findings.add(name + leak + "\n  " + remedy(origin)));
             }
         });
         if (!findings.isEmpty()) {
@@ -90,7 +98,8 @@ final class LeakSearch {
     private Optional<LabFile> originOf(String path, String text) {
         return files.stream()
                 .filter(file -> file.role() == Role.GIVEN || file.role() == Role.TESTS)
-                .filter(file -> file.name().equals(FilenameUtils.getName(path)) || file.visible().equals(text))
+                .filter(file -> file.name().equals(FilenameUtils.getName(path))
+                        || file.visible().equals(text))
                 .max(Comparator.comparing((LabFile file) -> file.visible().equals(text))
                         .thenComparing(file -> file.path().equals(path))
                         .thenComparing(file -> path.endsWith(file.name())));
@@ -102,10 +111,13 @@ final class LeakSearch {
         }
         LabFile file = origin.get();
         String path = file.path().matches("[\\w./-]+") ? file.path() : "\"" + file.path() + "\"";
+        String ofSource = file.role() == Role.TESTS
+                ? ". To hide only a part, name it as Class or Class#method."
+                : ", and --class makes learners write it.";
         return "Remove that, or keep the file back: kit lab import " + lab + " --update --hidden " + path
                 + " (with your --course)\n  In place of --hidden, "
                 + (file.role() == Role.TESTS ? "--visible" : "--given") + " hands it out on purpose"
-                + (file.isJava() && file.role() == Role.GIVEN ? ", and --class makes learners write it." : ".");
+                + (file.isJava() ? ofSource : ".");
     }
 
     /** The first finding, as it follows the name of the file. */
@@ -126,8 +138,10 @@ final class LeakSearch {
     private Optional<String> searchArchive(byte[] content, int depth) {
         try {
             return JarBytes.entriesOf(content).entrySet().stream()
-                    .flatMap(entry -> search(entry.getKey(), entry.getValue(), false, depth)
-                            .map(leak -> "!/" + entry.getKey() + leak).stream())
+                    .flatMap(
+                            entry -> search(entry.getKey(), entry.getValue(), false, depth)
+                                    .map(leak -> "!/" + entry.getKey() + leak)
+                                    .stream())
                     .findFirst();
         } catch (IOException | IllegalArgumentException e) {
             return Optional.of(": an archive that cannot be searched (" + e.getMessage() + ")");
@@ -137,7 +151,9 @@ final class LeakSearch {
     private Optional<Leak> privateData(String text) {
         for (LabFile file : data) {
             String secret = file.text().strip();
-            if (secret.length() >= QUOTED_CHARS_MIN ? text.contains(secret) : text.strip().equals(secret)) {
+            if (secret.length() >= QUOTED_CHARS_MIN
+                    ? text.contains(secret)
+                    : text.strip().equals(secret)) {
                 return Optional.of(Leak.at(text, text.indexOf(secret), "a copy of the private file " + file.path()));
             }
         }
@@ -150,7 +166,8 @@ final class LeakSearch {
         if (path.endsWith(".class")) {
             String name = ClassFiles.topLevel(FilenameUtils.getBaseName(path));
             if (types.stream().map(ClassFiles::simpleName).anyMatch(name::equals)) {
-                declared = List.of(ClassFiles.topLevel(ClassFiles.parse(content).name.replace('/', '.')));
+                declared = List.of(
+                        ClassFiles.topLevel(ClassFiles.parse(content).name.replace('/', '.')));
             }
         } else if (FilenameUtils.getName(path).contains(".java")) {
             String text = LabFile.textOf(content);

@@ -70,7 +70,9 @@ record Passage(List<String> tokens, Set<String> renamable) {
     /** The line in which a copy begins. */
     Optional<Integer> lineIn(List<Reading> readings) {
         for (Reading reading : readings) {
-            for (int start = 0; start + Math.max(1, tokens.size()) <= reading.tokens().size(); start++) {
+            for (int start = 0;
+                    start + Math.max(1, tokens.size()) <= reading.tokens().size();
+                    start++) {
                 if (standsAt(start, reading.tokens())) {
                     return Optional.of(reading.lines().get(start));
                 }

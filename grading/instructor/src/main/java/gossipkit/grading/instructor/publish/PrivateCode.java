@@ -51,7 +51,9 @@ final class PrivateCode {
                 visibleTests.add(Passage.read(file.visible()));
             }
         }
-        List<LabFile> secret = files.stream().filter(file -> file.isJava() && file.hasPrivatePart()).toList();
+        List<LabFile> secret = files.stream()
+                .filter(file -> file.isJava() && file.hasPrivatePart())
+                .toList();
         secret.forEach(file -> given.addAll(scaffoldingOf(file)));
         fingerprinting = new Fingerprinting(given);
         secret.forEach(this::add);
@@ -70,22 +72,29 @@ final class PrivateCode {
         List<Declaration> parts = Declaration.in(file.text());
         List<Passage.Reading> known = new ArrayList<>(published);
         known.add(Passage.read(file.visible()));
-        boolean isOfTests = file.role() != Role.LEARNER && parts.stream().anyMatch(part -> !part.tests().isEmpty());
+        boolean isOfTests = file.role() != Role.LEARNER
+                && parts.stream().anyMatch(part -> !part.tests().isEmpty());
         if (isOfTests) {
             parts.stream()
                     .filter(part -> part.isTopLevel() && !part.tests().isEmpty() && file.role() == Role.PRIVATE)
-                    .forEach(type -> add(anywhere, new Passage(type.body(), Set.of()), "the hidden tests " + type.name(), known));
+                    .forEach(type -> add(
+                            anywhere, new Passage(type.body(), Set.of()), "the hidden tests " + type.name(), known));
             // Hidden tests often repeat visible ones, and their helpers.
             known.addAll(visibleTests);
         }
         scaffoldingOf(file).forEach(type -> known.add(Passage.read(type)));
-        Set<String> names = parts.stream().flatMap(part -> part.names().stream()).collect(Collectors.toSet());
+        Set<String> names =
+                parts.stream().flatMap(part -> part.names().stream()).collect(Collectors.toSet());
         for (Declaration method : parts.stream().filter(Declaration::isMethod).toList()) {
             String name = method.owner() + "." + method.name();
             if (isOfTests && !method.tests().isEmpty()) {
                 addTest(method, "the hidden test " + name, known);
             } else if (method.hasLogic()) {
-                addLogic(method, names, (file.role() == Role.LEARNER ? "the reference's " : "the private ") + name, known);
+                addLogic(
+                        method,
+                        names,
+                        (file.role() == Role.LEARNER ? "the reference's " : "the private ") + name,
+                        known);
                 Prints prints = fingerprinting.of(List.of(method.body()));
                 if (!isOfTests && file.visible().isEmpty() && prints.count() >= PRINTS_MIN) {
                     edited.put(prints, "code that is nearly the same as " + name);
@@ -127,7 +136,8 @@ final class PrivateCode {
     }
 
     private static boolean isTelling(Passage body) {
-        return body.tokens().size() >= TOKENS_MIN || body.tokens().stream().anyMatch(TELLING_LITERAL.asMatchPredicate());
+        return body.tokens().size() >= TOKENS_MIN
+                || body.tokens().stream().anyMatch(TELLING_LITERAL.asMatchPredicate());
     }
 
     Optional<Leak> in(String path, String text) {

@@ -15,8 +15,8 @@ import org.apache.commons.io.FilenameUtils;
 /** Finds what is no copy of anything private, but shows by a marker, its name or its use that it is not for learners. */
 final class PrivateSigns {
 
-    private static final Pattern ANSWER_KEY = Pattern.compile(
-            "(?i)(.*(answer.?key|(model|sample).?answers?|(marking|grading|teacher|instructor).?notes)"
+    private static final Pattern ANSWER_KEY =
+            Pattern.compile("(?i)(.*(answer.?key|(model|sample).?answers?|(marking|grading|teacher|instructor).?notes)"
                     + "|(hw|homework|lab|assignment|exercise|task|exam|quiz|readme)[-_. \\d]+(key|solutions?|marks|grades)"
                     + "|solutions?(?!\\.txt))\\.(md|txt|html?|pdf|docx?|odt|rst|adoc)");
     private static final Pattern HIDDEN = Pattern.compile("(?i)hidden|secret(?!ar)");
@@ -34,7 +34,8 @@ final class PrivateSigns {
                 .toList();
         privateWords = JavaLexer.words(sources.stream()
                 .filter(file -> file.role() != Role.LEARNER && file.hasPrivatePart())
-                .flatMap(file -> file.text().lines().filter(line -> !file.visible().contains(line)))
+                .flatMap(file ->
+                        file.text().lines().filter(line -> !file.visible().contains(line)))
                 .toList());
     }
 
@@ -43,7 +44,9 @@ final class PrivateSigns {
         String name = FilenameUtils.getName(path);
         String ending = name.replaceFirst(".*\\d", "") + "\"";
         boolean isKey = ANSWER_KEY.matcher(name).matches()
-                && sources.stream().noneMatch(file -> (file.role() == Role.LEARNER ? file.text() : file.visible()).contains(ending));
+                && sources.stream()
+                        .noneMatch(
+                                file -> (file.role() == Role.LEARNER ? file.text() : file.visible()).contains(ending));
         return isKey ? Optional.of(new Leak(0, "its name suggests answers or notes for staff")) : Optional.empty();
     }
 
@@ -69,8 +72,10 @@ final class PrivateSigns {
         boolean isStub = isOfStarter
                 && (String.join(" ", tokens).matches("return (null|false|true|0|- 1|\"\") ;|throw [^;]*;")
                         || Collections.disjoint(tokens, List.of("if", "for", "while"))
-                                && sources.stream().filter(LabFile::hasPrivatePart)
-                                        .allMatch(file -> Collections.indexOfSubList(JavaLexer.tokens(file.text()), tokens) < 0));
+                                && sources.stream()
+                                        .filter(LabFile::hasPrivatePart)
+                                        .allMatch(file ->
+                                                Collections.indexOfSubList(JavaLexer.tokens(file.text()), tokens) < 0));
         return !tokens.isEmpty() && !isStub;
     }
 
@@ -93,7 +98,8 @@ final class PrivateSigns {
         } else if (isModel(type)) {
             return Optional.of(type.name() + ", which looks like a model solution");
         }
-        return Optional.of(type.name() + ", which only hidden tests use").filter(any -> sharesFile && servesHiddenTests(type));
+        return Optional.of(type.name() + ", which only hidden tests use")
+                .filter(any -> sharesFile && servesHiddenTests(type));
     }
 
     /** A word in the name of a learner's class or method is the topic, not a mark. */
@@ -101,15 +107,19 @@ final class PrivateSigns {
         return HIDDEN.matcher(type.name() + test.getName() + test.getModifiers())
                 .results()
                 .map(word -> word.group().toLowerCase(Locale.ROOT))
-                .anyMatch(word -> reference.stream().noneMatch(part -> part.name().toLowerCase(Locale.ROOT).contains(word)));
+                .anyMatch(word -> reference.stream()
+                        .noneMatch(part -> part.name().toLowerCase(Locale.ROOT).contains(word)));
     }
 
     private boolean isModel(Declaration type) {
         String twin = type.name().replaceAll("Reference|Oracle|Solution|Correct|Teacher|Staff|Instructor|_", "");
         return type.hasLogic()
                 && reference.stream().noneMatch(part -> part.text().contains(type.name()))
-                && reference.stream().anyMatch(part -> part.owner().equals(twin)
-                        && part.isMethod() && part.hasLogic() && type.names().contains(part.name()));
+                && reference.stream()
+                        .anyMatch(part -> part.owner().equals(twin)
+                                && part.isMethod()
+                                && part.hasLogic()
+                                && type.names().contains(part.name()));
     }
 
     private boolean servesHiddenTests(Declaration type) {

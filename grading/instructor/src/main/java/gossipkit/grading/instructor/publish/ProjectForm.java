@@ -58,7 +58,9 @@ record ProjectForm(Lab lab) implements HandoutForm {
 
     @Override
     public SortedMap<String, byte[]> graderEntries(KitFolder kit, boolean withHidden) throws IOException {
-return withHidden ? lab.project().entries() : new PublicProject(lab).entries(new LeakSearch(new ProjectFolder(kit.rootOf(lab))));
+        return withHidden
+                ? lab.project().entries()
+                : new PublicProject(lab).entries(new LeakSearch(new ProjectFolder(kit.rootOf(lab))));
     }
 
     /** The names and lines of a project may well be in the kit too. */

@@ -60,7 +60,7 @@ final class PublicProject {
 
     /** Its files, by their paths on the class path, if the search finds nothing in them. */
     SortedMap<String, byte[]> entries(LeakSearch search) {
-search.requireNoneIn(files);
+        search.requireNoneIn(files);
         String root = ProjectJar.rootOf(lab.id());
         SortedMap<String, byte[]> entries = new TreeMap<>();
         files.forEach((path, content) -> entries.put(root + path, content));

@@ -50,8 +50,10 @@ class LeakSearchTest {
 
     @BeforeEach
     void writeLab() throws IOException {
-        write("project/Fare.java", "package tram; class Fare { int rate; static int of(int n) { return 150 + 50 * n; }"
-                + "int total(int[] zones) {" + SUM + "} void sort(int[] a) {" + SORT + "}" + TRIVIAL + "}");
+        write(
+                "project/Fare.java",
+                "package tram; class Fare { int rate; static int of(int n) { return 150 + 50 * n; }"
+                        + "int total(int[] zones) {" + SUM + "} void sort(int[] a) {" + SORT + "}" + TRIVIAL + "}");
         write("project/exam/Exam.java", "package tram; class Exam {" + FAR + "@Test void all() { Table.check(); } }");
         write("project/exam/far.txt", DATA);
         write("project/given/Prices.java", "package tram; class Prices {}");
@@ -63,7 +65,10 @@ class LeakSearchTest {
         return Stream.of(
                 Arguments.of("given/A.java", "class A { int f(int z) {\nreturn 150 + 50 * z; } }", ":2: a copy"),
                 Arguments.of("given/A.java", "class A { int f() {" + SUM.replace("rate", "r") + "} }", ":1" + total),
-                Arguments.of("given/A.java", "class A { void f() {" + SORT.replace("< 2", "== 1") + "} }", ":1: code that is nearly"),
+                Arguments.of(
+                        "given/A.java",
+                        "class A { void f() {" + SORT.replace("< 2", "== 1") + "} }",
+                        ":1: code that is nearly"),
                 Arguments.of("given/A.java", SUM.replaceAll("(?m)^", "// "), ":1" + total),
                 Arguments.of("given/README.md", "Don't edit src/*.\n```\n" + SUM + "```", ":3" + total),
                 Arguments.of("given/a.html", "<pre>" + SUM.replace("<", "&lt;"), ":1" + total),
@@ -72,9 +77,18 @@ class LeakSearchTest {
                 Arguments.of("given/a.txt", "\n# BEGIN SOLUTION\n42\n# END SOLUTION", ":2: a part that is marked"),
                 Arguments.of("given/hw3-key.md", "42", ": its name"),
                 Arguments.of("given/Fare.java.orig", "package tram; class Fare {}", ": a copy of tram.Fare"),
-                Arguments.of("given/A.java", "class FareOracle { int of(int n) { return 50 * (n + 3); } }", ":1: FareOracle"),
-                Arguments.of("tests/A.java", "class A { int a; }\nclass Hidden { @Test void b() {} }", ":2: the tests Hidden"),
-                Arguments.of("tests/A.java", "class A { int a; }\nclass Table { void check() {} }", ":2: Table, which only"));
+                Arguments.of(
+                        "given/A.java",
+                        "class FareOracle { int of(int n) { return 50 * (n + 3); } }",
+                        ":1: FareOracle"),
+                Arguments.of(
+                        "tests/A.java",
+                        "class A { int a; }\nclass Hidden { @Test void b() {} }",
+                        ":2: the tests Hidden"),
+                Arguments.of(
+                        "tests/A.java",
+                        "class A { int a; }\nclass Table { void check() {} }",
+                        ":2: Table, which only"));
     }
 
     @ParameterizedTest
@@ -97,7 +111,9 @@ class LeakSearchTest {
                 Arguments.of("project/tests/A.java", "class A {" + FAR.replace("91", "1") + "}"),
                 Arguments.of("project/tests/Repeated.java", "class Repeated {" + FAR + "}"),
                 Arguments.of("starter/Fare.java", "class Fare { int a = ; void sort(int[] a) {" + SORT + "}"),
-                Arguments.of("starter/Fare.java", "class Fare { int f() {\n// BEGIN SOLUTION\nreturn 0;\n// END SOLUTION\n} }"));
+                Arguments.of(
+                        "starter/Fare.java",
+                        "class Fare { int f() {\n// BEGIN SOLUTION\nreturn 0;\n// END SOLUTION\n} }"));
     }
 
     @ParameterizedTest
@@ -135,8 +151,10 @@ class LeakSearchTest {
     }
 
     private void search(String setting) throws IOException {
-        write("lab.yaml", "exercise:\n imported:\n  files: {learner: [Fare.java], given: [given], tests: [tests],"
-                + " private: [exam]}\n  " + setting);
+        write(
+                "lab.yaml",
+                "exercise:\n imported:\n  files: {learner: [Fare.java], given: [given], tests: [tests],"
+                        + " private: [exam]}\n  " + setting);
         new LeakSearch(new ProjectFolder(lab)).requireNoneIn(built);
     }
 
