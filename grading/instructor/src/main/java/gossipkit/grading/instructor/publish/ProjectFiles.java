@@ -65,7 +65,7 @@ final class ProjectFiles {
         }
         SortedMap<String, byte[]> all = new TreeMap<>(given);
         all.putAll(begun);
-        new PrivateTypes(project).requireNoneIn(all);
+        new LeakSearch(project).requireNoneIn(all);
         boolean isBesideSolution = project.roles().entrySet().stream()
                 .anyMatch(file -> file.getValue() == Role.LEARNER && StarterFolder.isInVersion(file.getKey()));
         ProjectLayout layout = new ProjectLayout(
