@@ -1,0 +1,247 @@
+package gossipkit.grading.endtoend.handout;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.fixtures.Programs;
+import gossipkit.grading.endtoend.handout.GeneratedProject.Layout;
+import gossipkit.grading.endtoend.handout.GeneratedProject.Packages;
+import gossipkit.grading.endtoend.handout.GeneratedProject.Starter;
+import gossipkit.grading.endtoend.releases.WorkingFolder;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.tukaani.xz.LZMA2Options;
+import org.tukaani.xz.XZOutputStream;
+
+/**
+ * A second opinion on handouts. It plants a marker in each private part of a generated project, and searches all that
+ * learners get. It uses only the command line, and shares no logic with the kit's own search.
+ */
+@Tag("exhaustive")
+class PlantedSecretsTest {
+
+    private static final long SEED = 1;
+    private static final String PRINT = "System.out.println(\"out \" + name); System.err.println(\"err \" + name);\n";
+    private static final String THROWS = PRINT + "throw new IllegalStateException(\"got \" + name);";
+    private static final String RETURNS = PRINT + "return \"got \" + name;";
+
+    @TempDir
+    private Path folder;
+
+    private WorkingFolder teacher;
+    private final List<String> faults = new ArrayList<>();
+
+    @BeforeEach
+    void requireGit() {
+        Programs.require("git");
+        teacher = new WorkingFolder(folder);
+    }
+
+    static List<GeneratedProject> projectsWithAllSecrets() {
+        Random random = new Random(SEED);
+        return List.of(
+                new GeneratedProject(Layout.ECLIPSE, Packages.ONE, Starter.NONE, shuffled(Starter.NONE, random)),
+                new GeneratedProject(
+                        Layout.SIDE_BY_SIDE,
+                        Packages.UNNAMED,
+                        Starter.GUESSED_STUB,
+                        shuffled(Starter.GUESSED_STUB, random)),
+                new GeneratedProject(Layout.MAVEN, Packages.SEVERAL, Starter.NAMED, shuffled(Starter.NAMED, random)));
+    }
+
+    /** Each has only half of the secrets, because what the kit does for one can keep another back by chance. */
+    static List<GeneratedProject> eachLayoutWithEachStarter() {
+        Random random = new Random(SEED);
+        List<GeneratedProject> projects = new ArrayList<>();
+        for (Layout layout : Layout.values()) {
+            for (Starter starter : Starter.values()) {
+                Packages packages = Packages.values()[projects.size() % Packages.values().length];
+                List<Secret> secrets = shuffled(starter, random);
+                projects.add(new GeneratedProject(layout, packages, starter, secrets.subList(0, secrets.size() / 2)));
+            }
+        }
+        return projects;
+    }
+
+    private static List<Secret> shuffled(Starter starter, Random random) {
+        List<Secret> secrets = new ArrayList<>(List.of(Secret.values()));
+        secrets.removeIf(secret -> !secret.worksWith(starter));
+        Collections.shuffle(secrets, random);
+        return secrets;
+    }
+
+    @ParameterizedTest
+    @MethodSource("projectsWithAllSecrets")
+    void learnersGetAllThatIsPublicAndNoSecret(GeneratedProject project) throws Exception {
+        handOutAndGrade(project);
+
+        assertNoFault(project, searchHandoutAndReports());
+    }
+
+    /** Only this test writes packages, because compressing one is slow. */
+    @ParameterizedTest
+    @MethodSource("eachLayoutWithEachStarter")
+    @Tag("weekly")
+    void noLayoutAndNoPublicPackageLetsASecretOut(GeneratedProject project) throws Exception {
+        write("submissions/correct", project.reference());
+        write("submissions/returns", project.submission(RETURNS));
+        handOutAndGrade(project);
+        kit(project, "package classroom50 --lab signs --out package");
+
+        double score = reportOf("correct").path("score").asDouble();
+        expect(score == 100, "the reference gets " + score + " as a submission");
+        assertNoFault(project, searchHandoutAndReports().inFiles("package"));
+    }
+
+    @Test
+    void bothSetsOfProjectsUseEveryWayToHide() {
+        assertThat(projectsWithAllSecrets()).flatMap(GeneratedProject::secrets).contains(Secret.values());
+        assertThat(eachLayoutWithEachStarter())
+                .flatMap(GeneratedProject::secrets)
+                .contains(Secret.values());
+    }
+
+    @Test
+    void theSearchFindsAMarkerInNestedArchivesAndAfterGitHasRemovedThem() throws Exception {
+        teacher.git("init old");
+        try (OutputStream xz =
+                new XZOutputStream(Files.newOutputStream(folder.resolve("old/kit.xz")), new LZMA2Options(0))) {
+            xz.write(zip("lab.jar", zip("Sign.class", Secret.MODEL.marker().getBytes(UTF_8))));
+        }
+        assertThat(new MarkerSearch(folder).inFiles("old").places())
+                .isEqualTo(Map.of(Secret.MODEL, Set.of("old/kit.xz!lab.jar!Sign.class")));
+
+        for (String line : List.of("add .", "commit -m add", "rm kit.xz", "commit -m " + Secret.ANSWER_KEY.marker())) {
+            teacher.git("-C old " + line);
+        }
+
+        assertThat(new MarkerSearch(folder).inHistory("old").places())
+                .isEqualTo(Map.of(
+                        Secret.MODEL, Set.of("git blob!lab.jar!Sign.class"), Secret.ANSWER_KEY, Set.of("git commit")));
+    }
+
+    private void handOutAndGrade(GeneratedProject project) throws Exception {
+        write("", project.files());
+        assertThat(new MarkerSearch(folder).inFiles("in").places()).containsOnlyKeys(project.secrets());
+        write("course", Map.of("course.yaml", "name: Programming 1\n"));
+        write("submissions/throws", project.submission(THROWS));
+        // The import fails unless the reference gets 100.
+        kit(project, "lab import signs " + project.arguments());
+        kit(project, "handout handout --lab signs");
+        kit(project, "batch submissions --lab signs --out results --jobs 1 --no-mutants");
+        teacher.git("clone handout ada");
+    }
+
+    private MarkerSearch searchHandoutAndReports() throws Exception {
+        return new MarkerSearch(folder).inFiles("handout").inHistory("handout").inFiles("results/reports");
+    }
+
+    private void assertNoFault(GeneratedProject project, MarkerSearch search) throws IOException {
+        search.places()
+                .forEach((secret, places) -> faults.add(secret + " leaks into\n    " + String.join("\n    ", places)));
+        checkReport(project);
+        checkPublicFiles(project);
+        assertThat(faults)
+                .withFailMessage("%s:%n%s", project, String.join("\n", faults))
+                .isEmpty();
+    }
+
+    /** A kit that dropped the hidden tests, or showed no failure at all, would leak nothing either. */
+    private void checkReport(GeneratedProject project) throws IOException {
+        int checks = reportOf("throws").path("items").findValues("checks").stream()
+                .mapToInt(JsonNode::size)
+                .sum();
+        expect(checks >= project.testCount(), "only " + checks + " of " + project.testCount() + " tests count");
+        String page = Files.readString(folder.resolve("results/reports/throws/report.html"));
+        expect(page.contains("got north"), "the report lacks what the submission threw in a visible test");
+        expect(page.contains("out north"), "the report lacks what the submission printed in a visible test");
+    }
+
+    private JsonNode reportOf(String name) throws IOException {
+        return new ObjectMapper()
+                .readTree(folder.resolve("results/reports/" + name + "/report.json")
+                        .toFile());
+    }
+
+    private void checkPublicFiles(GeneratedProject project) throws IOException {
+        Map<String, byte[]> clone =
+                CodeSources.contents(folder.resolve("ada"), path -> !path.matches("(grading|\\.git)/.*"));
+        Map<String, String> excerpts = Map.of(
+                "README.md", GeneratedProject.README,
+                "near.txt", "south",
+                "Sign.java", "String label(String name)",
+                "Frame.java", "LEFT = \"[\"",
+                "SignTest.java", GeneratedProject.VISIBLE_TEST);
+        project.startersFiles().forEach((path, text) -> {
+            List<String> copies = placesFor(path, project.layout()).stream()
+                    .filter(clone::containsKey)
+                    .map(place -> new String(clone.get(place), UTF_8))
+                    .toList();
+            String excerpt = excerpts.get(Path.of(path).getFileName().toString());
+            String fault = path + (copies.isEmpty() ? " is not handed out" : " is handed out with other content");
+            if (project.starter() == Starter.NAMED) {
+                expect(copies.contains(text), fault);
+            } else if (excerpt != null) {
+                expect(copies.stream().anyMatch(copy -> copy.contains(excerpt)), fault);
+            }
+        });
+    }
+
+    /** Without a build file, the kit may move Java files to Maven's folders. */
+    private static List<String> placesFor(String path, Layout layout) {
+        if (layout == Layout.MAVEN || !path.endsWith(".java")) {
+            return List.of(path);
+        }
+        String inPackage = path.substring((path.startsWith(layout.tests) ? layout.tests : layout.code).length());
+        return List.of(path, Layout.MAVEN.code + inPackage, Layout.MAVEN.tests + inPackage);
+    }
+
+    private void expect(boolean holds, String fault) {
+        if (!holds) {
+            faults.add(fault);
+        }
+    }
+
+    private void kit(GeneratedProject project, String line) throws Exception {
+        try {
+            teacher.kit(0, line.strip() + " --course course");
+        } catch (AssertionError refusal) {
+            throw new AssertionError(project + ": kit " + line + "\n" + refusal.getMessage(), refusal);
+        }
+    }
+
+    private void write(String place, Map<String, String> files) throws IOException {
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            CodeSources.write(Map.of(file.getKey(), file.getValue().getBytes(UTF_8)), folder.resolve(place));
+        }
+    }
+
+    private static byte[] zip(String name, byte[] content) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            zip.putNextEntry(new ZipEntry(name));
+            zip.write(content);
+        }
+        return bytes.toByteArray();
+    }
+}
