@@ -34,7 +34,7 @@ final class Draft {
                 : found;
         publication = new Publication(roles, yaml.roles(), options);
         yaml.imported().put("published", publication.published(earlier));
-        starter = exercise.folder().named().exists() ? publication.starter() : Starter.of(roles, tasks);
+        starter = exercise.folder().starterFiles().isNamed() ? publication.starter() : Starter.of(roles, tasks);
         keptStarter = earlier.starterInsteadOf(starter);
         if (keptStarter.isEmpty()) {
             yaml.imported().put("starterHash", starter.hash());

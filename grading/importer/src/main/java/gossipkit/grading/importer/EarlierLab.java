@@ -189,7 +189,7 @@ final class EarlierLab {
     /** Whether the teacher has made that path public, with the content that the file has now. */
     boolean hasPublished(String path, Path file) {
         Path stored = root.resolve("project").resolve(path);
-        return published().contains(path) && Files.exists(stored) && NamedStarter.isSame(stored, file);
+        return published().contains(path) && Files.exists(stored) && StarterFiles.isSame(stored, file);
     }
 
     /** The teacher's own mutants, variants, exclusions and notes, by their paths in the updated lab. */

@@ -63,7 +63,7 @@ final class Exercise {
      */
     private void addSharedClasses(EarlierLab earlier) throws IOException {
         List<Source> shared = new ArrayList<>(folder.sources());
-        shared.removeIf(one -> !folder.named().exists()
+        shared.removeIf(one -> !folder.starterFiles().isNamed()
                 || used.contains(one)
                 || earlier.leavesUnused(one)
                 || folder.isOfTests(one)

@@ -63,12 +63,13 @@ final class ExerciseFolder {
     private final List<Source> sources = new ArrayList<>();
     private final List<Source> starter = new ArrayList<>();
     private final Map<Source, List<Source>> usedBy = new HashMap<>();
-    private final NamedStarter named = new NamedStarter(new TreeMap<>(), this);
+    private final StarterFiles starterFiles;
     private final boolean findsByName;
 
     ExerciseFolder(Path root, ImportOptions options, EarlierLab earlier) throws IOException {
         this.root = realFolder(root);
         files = filesIn(this.root);
+starterFiles = new StarterFiles(new TreeMap<>(), options.starter().isPresent(), this);
         Optional<Path> solution = options.solution().map(ExerciseFolder::realFolder);
         if (solution.isPresent() && !solution.get().startsWith(this.root)) {
             filesIn(solution.get()).forEach((path, file) -> files.put("solution/" + path, file));
@@ -97,7 +98,7 @@ final class ExerciseFolder {
                             .toList(),
                     isOutput);
         }
-        Stream.of(CodeSources.filesIn(this.root), files, named.files())
+        Stream.of(CodeSources.filesIn(this.root), files, starterFiles.files())
                 .flatMap(found -> found.keySet().stream())
                 .filter(POINTS.asMatchPredicate())
                 .forEach(pointFiles::add);
@@ -110,8 +111,10 @@ final class ExerciseFolder {
                         .thenComparing(one -> !STARTER.matcher(one.sourceRoot()).find())
                         .thenComparing(one -> !earlier.leavesUnused(one)));
         findsByName = sources.stream().map(Source::text).anyMatch(REFLECTION.asPredicate());
-        if (!named.exists()) {
+        if (!starterFiles.isNamed()) {
             starter.removeIf(one -> sources.contains(one) && one.hasMarkedSolution() && !isOfTests(one));
+starter.stream().map(one -> one.sourceRoot().replaceFirst("/.*", "/")).filter(STARTER.asPredicate()).findFirst()
+.ifPresent(top -> files.subMap(top, top + Character.MAX_VALUE).forEach((path, file) -> starterFiles.files().put(path.substring(top.length()), file)));
         }
     }
 
@@ -176,7 +179,7 @@ final class ExerciseFolder {
 
     /** @param others the exercise and the solution, which may lie inside the starter */
     private void readStarter(Path folder, List<Path> others, Predicate<String> isOutput) throws IOException {
-        SortedMap<String, Path> found = named.files();
+        SortedMap<String, Path> found = starterFiles.files();
         found.putAll(withoutCourses(folder, StarterFolder.filesIn(folder)));
         found.values().removeIf(file -> others.stream().anyMatch(file::startsWith));
         found.keySet().removeIf(isOutput.or(BUILT.asMatchPredicate()));
@@ -238,7 +241,7 @@ final class ExerciseFolder {
     /** Whether it has a class, file or folder of that name. */
     boolean has(String name) {
         return Stream.concat(javaFiles.stream(), starter.stream()).anyMatch(one -> one.isNamed(name))
-                || Stream.concat(files.keySet().stream(), named.files().keySet().stream())
+                || Stream.concat(files.keySet().stream(), starterFiles.files().keySet().stream())
                         .anyMatch(path -> liesIn(path, name));
     }
 
@@ -266,13 +269,13 @@ final class ExerciseFolder {
         return pointFiles;
     }
 
-    NamedStarter named() {
-        return named;
+    StarterFiles starterFiles() {
+        return starterFiles;
     }
 
     /** Whether learners get no test but those of the starter. */
     boolean starterHasAllVisibleTests() {
-        return named.hasBuildFile() || starter.stream().anyMatch(Source::declaresTests);
+        return starterFiles.hasBuildFile() || starter.stream().anyMatch(Source::declaresTests);
     }
 
     boolean isSameInStarter(Source source) {

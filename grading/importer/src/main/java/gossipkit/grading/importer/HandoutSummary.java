@@ -82,7 +82,7 @@ final class HandoutSummary {
     /** The starter may lie inside the exercise. Then its files have no role there, but learners get them. */
     private boolean isStartersCopy(String path) {
         Path file = folder.files().get(path);
-        boolean isOfStarter = folder.named().files().containsValue(file)
+        boolean isOfStarter = folder.starterFiles().files().containsValue(file)
                 || folder.starter().stream().anyMatch(one -> one.file().equals(file));
         return isOfStarter
                 && (draft.hasStarterFor(file)
@@ -91,7 +91,7 @@ final class HandoutSummary {
     }
 
     private String guessed() {
-        boolean isNamed = folder.named().exists() || draft.earlier().hasNamedStarter();
+        boolean isNamed = folder.starterFiles().isNamed() || draft.earlier().hasNamedStarter();
         Predicate<String> isGuess = path -> !published.contains(path)
                 && !isReplaced(path)
                 && draft.earlier().roleOf(path).isEmpty();

@@ -31,10 +31,7 @@ final class Instructions {
         List<String> certain = candidates.stream()
                 .filter(path ->
                         CERTAIN.matcher(StarterFolder.withoutVersion(path)).matches())
-                // The page at the top may be the solution's copy of the one in the starter.
-                .filter(path -> candidates.stream()
-                        .noneMatch(other -> !other.equals(path)
-                                && StarterFolder.withoutVersion(other).equals(path)))
+                
                 .toList();
         return candidates.size() == 1 ? candidates : certain;
     }

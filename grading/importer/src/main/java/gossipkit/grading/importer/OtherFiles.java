@@ -43,7 +43,7 @@ final class OtherFiles {
     private static final Pattern READS_RESOURCES = Pattern.compile("get(System)?Resource|resources\\s*=");
 
     private final SourceRoles java;
-    private final NamedStarter starter;
+    private final StarterFiles starter;
     private final boolean readsFiles;
     private final Set<String> strings;
     private final SortedMap<String, Path> files;
@@ -58,7 +58,7 @@ final class OtherFiles {
 
     OtherFiles(SourceRoles java, ImportOptions options, EarlierLab earlier) {
         this.java = java;
-        starter = java.exercise().folder().named();
+        starter = java.exercise().folder().starterFiles();
         List<Source> code = java.exercise().used();
         readsFiles = code.stream().anyMatch(OtherFiles::readsFiles)
                 || !java.exercise().libraries().jars().isEmpty();
@@ -75,7 +75,7 @@ final class OtherFiles {
         handOut(LICENCE.asMatchPredicate());
         instructions = Instructions.among(
                 files.keySet().stream().filter(path -> !roles.containsKey(path)).toList());
-        if (!starter.exists() && !earlier.hasNamedStarter()) {
+        if (!starter.isNamed() && !earlier.hasNamedStarter()) {
             handOut(OF_PROJECT.asMatchPredicate());
             handOut(instructions::contains).forEach(this::handOutIllustrations);
         }
@@ -97,7 +97,9 @@ final class OtherFiles {
     private void compareWithStarter(String path) {
         if (starter.hasOther(path) && !SETTINGS.matcher(path).matches()) {
             roles.computeIfPresent(path, (same, role) -> role == Role.UNUSED ? role : Role.PRIVATE);
-        } else if (starter.hasSame(path) && starter.files().containsKey(path) && !path.endsWith(".jar")) {
+        } else if (!starter.isNamed() && roles.get(path) == Role.PRIVATE && starter.replacesAnother(path)) {
+roles.put(path, Role.TESTS);
+} else if (starter.isNamed() && starter.hasSame(path) && starter.files().containsKey(path) && !path.endsWith(".jar")) {
             roles.putIfAbsent(path, Role.GIVEN);
         }
     }
@@ -106,7 +108,7 @@ final class OtherFiles {
     private Role unlessInDoubt(String path, Role likely) {
         if (path.endsWith(JUNIT_SETTINGS)) {
 return Role.GIVEN;
-} else if (SETTINGS.matcher(path).matches() || starter.hasSame(path)) {
+} else if (SETTINGS.matcher(path).matches() || starter.isNamed() && starter.hasSame(path)) {
             return likely == Role.PRIVATE ? Role.TESTS : likely;
         }
         List<String> stems = strings.stream().filter(text -> isStem(text, path)).toList();
@@ -118,8 +120,8 @@ return Role.GIVEN;
             return isShown ? likely : Role.PRIVATE;
         }
         boolean isUnreached = !inNamedFolders.containsKey(path)
-                && (starter.exists() && java.exercise().folder().starterHasAllVisibleTests()
-                        || !readsFiles && (starter.exists() || Instructions.looksPrivate(FilenameUtils.getName(path))));
+                && (starter.isNamed() && java.exercise().folder().starterHasAllVisibleTests()
+                        || !readsFiles && (starter.isNamed() || Instructions.looksPrivate(FilenameUtils.getName(path))));
         return isUnreached || NOTES.matcher(path).matches() ? Role.PRIVATE : likely;
     }
 

@@ -53,13 +53,13 @@ record Publication(SourceRoles java, SortedMap<String, Role> roles, ImportOption
     Optional<Path> copyOf(String path) {
         return path.endsWith(".java")
                 ? sourceAt(path).flatMap(folder()::inStarter).map(Source::file)
-                : folder().named().copyOf(path).map(folder().named().files()::get);
+                : folder().starterFiles().copyOf(path).map(folder().starterFiles().files()::get);
     }
 
     boolean isSameInStarter(String path) {
         return path.endsWith(".java")
                 ? sourceAt(path).filter(folder()::isSameInStarter).isPresent()
-                : folder().named().hasSame(path);
+                : folder().starterFiles().hasSame(path);
     }
 
     /** The file that the project stores at that path. The solution's copy of the same code may have other comments. */
@@ -74,7 +74,7 @@ record Publication(SourceRoles java, SortedMap<String, Role> roles, ImportOption
                 .filter(this::isHandedOut)
                 .filter(path -> isAskedFor(path)
                         || earlier.hasPublished(path, stored(path))
-                        || folder().named().exists() && isSameInStarter(path))
+                        || folder().starterFiles().isNamed() && isSameInStarter(path))
                 .toList();
     }
 
@@ -86,16 +86,16 @@ record Publication(SourceRoles java, SortedMap<String, Role> roles, ImportOption
                         .ifPresent(copy -> originals
                                 .computeIfAbsent(copy, first -> new ArrayList<>())
                                 .add(path)));
-        boolean usesSolutionsBuild = !folder().named().hasBuildFile()
+        boolean usesSolutionsBuild = !folder().starterFiles().hasBuildFile()
                 && roles.keySet().stream().filter(this::isHandedOut).anyMatch(BuildFile.NAME.asMatchPredicate());
         SortedMap<String, byte[]> files = new TreeMap<>();
-        for (Map.Entry<String, Path> entry : folder().named().files().entrySet()) {
+        for (Map.Entry<String, Path> entry : folder().starterFiles().files().entrySet()) {
             Path file = entry.getValue();
             Optional<Source> source = folder().starter().stream()
                     .filter(one -> one.file().equals(file))
                     .findFirst();
             String target = source.filter(one -> usesSolutionsBuild
-                            || one.sourceRoot().isEmpty() && !folder().named().hasBuildFile())
+                            || one.sourceRoot().isEmpty() && !folder().starterFiles().hasBuildFile())
                     .map(one -> Starter.pathOf(one, java))
                     .orElse(entry.getKey());
             List<String> paths = originals.getOrDefault(file, List.of());

@@ -64,7 +64,7 @@ final class SourceRoles {
         }
         folder.reachedFrom(written).forEach(helper -> roles.putIfAbsent(helper, Role.LEARNER));
         exercise.used().forEach(ofModel -> roles.putIfAbsent(ofModel, Role.PRIVATE));
-        Set<String> privateData = folder.named().stringsOfPrivateData(exercise.used(), options);
+        Set<String> privateData = folder.starterFiles().stringsOfPrivateData(exercise.used(), options);
         boolean allNeedPrivateData =
                 with(Role.LEARNER, Role.GIVEN).stream().flatMap(Source::strings).anyMatch(privateData::contains);
         marks = new HiddenMarks(exercise, written, with(Role.TESTS), options, earlier);
@@ -105,7 +105,7 @@ final class SourceRoles {
     /** A guessed starter may be the folder of an autograder, with the only copy of its private classes. */
     private boolean isSurelyInStarter(Source source) {
         return folder.inStarter(source)
-                .filter(copy -> folder.named().exists() || !copy.equals(source))
+                .filter(copy -> folder.starterFiles().isNamed() || !copy.equals(source))
                 .isPresent();
     }
 

@@ -1,5 +1,7 @@
 package gossipkit.grading.core.imported;
 
+import java.util.TreeSet;
+import java.util.Set;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.FileErrors;
@@ -37,7 +39,8 @@ public final class ProjectSources implements BundledLab {
     private final SortedMap<String, byte[]> entries = new TreeMap<>();
     private final Map<String, Path> origins = new HashMap<>();
     private final Map<String, Path> declared = new HashMap<>();
-    private final ProjectOutline outline;
+    private final Set<String> markedNames = new TreeSet<>();
+private final ProjectOutline outline;
 
     /** Starts with the card and the outline alone. */
     public ProjectSources(Path cardFile, ProjectOutline outline) {
@@ -135,7 +138,8 @@ public final class ProjectSources implements BundledLab {
                 hash.addPart(path).addPart(content);
             }
         });
-        return hash.hex();
+        markedNames.forEach(hash::addPart);
+return hash.hex();
     }
 
     @Override
@@ -145,7 +149,12 @@ public final class ProjectSources implements BundledLab {
         return lab.project().entries();
     }
 
-    Path cardFile() {
+    /** The names of methods that the learners' grader must not declare. */
+Set<String> markedNames() {
+return markedNames;
+}
+
+Path cardFile() {
         return cardFile;
     }
 

@@ -16,19 +16,18 @@ import java.util.stream.Collectors;
 import org.apache.commons.io.FilenameUtils;
 
 /**
- * The folder that {@code --starter} names, and how the exercise's files other than Java compare with it.
+ * The folder of the teacher's starter, and how the exercise's files other than Java compare with it.
  *
- * @param files by their paths in the starter; none if no starter is named
+ * @param files by their paths in the starter; none if it has no folder of its own
+ * @param isNamed whether {@code --starter} names it, which makes all of it public
  */
-record NamedStarter(SortedMap<String, Path> files, ExerciseFolder exercise) {
+record StarterFiles(SortedMap<String, Path> files, boolean isNamed, ExerciseFolder exercise) {
 
-    boolean exists() {
-        return !files.isEmpty();
-    }
+    
 
     /** With a build file, it is the whole project that learners get. Without one, it may be only their classes. */
     boolean hasBuildFile() {
-        return files.keySet().stream().anyMatch(BuildFile.NAME.asMatchPredicate());
+        return isNamed && files.keySet().stream().anyMatch(BuildFile.NAME.asMatchPredicate());
     }
 
     /** The path of the starter's copy of a file: the one in the same place, or else the only one with its name. */
@@ -63,7 +62,14 @@ record NamedStarter(SortedMap<String, Path> files, ExerciseFolder exercise) {
                 .isPresent();
     }
 
-    boolean hasOther(String path) {
+    /** Whether that file is in the starter, and the solution has another version of it. */
+boolean replacesAnother(String path) {
+Path file = exercise.files().get(path);
+return files.containsValue(file) && exercise.files().keySet().stream()
+.anyMatch(other -> copyOf(other).map(files::get).equals(Optional.of(file)) && hasOther(other));
+}
+
+boolean hasOther(String path) {
         return copyOf(path).isPresent() && !hasSame(path);
     }
 
@@ -80,9 +86,9 @@ record NamedStarter(SortedMap<String, Path> files, ExerciseFolder exercise) {
         }
     }
 
-    /** The strings in the code that lead to data which the starter has in another version, or has only a part of. */
+    /** The strings in the code that lead to hidden data, or to data that the starter has in another version or only in part. */
     Set<String> stringsOfPrivateData(List<Source> code, ImportOptions options) {
-        if (!exists() || code.stream().noneMatch(OtherFiles::readsFiles)) {
+        if ( code.stream().noneMatch(OtherFiles::readsFiles)) {
             return Set.of();
         }
         Set<String> strings = code.stream().flatMap(Source::strings).collect(Collectors.toSet());
@@ -107,6 +113,12 @@ record NamedStarter(SortedMap<String, Path> files, ExerciseFolder exercise) {
                 found.addAll(names);
             }
         }
+for (String text : strings) {
+List<String> meant = data.stream().filter(path -> OtherFiles.names(text, path)).toList();
+if (!meant.isEmpty() && meant.stream().allMatch(path -> options.hidden().stream().anyMatch(name -> ExerciseFolder.liesIn(path, name)))) {
+found.add(text);
+}
+}
         return found;
     }
 }
