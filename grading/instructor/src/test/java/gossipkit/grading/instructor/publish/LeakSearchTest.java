@@ -74,7 +74,7 @@ class LeakSearchTest {
                 Arguments.of("given/a.html", "<pre>" + SUM.replace("<", "&lt;"), ":1" + total),
                 Arguments.of("given/a.md", FAR, ":1: a copy of the hidden test Exam.far"),
                 Arguments.of("given/a.txt", DATA + "\r\n", ":1: a copy of the private file exam/far.txt"),
-                Arguments.of("given/a.txt", "\n# BEGIN SOLUTION\n42\n# END SOLUTION", ":2: a part that is marked"),
+                Arguments.of("tests/a.txt", "\n# BEGIN SOLUTION\n42\n# END SOLUTION", ":2: a part that is marked"),
                 Arguments.of("given/hw3-key.md", "42", ": its name"),
                 Arguments.of("given/Fare.java.orig", "package tram; class Fare {}", ": a copy of tram.Fare"),
                 Arguments.of(
