@@ -1,4 +1,5 @@
 package gossipkit.grading.importer;
+import gossipkit.grading.core.compiler.SourceMembers;
 
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.NearestNames;
@@ -69,7 +70,7 @@ final class Exercise {
                 || folder.isOfTests(one)
                 || !folder.isSameInStarter(one)
                 || folder.starter().contains(one)
-                || BEYOND_THE_GRADER.matcher(one.text()).find());
+                || BEYOND_THE_GRADER.matcher(one.text()).find() || isLeftToFillIn(one));
         Predicate<Source> isAtHand = one -> shared.contains(one)
                 || used.contains(one)
                         && !folder.isOfTests(one)
@@ -88,7 +89,11 @@ final class Exercise {
         }
     }
 
-    /** Whether those sources compile with the exercise's libraries. */
+    private static boolean isLeftToFillIn(Source source) {
+return source.text().contains("TODO") || new SourceMembers(source.text()).tokens().size() == source.types().size();
+}
+
+/** Whether those sources compile with the exercise's libraries. */
     boolean compiles(Collection<Source> sources) throws IOException {
         try {
             JavaText.analyze(sources, libraries.jars(), release);

@@ -54,7 +54,7 @@ final class ExerciseFolder {
 
     /** Where other graders keep their points. */
     private static final Pattern POINTS = Pattern.compile(
-            "(?i)(.*/)?((autograding|grading|points|rubric|weights|scoring|classroom|pawtograder|\\.tmcproject)\\.(json|ya?ml|xml|csv|toml|properties)|vpl_evaluate\\.cases)");
+            "(?i)(.*/)?(([^/]*autograding|grading|points|rubric|weights|scoring|classroom|pawtograder|\\.tmcproject)\\.(json|ya?ml|xml|csv|toml|properties)|vpl_evaluate\\.cases)");
 
     private final Path root;
     private final SortedSet<String> pointFiles = new TreeSet<>();
@@ -69,7 +69,9 @@ final class ExerciseFolder {
     ExerciseFolder(Path root, ImportOptions options, EarlierLab earlier) throws IOException {
         this.root = realFolder(root);
         files = filesIn(this.root);
-starterFiles = new StarterFiles(new TreeMap<>(), options.starter().isPresent(), this);
+SortedMap<String, Path> namedEarlier = options.starter().isPresent() ? new TreeMap<>() : earlier.namedStarterBeside(this.root);
+starter.addAll(sourcesIn(namedEarlier));
+starterFiles = new StarterFiles(namedEarlier, options.starter().isPresent() || !namedEarlier.isEmpty(), this);
         Optional<Path> solution = options.solution().map(ExerciseFolder::realFolder);
         if (solution.isPresent() && !solution.get().startsWith(this.root)) {
             filesIn(solution.get()).forEach((path, file) -> files.put("solution/" + path, file));
@@ -182,7 +184,13 @@ starter.stream().map(one -> one.sourceRoot().replaceFirst("/.*", "/")).filter(ST
         SortedMap<String, Path> found = starterFiles.files();
         found.putAll(withoutCourses(folder, StarterFolder.filesIn(folder)));
         found.values().removeIf(file -> others.stream().anyMatch(file::startsWith));
-        found.keySet().removeIf(isOutput.or(BUILT.asMatchPredicate()));
+        Set<String> compiledInto = found.keySet().stream().filter(path -> path.matches("(target|build)/.*|.*\\.(class|jar)"))
+.map(path -> path.replaceFirst("/.*", "")).collect(Collectors.toSet());
+found.keySet().removeIf(isOutput.and(path -> compiledInto.contains(path.replaceFirst("/.*", ""))).or(BUILT.asMatchPredicate()));
+if (root.startsWith(folder)) {
+// A folder that also holds the solution is the teacher's own, with the teacher's notes.
+found.keySet().removeIf(path -> !path.endsWith(".java") && (Instructions.looksPrivate(path) || HiddenMarks.saysHidden(path, List.of())));
+}
         if (found.containsKey(ProjectPlace.FILE)) {
             // An earlier handout serves as the starter.
             found.keySet().removeIf(path -> liesIn(path, "grading"));

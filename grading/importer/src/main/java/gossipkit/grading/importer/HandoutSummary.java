@@ -1,5 +1,7 @@
 package gossipkit.grading.importer;
+import gossipkit.grading.core.base.TextFile;
 
+import gossipkit.grading.core.imported.Markers;
 import org.apache.commons.io.FilenameUtils;
 import gossipkit.grading.core.imported.Role;
 import java.nio.file.Path;
@@ -45,7 +47,8 @@ final class HandoutSummary {
     }
 
     private boolean isReplaced(String path) {
-        return publication.copyOf(path).filter(draft::hasStarterFor).isPresent();
+        Optional<Path> inKeptStarter = Optional.of(folder.files().get(path)).filter(any -> draft.earlier().hasNamedStarter());
+return publication.copyOf(path).or(() -> inKeptStarter).filter(draft::hasStarterFor).isPresent();
     }
 
     private String handedOut() {
@@ -64,7 +67,7 @@ final class HandoutSummary {
                 .toList();
         return line("the reference", paths(Role.LEARNER))
                 + line(
-                        "the solution's copies, which differ from the starter's (--visible FILE hands one out)",
+                        "the solution's copies, since learners get the starter's (--visible FILE hands one out)",
                         Stream.concat(paths(Role.TESTS, Role.PRIVATE), unused.stream())
                                 .filter(path -> isReplaced(path) && !publication.isSameInStarter(path)))
                 + line(
@@ -74,7 +77,9 @@ final class HandoutSummary {
                                 roles.with(Role.TESTS).stream()
                                         .filter(test -> !isReplaced(test.path()))
                                         .flatMap(test -> roles.cutFrom(test).stream())))
-                + line(
+                + line("the marked parts of", draft.instructions().stream().filter(page -> !folder.starterFiles().isNamed() && page.toString().endsWith(".md"))
+.filter(page -> !Markers.in(page.toString(), TextFile.read(page)).isEmpty()).map(page -> page.getFileName().toString()))
++ line(
                         "other files (--given FILE hands one out)",
                         unused.stream().filter(path -> !isReplaced(path)));
     }
@@ -105,7 +110,9 @@ final class HandoutSummary {
                                         publication.options().classes().stream().noneMatch(one::isNamed))
                                 .map(Source::path)
                                 .filter(isGuess))
-                + line(
+                + line("learners may see what is not marked in these (read the lab's starter folder)", roles.written().stream()
+.filter(one -> !isNamed && folder.inStarter(one).isEmpty() && MarkedStarter.of(one, roles).isPresent()).map(Source::path))
++ line(
                         "learners may see these (--hidden NAME or --exclude NAME keeps one back)",
                         paths(Role.GIVEN, Role.TESTS).filter(isGuess))
                 + line(

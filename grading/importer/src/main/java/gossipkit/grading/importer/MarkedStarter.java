@@ -1,5 +1,6 @@
 package gossipkit.grading.importer;
 
+import java.util.regex.Pattern;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.util.TreePath;
 import gossipkit.grading.core.base.JavaLexer;
@@ -12,7 +13,9 @@ import java.util.stream.Collectors;
 /** Makes a starter of a class whose solution stands between markers. */
 final class MarkedStarter {
 
-    private MarkedStarter() {}
+    private static final Pattern UNKNOWN_MARKER = Pattern.compile("(?i)/[/*]\\W*(\\w+\\W+)?(?<!your )(solution|strip|answer)\\b");
+
+private MarkedStarter() {}
 
     /** The file without its marked parts. Empty if those have nothing that the tests call, so the rest may be the answer. */
     static Optional<String> of(Source source, SourceRoles roles) {
@@ -39,7 +42,8 @@ final class MarkedStarter {
             }
             copied = region.end();
         }
-        return isTested ? Optional.of(text + source.text().substring(copied)) : Optional.empty();
+        String rest = text + source.text().substring(copied);
+return isTested && !UNKNOWN_MARKER.matcher(rest).find() ? Optional.of(rest) : Optional.empty();
     }
 
     private static Optional<MethodTree> methodAround(Markers.Region region, JavaText tree) {

@@ -90,7 +90,7 @@ final class OtherFiles {
     private void handOutIllustrations(String page) {
         String text =
                 page.matches("(?i).*\\.(pdf|docx?|odt)") ? "" : Markers.strip(page, TextFile.read(files.get(page)));
-        handOut(path -> ILLUSTRATION.matcher(path).matches()
+        handOut(path -> ILLUSTRATION.matcher(path).matches() && !path.matches("(?i).*\\bkey\\.(md|pdf|html?)")
                 && text.contains(path.replace(page.replaceFirst("[^/]*$", ""), "")));
     }
 
@@ -240,7 +240,7 @@ return Role.GIVEN;
     private List<String> handOut(Predicate<String> wanted) {
         List<String> paths = files.keySet().stream()
                 .filter(wanted)
-                .filter(path -> !roles.containsKey(path) && !Instructions.looksPrivate(path))
+                .filter(path -> !roles.containsKey(path) && !ExerciseFolder.SOLUTION.matcher(path).find())
                 .filter(path -> !HiddenMarks.saysHidden(path, java.written()))
                 .toList();
         paths.forEach(path -> roles.put(path, Role.GIVEN));

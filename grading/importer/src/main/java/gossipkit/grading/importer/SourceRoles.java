@@ -56,7 +56,7 @@ final class SourceRoles {
             }
         }
         followUses();
-        written = with(Role.LEARNER);
+        written = new ArrayList<>(with(Role.LEARNER));
         if (written.isEmpty()) {
             throw new UsageError("the tests in " + folder.root() + " use no class that "
                     + (folder.starter().isEmpty() ? "has logic of its own" : "differs from the starter")
@@ -77,7 +77,23 @@ final class SourceRoles {
                 symbol -> marks.hides(symbol) || allNeedPrivateData);
         with(Role.TESTS).stream().filter(hidden::covers).forEach(test -> roles.put(test, Role.PRIVATE));
         keepBackWhatOnlyHiddenTestsUse();
-    }
+if (folder.starterFiles().isNamed() && folder.starterHasAllVisibleTests() && named.isEmpty()) {
+leaveToLearnersWhatTheStarterLacks();
+}
+}
+
+/** Even a class without logic is then a part of the answer, unless an otherwise whole starter needs it. */
+private void leaveToLearnersWhatTheStarterLacks() {
+boolean isWhole = written.stream().allMatch(this::isSurelyInStarter);
+List<Source> neededByStarter = folder.reachedFrom(with(Role.GIVEN).stream()
+.filter(one -> isWhole && folder.starter().stream().anyMatch(begun -> begun.uses(one))).toList());
+for (Source source : with(Role.GIVEN)) {
+if (!isSurelyInStarter(source) && !isPublishedByOption(source) && earlier.roleOf(source).isEmpty() && !neededByStarter.contains(source)) {
+roles.put(source, Role.LEARNER);
+written.add(source);
+}
+}
+}
 
     private void keepBackWhatOnlyHiddenTestsUse() {
         List<Source> start = new ArrayList<>(with(Role.LEARNER));

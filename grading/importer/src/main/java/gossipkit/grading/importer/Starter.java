@@ -68,8 +68,8 @@ record Starter(SortedMap<String, byte[]> files, Origin origin) {
                 .toList();
         generate(missing, roles, tasks)
                 .forEach((source, text) -> files.put(source.path(), text.getBytes(StandardCharsets.UTF_8)));
-        for (Source test : roles.with(Role.TESTS)) {
-            if (folder.inStarter(test).isPresent()
+        for (Source test : roles.with(Role.TESTS, Role.PRIVATE)) {
+            if (folder.inStarter(test).isPresent() && folder.isOfTests(test) && !roles.isHiddenByOption(test) && !HiddenMarks.saysHidden(test.path(), roles.written())
                     && !folder.isSameInStarter(test)
                     && !roles.isPublishedByOption(test)) {
                 files.put(

@@ -15,7 +15,8 @@ public final class Markers {
             + "|(?:HIDDEN|PRIVATE|SECRET)(?: TESTS?)?|REPOBEE SANITIZER)";
     private static final String OPENS = "(?:BEGIN|START)(?: OF)? ?" + TOPIC + "(?: NO PROMPT| Q?\\d+\\w?)?|" + TOPIC
             + " ?(?:BEGIN|START)S?(?: HERE)?|REPOBEE SANITIZER BLOCK";
-    private static final String CLOSES =
+    private static final String OPENS_WITH_TITLE = "(?:BEGIN|START)(?: OF)? " + TOPIC + " .*";
+private static final String CLOSES =
             "(?:END|STOP)(?: OF)? ?" + TOPIC + "(?: Q?\\d+\\w?)?|" + TOPIC + " ?(?:END|STOP)S?(?: HERE)?";
     private static final String WHOLE_FILE = "(?:SOLUTION|HIDDEN) FILE|REPOBEE SANITIZER SHRED";
     private static final String REPLACES = "REPOBEE SANITIZER REPLACE WITH";
@@ -25,6 +26,7 @@ public final class Markers {
             Pattern.compile("(?<!`)<!--(?s:.*?)-->|(?m)(?<=^[ \t]{0,40})(?://|/\\*|#|%|--|REPOBEE-).*");
 
     private final String text;
+private final boolean isJava;
     private final List<Comment> comments = new ArrayList<>();
 
     /**
@@ -63,7 +65,8 @@ public final class Markers {
 
     private Markers(String path, String text) {
         this.text = text;
-        if (!path.endsWith(".java")) {
+        this.isJava = path.endsWith(".java");
+if (!isJava) {
             read(OTHER_COMMENT, 0, text.length());
             return;
         }
@@ -111,29 +114,38 @@ public final class Markers {
         int next = 0;
         while (next < comments.size()) {
             Comment first = comments.get(next++);
-            int last = first.is(OPENS) ? closing(next) : -1;
+            int last = first.is(OPENS + "|" + OPENS_WITH_TITLE) ? closing(next) : -1;
             if (last >= 0) {
                 String replacement = replacement(comments.subList(next, last), first);
                 regions.add(new Region(first.start(), comments.get(last).end(), first.isSolution(), replacement));
                 next = last + 1;
-            } else if (first.is(OPENS) && first.isUnmistakable()) {
+            } else if (first.is(OPENS) && first.isUnmistakable() && !mayBeQuoted(first)) {
                 regions.add(new Region(first.start(), text.length(), first.isSolution(), ""));
                 break;
-            } else if (!stub(first).isEmpty()) {
+            } else if (isJava && first.is(CLOSES) && first.isUnmistakable()) {
+// Its opening marker is missing or misspelt, so all before it is in doubt.
+int start = regions.isEmpty() ? 0 : regions.get(regions.size() - 1).end();
+regions.add(new Region(start, first.end(), first.isSolution(), ""));
+} else if (!stub(first).isEmpty()) {
                 regions.add(new Region(first.start(), first.end(), true, stub(first)));
             }
         }
         return regions;
     }
 
-    /** The index of the marker that closes the part opened before that comment, or -1. */
+    /** A page may show a marker of Java in an example. */
+private boolean mayBeQuoted(Comment marker) {
+return !isJava && text.startsWith("/", marker.start());
+}
+
+/** The index of the marker that closes the part opened before that comment, or -1. */
     private int closing(int from) {
         int depth = 1;
         int first = -1;
         for (int i = from; i < comments.size(); i++) {
             if (comments.get(i).is(OPENS)) {
                 depth++;
-            } else if (comments.get(i).is(CLOSES)) {
+            } else if (comments.get(i).is("(?:" + CLOSES + ")(?: .*)?")) {
                 first = first < 0 ? i : first;
                 if (--depth == 0) {
                     return i;

@@ -121,7 +121,7 @@ public final class ProjectFolder {
                 .toList();
         boolean isWhole = hidden.isEmpty() && published().contains(path);
         String visible = SourceCuts.without(
-                isWhole ? text : PublicText.withoutMarkedComments(path, text), hidden, this::noSuchMember);
+                isWhole ? text : PublicText.withoutMarkedComments(path, text, hidden), hidden, this::noSuchMember);
         return copyInStarter(path)
                 .map(ProjectSources::text)
                 .filter(copy -> !copy.equals(visible))

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.imported;
 
+import java.util.List;
 import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.SourceCode;
 import gossipkit.grading.core.base.TextFile;
@@ -23,11 +24,14 @@ public final class PublicText {
                 : Markers.strip(path, text).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** A source without its markers and the comments between them. Code and lines stay. */
-    static String withoutMarkedComments(String path, String source) {
+    /** A source without the markers around comments and those hidden members. Other markers stay, for the search for leaks. */
+    static String withoutMarkedComments(String path, String source, List<String> hidden) {
         StringBuilder text = new StringBuilder();
         int copied = 0;
         for (Markers.Region region : Markers.in(path, source)) {
+if (hasVisibleCode(region, source, hidden)) {
+continue;
+}
             text.append(source, copied, region.start())
                     .append(JavaLexer.withoutComments(source.substring(region.start(), region.end())));
             copied = region.end();
@@ -37,7 +41,14 @@ public final class PublicText {
         return JavaLexer.tokens(rest).equals(JavaLexer.tokens(source)) ? rest : JavaLexer.withoutComments(source);
     }
 
-    /** The same code as in the solution's source, with the comments and lines of the starter's copy, or else with no comments. */
+    private static boolean hasVisibleCode(Markers.Region region, String source, List<String> hidden) {
+return new SourceMembers(source).tokens().entrySet().stream()
+.filter(member -> hidden.stream().noneMatch(name -> (member.getKey() + ".").startsWith(name.replaceAll("[#$]", ".") + ".")))
+.flatMap(member -> member.getValue().stream())
+.anyMatch(token -> region.start() <= token.start() && token.start() < region.end());
+}
+
+/** The same code as in the solution's source, with the comments and lines of the starter's copy, or else with no comments. */
     static String asInStarter(String source, String ofStarter) {
         SourceMembers starter = new SourceMembers(ofStarter);
         String shared = starter.without(starter.differingFrom(new SourceMembers(source)));
