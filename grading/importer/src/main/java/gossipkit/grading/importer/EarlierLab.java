@@ -182,27 +182,30 @@ final class EarlierLab {
     }
 
     /**
- * The starter that was named earlier, to compare a new version of the solution with. Given classes are left out,
- * since learners need the version that grades them. An edit of the lab's own project needs no comparison.
- */
-SortedMap<String, Path> namedStarterBeside(Path exercise) throws IOException {
-if (!hasNamedStarter() || exercise.startsWith(root.toRealPath())) {
-return new TreeMap<>();
-}
-SortedMap<String, Path> files = StarterFolder.filesIn(root.resolve("starter"));
-boolean isSideBySide = roles.keySet().stream().anyMatch(path -> roles.get(path) == Role.LEARNER && StarterFolder.isInVersion(path));
-for (String path : published()) {
-Path file = root.resolve("project").resolve(path);
-boolean isGivenClass = path.endsWith(".java") && roleOf(path).equals(Optional.of(Role.GIVEN));
-boolean hasHiddenPart = hiddenMembers().stream().anyMatch(member -> path.endsWith(ClassFiles.simpleName(member.replaceFirst("[#$].*", "")) + ".java"));
-if (Files.exists(file) && !isGivenClass && !hasHiddenPart) {
-files.putIfAbsent(isSideBySide ? StarterFolder.withoutVersion(path) : path, file);
-}
-}
-return files;
-}
+     * The starter that was named earlier, to compare a new version of the solution with. Given classes are left out,
+     * since learners need the version that grades them. An edit of the lab's own project needs no comparison.
+     */
+    SortedMap<String, Path> namedStarterBeside(Path exercise) throws IOException {
+        if (!hasNamedStarter() || exercise.startsWith(root.toRealPath())) {
+            return new TreeMap<>();
+        }
+        SortedMap<String, Path> files = StarterFolder.filesIn(root.resolve("starter"));
+        boolean isSideBySide = roles.keySet().stream()
+                .anyMatch(path -> roles.get(path) == Role.LEARNER && StarterFolder.isInVersion(path));
+        for (String path : published()) {
+            Path file = root.resolve("project").resolve(path);
+            boolean isGivenClass = path.endsWith(".java") && roleOf(path).equals(Optional.of(Role.GIVEN));
+            boolean hasHiddenPart = hiddenMembers().stream()
+                    .anyMatch(member ->
+                            path.endsWith(ClassFiles.simpleName(member.replaceFirst("[#$].*", "")) + ".java"));
+            if (Files.exists(file) && !isGivenClass && !hasHiddenPart) {
+                files.putIfAbsent(isSideBySide ? StarterFolder.withoutVersion(path) : path, file);
+            }
+        }
+        return files;
+    }
 
-/** The paths that the teacher had made public. */
+    /** The paths that the teacher had made public. */
     List<String> published() {
         return imported.texts("published");
     }

@@ -1,9 +1,9 @@
 package gossipkit.grading.importer;
-import gossipkit.grading.core.compiler.SourceMembers;
 
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.NearestNames;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.compiler.SourceMembers;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.imported.Role;
 import java.io.IOException;
@@ -70,7 +70,8 @@ final class Exercise {
                 || folder.isOfTests(one)
                 || !folder.isSameInStarter(one)
                 || folder.starter().contains(one)
-                || BEYOND_THE_GRADER.matcher(one.text()).find() || isLeftToFillIn(one));
+                || BEYOND_THE_GRADER.matcher(one.text()).find()
+                || isLeftToFillIn(one));
         Predicate<Source> isAtHand = one -> shared.contains(one)
                 || used.contains(one)
                         && !folder.isOfTests(one)
@@ -90,10 +91,12 @@ final class Exercise {
     }
 
     private static boolean isLeftToFillIn(Source source) {
-return source.text().contains("TODO") || new SourceMembers(source.text()).tokens().size() == source.types().size();
-}
+        return source.text().contains("TODO")
+                || new SourceMembers(source.text()).tokens().size()
+                        == source.types().size();
+    }
 
-/** Whether those sources compile with the exercise's libraries. */
+    /** Whether those sources compile with the exercise's libraries. */
     boolean compiles(Collection<Source> sources) throws IOException {
         try {
             JavaText.analyze(sources, libraries.jars(), release);

@@ -69,9 +69,10 @@ final class ExerciseFolder {
     ExerciseFolder(Path root, ImportOptions options, EarlierLab earlier) throws IOException {
         this.root = realFolder(root);
         files = filesIn(this.root);
-SortedMap<String, Path> namedEarlier = options.starter().isPresent() ? new TreeMap<>() : earlier.namedStarterBeside(this.root);
-starter.addAll(sourcesIn(namedEarlier));
-starterFiles = new StarterFiles(namedEarlier, options.starter().isPresent() || !namedEarlier.isEmpty(), this);
+        SortedMap<String, Path> namedEarlier =
+                options.starter().isPresent() ? new TreeMap<>() : earlier.namedStarterBeside(this.root);
+        starter.addAll(sourcesIn(namedEarlier));
+        starterFiles = new StarterFiles(namedEarlier, options.starter().isPresent() || !namedEarlier.isEmpty(), this);
         Optional<Path> solution = options.solution().map(ExerciseFolder::realFolder);
         if (solution.isPresent() && !solution.get().startsWith(this.root)) {
             filesIn(solution.get()).forEach((path, file) -> files.put("solution/" + path, file));
@@ -115,8 +116,12 @@ starterFiles = new StarterFiles(namedEarlier, options.starter().isPresent() || !
         findsByName = sources.stream().map(Source::text).anyMatch(REFLECTION.asPredicate());
         if (!starterFiles.isNamed()) {
             starter.removeIf(one -> sources.contains(one) && one.hasMarkedSolution() && !isOfTests(one));
-starter.stream().map(one -> one.sourceRoot().replaceFirst("/.*", "/")).filter(STARTER.asPredicate()).findFirst()
-.ifPresent(top -> files.subMap(top, top + Character.MAX_VALUE).forEach((path, file) -> starterFiles.files().put(path.substring(top.length()), file)));
+            starter.stream()
+                    .map(one -> one.sourceRoot().replaceFirst("/.*", "/"))
+                    .filter(STARTER.asPredicate())
+                    .findFirst()
+                    .ifPresent(top -> files.subMap(top, top + Character.MAX_VALUE)
+                            .forEach((path, file) -> starterFiles.files().put(path.substring(top.length()), file)));
         }
     }
 
@@ -184,13 +189,19 @@ starter.stream().map(one -> one.sourceRoot().replaceFirst("/.*", "/")).filter(ST
         SortedMap<String, Path> found = starterFiles.files();
         found.putAll(withoutCourses(folder, StarterFolder.filesIn(folder)));
         found.values().removeIf(file -> others.stream().anyMatch(file::startsWith));
-        Set<String> compiledInto = found.keySet().stream().filter(path -> path.matches("(target|build)/.*|.*\\.(class|jar)"))
-.map(path -> path.replaceFirst("/.*", "")).collect(Collectors.toSet());
-found.keySet().removeIf(isOutput.and(path -> compiledInto.contains(path.replaceFirst("/.*", ""))).or(BUILT.asMatchPredicate()));
-if (root.startsWith(folder)) {
-// A folder that also holds the solution is the teacher's own, with the teacher's notes.
-found.keySet().removeIf(path -> !path.endsWith(".java") && (Instructions.looksPrivate(path) || HiddenMarks.saysHidden(path, List.of())));
-}
+        Set<String> compiledInto = found.keySet().stream()
+                .filter(path -> path.matches("(target|build)/.*|.*\\.(class|jar)"))
+                .map(path -> path.replaceFirst("/.*", ""))
+                .collect(Collectors.toSet());
+        found.keySet()
+                .removeIf(isOutput.and(path -> compiledInto.contains(path.replaceFirst("/.*", "")))
+                        .or(BUILT.asMatchPredicate()));
+        if (root.startsWith(folder)) {
+            // A folder that also holds the solution is the teacher's own, with the teacher's notes.
+            found.keySet()
+                    .removeIf(path -> !path.endsWith(".java")
+                            && (Instructions.looksPrivate(path) || HiddenMarks.saysHidden(path, List.of())));
+        }
         if (found.containsKey(ProjectPlace.FILE)) {
             // An earlier handout serves as the starter.
             found.keySet().removeIf(path -> liesIn(path, "grading"));

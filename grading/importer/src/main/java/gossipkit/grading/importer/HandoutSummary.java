@@ -1,8 +1,7 @@
 package gossipkit.grading.importer;
-import gossipkit.grading.core.base.TextFile;
 
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.imported.Markers;
-import org.apache.commons.io.FilenameUtils;
 import gossipkit.grading.core.imported.Role;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.commons.io.FilenameUtils;
 
 /** The three lists that end an import: what learners get, what is kept back, and what the kit has guessed. */
 final class HandoutSummary {
@@ -37,7 +37,9 @@ final class HandoutSummary {
     }
 
     private static String line(String what, Stream<String> names) {
-        List<String> all = names.distinct().map(name -> name.endsWith(".java") ? FilenameUtils.getName(name) : name).toList();
+        List<String> all = names.distinct()
+                .map(name -> name.endsWith(".java") ? FilenameUtils.getName(name) : name)
+                .toList();
         return all.isEmpty() ? "" : "  " + what + ": " + ImportSummary.firstOf(all) + "\n";
     }
 
@@ -47,8 +49,13 @@ final class HandoutSummary {
     }
 
     private boolean isReplaced(String path) {
-        Optional<Path> inKeptStarter = Optional.of(folder.files().get(path)).filter(any -> draft.earlier().hasNamedStarter());
-return publication.copyOf(path).or(() -> inKeptStarter).filter(draft::hasStarterFor).isPresent();
+        Optional<Path> inKeptStarter = Optional.of(folder.files().get(path))
+                .filter(any -> draft.earlier().hasNamedStarter());
+        return publication
+                .copyOf(path)
+                .or(() -> inKeptStarter)
+                .filter(draft::hasStarterFor)
+                .isPresent();
     }
 
     private String handedOut() {
@@ -77,9 +84,15 @@ return publication.copyOf(path).or(() -> inKeptStarter).filter(draft::hasStarter
                                 roles.with(Role.TESTS).stream()
                                         .filter(test -> !isReplaced(test.path()))
                                         .flatMap(test -> roles.cutFrom(test).stream())))
-                + line("the marked parts of", draft.instructions().stream().filter(page -> !folder.starterFiles().isNamed() && page.toString().endsWith(".md"))
-.filter(page -> !Markers.in(page.toString(), TextFile.read(page)).isEmpty()).map(page -> page.getFileName().toString()))
-+ line(
+                + line(
+                        "the marked parts of",
+                        draft.instructions().stream()
+                                .filter(page -> !folder.starterFiles().isNamed()
+                                        && page.toString().endsWith(".md"))
+                                .filter(page -> !Markers.in(page.toString(), TextFile.read(page))
+                                        .isEmpty())
+                                .map(page -> page.getFileName().toString()))
+                + line(
                         "other files (--given FILE hands one out)",
                         unused.stream().filter(path -> !isReplaced(path)));
     }
@@ -110,9 +123,14 @@ return publication.copyOf(path).or(() -> inKeptStarter).filter(draft::hasStarter
                                         publication.options().classes().stream().noneMatch(one::isNamed))
                                 .map(Source::path)
                                 .filter(isGuess))
-                + line("learners may see what is not marked in these (read the lab's starter folder)", roles.written().stream()
-.filter(one -> !isNamed && folder.inStarter(one).isEmpty() && MarkedStarter.of(one, roles).isPresent()).map(Source::path))
-+ line(
+                + line(
+                        "learners may see what is not marked in these (read the lab's starter folder)",
+                        roles.written().stream()
+                                .filter(one -> !isNamed
+                                        && folder.inStarter(one).isEmpty()
+                                        && MarkedStarter.of(one, roles).isPresent())
+                                .map(Source::path))
+                + line(
                         "learners may see these (--hidden NAME or --exclude NAME keeps one back)",
                         paths(Role.GIVEN, Role.TESTS).filter(isGuess))
                 + line(

@@ -31,7 +31,6 @@ final class Instructions {
         List<String> certain = candidates.stream()
                 .filter(path ->
                         CERTAIN.matcher(StarterFolder.withoutVersion(path)).matches())
-                
                 .toList();
         return candidates.size() == 1 ? candidates : certain;
     }

@@ -1,6 +1,5 @@
 package gossipkit.grading.importer;
 
-import java.util.regex.Pattern;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.util.TreePath;
 import gossipkit.grading.core.base.JavaLexer;
@@ -8,14 +7,16 @@ import gossipkit.grading.core.imported.Markers;
 import gossipkit.grading.core.imported.Role;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Makes a starter of a class whose solution stands between markers. */
 final class MarkedStarter {
 
-    private static final Pattern UNKNOWN_MARKER = Pattern.compile("(?i)/[/*]\\W*(\\w+\\W+)?(?<!your )(solution|strip|answer)\\b");
+    private static final Pattern UNKNOWN_MARKER =
+            Pattern.compile("(?i)/[/*]\\W*(\\w+\\W+)?(?<!your )(solution|strip|answer)\\b");
 
-private MarkedStarter() {}
+    private MarkedStarter() {}
 
     /** The file without its marked parts. Empty if those have nothing that the tests call, so the rest may be the answer. */
     static Optional<String> of(Source source, SourceRoles roles) {
@@ -43,7 +44,7 @@ private MarkedStarter() {}
             copied = region.end();
         }
         String rest = text + source.text().substring(copied);
-return isTested && !UNKNOWN_MARKER.matcher(rest).find() ? Optional.of(rest) : Optional.empty();
+        return isTested && !UNKNOWN_MARKER.matcher(rest).find() ? Optional.of(rest) : Optional.empty();
     }
 
     private static Optional<MethodTree> methodAround(Markers.Region region, JavaText tree) {

@@ -32,7 +32,7 @@ final class OtherFiles {
 
     private static final String JUNIT_SETTINGS = "junit-platform.properties";
 
-/** Libraries read these, although no code names them. */
+    /** Libraries read these, although no code names them. */
     private static final Pattern SETTINGS =
             Pattern.compile("(.*/)?(junit-platform\\.properties|(META-INF|mockito-extensions)/.*)");
 
@@ -90,7 +90,8 @@ final class OtherFiles {
     private void handOutIllustrations(String page) {
         String text =
                 page.matches("(?i).*\\.(pdf|docx?|odt)") ? "" : Markers.strip(page, TextFile.read(files.get(page)));
-        handOut(path -> ILLUSTRATION.matcher(path).matches() && !path.matches("(?i).*\\bkey\\.(md|pdf|html?)")
+        handOut(path -> ILLUSTRATION.matcher(path).matches()
+                && !path.matches("(?i).*\\bkey\\.(md|pdf|html?)")
                 && text.contains(path.replace(page.replaceFirst("[^/]*$", ""), "")));
     }
 
@@ -98,8 +99,11 @@ final class OtherFiles {
         if (starter.hasOther(path) && !SETTINGS.matcher(path).matches()) {
             roles.computeIfPresent(path, (same, role) -> role == Role.UNUSED ? role : Role.PRIVATE);
         } else if (!starter.isNamed() && roles.get(path) == Role.PRIVATE && starter.replacesAnother(path)) {
-roles.put(path, Role.TESTS);
-} else if (starter.isNamed() && starter.hasSame(path) && starter.files().containsKey(path) && !path.endsWith(".jar")) {
+            roles.put(path, Role.TESTS);
+        } else if (starter.isNamed()
+                && starter.hasSame(path)
+                && starter.files().containsKey(path)
+                && !path.endsWith(".jar")) {
             roles.putIfAbsent(path, Role.GIVEN);
         }
     }
@@ -107,8 +111,8 @@ roles.put(path, Role.TESTS);
     /** The role of a file that code may reach, although no string has its whole name. */
     private Role unlessInDoubt(String path, Role likely) {
         if (path.endsWith(JUNIT_SETTINGS)) {
-return Role.GIVEN;
-} else if (SETTINGS.matcher(path).matches() || starter.isNamed() && starter.hasSame(path)) {
+            return Role.GIVEN;
+        } else if (SETTINGS.matcher(path).matches() || starter.isNamed() && starter.hasSame(path)) {
             return likely == Role.PRIVATE ? Role.TESTS : likely;
         }
         List<String> stems = strings.stream().filter(text -> isStem(text, path)).toList();
@@ -119,10 +123,14 @@ return Role.GIVEN;
                             .anyMatch(stems::contains);
             return isShown ? likely : Role.PRIVATE;
         }
-        boolean isUnreached = !inNamedFolders.containsKey(path)
+        return isUnreached(path) || NOTES.matcher(path).matches() ? Role.PRIVATE : likely;
+    }
+
+    private boolean isUnreached(String path) {
+        return !inNamedFolders.containsKey(path)
                 && (starter.isNamed() && java.exercise().folder().starterHasAllVisibleTests()
-                        || !readsFiles && (starter.isNamed() || Instructions.looksPrivate(FilenameUtils.getName(path))));
-        return isUnreached || NOTES.matcher(path).matches() ? Role.PRIVATE : likely;
+                        || !readsFiles
+                                && (starter.isNamed() || Instructions.looksPrivate(FilenameUtils.getName(path))));
     }
 
     static boolean readsFiles(Source source) {
@@ -240,7 +248,8 @@ return Role.GIVEN;
     private List<String> handOut(Predicate<String> wanted) {
         List<String> paths = files.keySet().stream()
                 .filter(wanted)
-                .filter(path -> !roles.containsKey(path) && !ExerciseFolder.SOLUTION.matcher(path).find())
+                .filter(path -> !roles.containsKey(path)
+                        && !ExerciseFolder.SOLUTION.matcher(path).find())
                 .filter(path -> !HiddenMarks.saysHidden(path, java.written()))
                 .toList();
         paths.forEach(path -> roles.put(path, Role.GIVEN));

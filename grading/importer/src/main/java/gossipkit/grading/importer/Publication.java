@@ -53,7 +53,9 @@ record Publication(SourceRoles java, SortedMap<String, Role> roles, ImportOption
     Optional<Path> copyOf(String path) {
         return path.endsWith(".java")
                 ? sourceAt(path).flatMap(folder()::inStarter).map(Source::file)
-                : folder().starterFiles().copyOf(path).map(folder().starterFiles().files()::get);
+                : folder().starterFiles()
+                        .copyOf(path)
+                        .map(folder().starterFiles().files()::get);
     }
 
     boolean isSameInStarter(String path) {
@@ -95,7 +97,8 @@ record Publication(SourceRoles java, SortedMap<String, Role> roles, ImportOption
                     .filter(one -> one.file().equals(file))
                     .findFirst();
             String target = source.filter(one -> usesSolutionsBuild
-                            || one.sourceRoot().isEmpty() && !folder().starterFiles().hasBuildFile())
+                            || one.sourceRoot().isEmpty()
+                                    && !folder().starterFiles().hasBuildFile())
                     .map(one -> Starter.pathOf(one, java))
                     .orElse(entry.getKey());
             List<String> paths = originals.getOrDefault(file, List.of());

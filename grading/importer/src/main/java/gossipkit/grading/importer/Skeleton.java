@@ -149,11 +149,13 @@ final class Skeleton {
                     && (!isPrivate(method) || constructors(owner).allMatch(Skeleton::isPrivate));
         }
         Set<Modifier> modifiers = source.symbolOf(method).getModifiers();
-        boolean mayOverride = !modifiers.contains(Modifier.STATIC) && (owner.getExtendsClause() != null || !owner.getImplementsClause().isEmpty());
-if (Source.isIn(marked, source.start(method)) && !mayOverride) {
-return !isPrivate(method) && needed.contains(method.getName().toString());
-}
-return modifiers.contains(Modifier.PUBLIC)
+        boolean mayOverride = !modifiers.contains(Modifier.STATIC)
+                && (owner.getExtendsClause() != null
+                        || !owner.getImplementsClause().isEmpty());
+        if (Source.isIn(marked, source.start(method)) && !mayOverride) {
+            return !isPrivate(method) && needed.contains(method.getName().toString());
+        }
+        return modifiers.contains(Modifier.PUBLIC)
                 || modifiers.contains(Modifier.PROTECTED)
                 || modifiers.contains(Modifier.ABSTRACT)
                 || !isPrivate(method) && needed.contains(method.getName().toString());

@@ -77,23 +77,27 @@ final class SourceRoles {
                 symbol -> marks.hides(symbol) || allNeedPrivateData);
         with(Role.TESTS).stream().filter(hidden::covers).forEach(test -> roles.put(test, Role.PRIVATE));
         keepBackWhatOnlyHiddenTestsUse();
-if (folder.starterFiles().isNamed() && folder.starterHasAllVisibleTests() && named.isEmpty()) {
-leaveToLearnersWhatTheStarterLacks();
-}
-}
+        if (folder.starterFiles().isNamed() && folder.starterHasAllVisibleTests() && named.isEmpty()) {
+            leaveToLearnersWhatTheStarterLacks();
+        }
+    }
 
-/** Even a class without logic is then a part of the answer, unless an otherwise whole starter needs it. */
-private void leaveToLearnersWhatTheStarterLacks() {
-boolean isWhole = written.stream().allMatch(this::isSurelyInStarter);
-List<Source> neededByStarter = folder.reachedFrom(with(Role.GIVEN).stream()
-.filter(one -> isWhole && folder.starter().stream().anyMatch(begun -> begun.uses(one))).toList());
-for (Source source : with(Role.GIVEN)) {
-if (!isSurelyInStarter(source) && !isPublishedByOption(source) && earlier.roleOf(source).isEmpty() && !neededByStarter.contains(source)) {
-roles.put(source, Role.LEARNER);
-written.add(source);
-}
-}
-}
+    /** Even a class without logic is then a part of the answer, unless an otherwise whole starter needs it. */
+    private void leaveToLearnersWhatTheStarterLacks() {
+        boolean isWhole = written.stream().allMatch(this::isSurelyInStarter);
+        List<Source> neededByStarter = folder.reachedFrom(with(Role.GIVEN).stream()
+                .filter(one -> isWhole && folder.starter().stream().anyMatch(begun -> begun.uses(one)))
+                .toList());
+        for (Source source : with(Role.GIVEN)) {
+            if (!isSurelyInStarter(source)
+                    && !isPublishedByOption(source)
+                    && earlier.roleOf(source).isEmpty()
+                    && !neededByStarter.contains(source)) {
+                roles.put(source, Role.LEARNER);
+                written.add(source);
+            }
+        }
+    }
 
     private void keepBackWhatOnlyHiddenTestsUse() {
         List<Source> start = new ArrayList<>(with(Role.LEARNER));
@@ -148,7 +152,7 @@ written.add(source);
 
     /** A second solution that tests compare with. Nothing but its name, or its absence from the starter, tells it from the first. */
     private boolean isModel(Source source) {
-        
+
         if (!exercise.hasLogic(source)
                 || isSurelyInStarter(source)
                 || isPartOfStartersProgram(source)
@@ -169,11 +173,15 @@ written.add(source);
     }
 
     private boolean isPartOfStartersProgram(Source source) {
-return folder.inStarter(source).isPresent() && exercise.used().stream()
-.anyMatch(user -> user != source && !folder.isOfTests(user) && !isNamedAsModel(user) && folder.usedBy(user).contains(source));
-}
+        return folder.inStarter(source).isPresent()
+                && exercise.used().stream()
+                        .anyMatch(user -> user != source
+                                && !folder.isOfTests(user)
+                                && !isNamedAsModel(user)
+                                && folder.usedBy(user).contains(source));
+    }
 
-private boolean hasNamesake(Source source) {
+    private boolean hasNamesake(Source source) {
         return exercise.used().stream()
                         .filter(other -> other.name().equals(source.name()))
                         .count()

@@ -68,8 +68,18 @@ record Starter(SortedMap<String, byte[]> files, Origin origin) {
                 .toList();
         generate(missing, roles, tasks)
                 .forEach((source, text) -> files.put(source.path(), text.getBytes(StandardCharsets.UTF_8)));
+        addOwnTests(roles, files);
+        return new Starter(files, origin);
+    }
+
+    /** Adds the tests of which a guessed starter has another version. */
+    private static void addOwnTests(SourceRoles roles, Map<String, byte[]> files) throws IOException {
+        ExerciseFolder folder = roles.exercise().folder();
         for (Source test : roles.with(Role.TESTS, Role.PRIVATE)) {
-            if (folder.inStarter(test).isPresent() && folder.isOfTests(test) && !roles.isHiddenByOption(test) && !HiddenMarks.saysHidden(test.path(), roles.written())
+            if (folder.inStarter(test).isPresent()
+                    && folder.isOfTests(test)
+                    && !roles.isHiddenByOption(test)
+                    && !HiddenMarks.saysHidden(test.path(), roles.written())
                     && !folder.isSameInStarter(test)
                     && !roles.isPublishedByOption(test)) {
                 files.put(
@@ -80,7 +90,6 @@ record Starter(SortedMap<String, byte[]> files, Origin origin) {
                                 folder.inStarter(test).get()));
             }
         }
-        return new Starter(files, origin);
     }
 
     /** Declarations alone always compile, so they serve where a file without its marked parts does not. */

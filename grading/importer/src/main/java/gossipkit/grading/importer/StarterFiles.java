@@ -23,8 +23,6 @@ import org.apache.commons.io.FilenameUtils;
  */
 record StarterFiles(SortedMap<String, Path> files, boolean isNamed, ExerciseFolder exercise) {
 
-    
-
     /** With a build file, it is the whole project that learners get. Without one, it may be only their classes. */
     boolean hasBuildFile() {
         return isNamed && files.keySet().stream().anyMatch(BuildFile.NAME.asMatchPredicate());
@@ -63,13 +61,14 @@ record StarterFiles(SortedMap<String, Path> files, boolean isNamed, ExerciseFold
     }
 
     /** Whether that file is in the starter, and the solution has another version of it. */
-boolean replacesAnother(String path) {
-Path file = exercise.files().get(path);
-return files.containsValue(file) && exercise.files().keySet().stream()
-.anyMatch(other -> copyOf(other).map(files::get).equals(Optional.of(file)) && hasOther(other));
-}
+    boolean replacesAnother(String path) {
+        Path file = exercise.files().get(path);
+        return files.containsValue(file)
+                && exercise.files().keySet().stream()
+                        .anyMatch(other -> copyOf(other).map(files::get).equals(Optional.of(file)) && hasOther(other));
+    }
 
-boolean hasOther(String path) {
+    boolean hasOther(String path) {
         return copyOf(path).isPresent() && !hasSame(path);
     }
 
@@ -88,7 +87,7 @@ boolean hasOther(String path) {
 
     /** The strings in the code that lead to hidden data, or to data that the starter has in another version or only in part. */
     Set<String> stringsOfPrivateData(List<Source> code, ImportOptions options) {
-        if ( code.stream().noneMatch(OtherFiles::readsFiles)) {
+        if (code.stream().noneMatch(OtherFiles::readsFiles)) {
             return Set.of();
         }
         Set<String> strings = code.stream().flatMap(Source::strings).collect(Collectors.toSet());
@@ -113,12 +112,16 @@ boolean hasOther(String path) {
                 found.addAll(names);
             }
         }
-for (String text : strings) {
-List<String> meant = data.stream().filter(path -> OtherFiles.names(text, path)).toList();
-if (!meant.isEmpty() && meant.stream().allMatch(path -> options.hidden().stream().anyMatch(name -> ExerciseFolder.liesIn(path, name)))) {
-found.add(text);
-}
-}
+        for (String text : strings) {
+            List<String> meant =
+                    data.stream().filter(path -> OtherFiles.names(text, path)).toList();
+            if (!meant.isEmpty()
+                    && meant.stream()
+                            .allMatch(path ->
+                                    options.hidden().stream().anyMatch(name -> ExerciseFolder.liesIn(path, name)))) {
+                found.add(text);
+            }
+        }
         return found;
     }
 }

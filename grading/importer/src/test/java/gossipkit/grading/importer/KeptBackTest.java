@@ -1,6 +1,5 @@
 package gossipkit.grading.importer;
 
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.CodeSources;
@@ -12,6 +11,7 @@ import gossipkit.grading.core.imported.ProjectFolder;
 import gossipkit.grading.core.imported.Role;
 import gossipkit.grading.core.lab.Project;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -118,8 +118,8 @@ class KeptBackTest {
     void aNamedStarterIsStoredWholeAndItsSharedClassesAreGiven() throws IOException {
         SampleExercise exercise =
                 withStarter("", "").with("in/README.md", "907").with("in/task.md", "907");
-        List<String> own =
-                List.of("README.md", ".gitignore", "src/module-info.java", "src/logo.svg", "out/run.sh", "test/MyTest.java");
+        List<String> own = List.of(
+                "README.md", ".gitignore", "src/module-info.java", "src/logo.svg", "out/run.sh", "test/MyTest.java");
         for (String path : own) {
             exercise.with("start/" + path, "");
         }
@@ -140,34 +140,47 @@ class KeptBackTest {
     }
 
     @Test
-void aDataClassThatTheStarterLacksIsAPartOfTheAnswer() throws IOException {
-Path lab = withStarter("@Test void bus() { Toll.of(new Bus()); }", "").with("in/src/Bus.java", "class Bus { int axles = 907; }")
-.with("in/src/Toll.java", TOLL.replace("static", "static void of(Bus bus) {} static")).draft("--starter start");
+    void aDataClassThatTheStarterLacksIsAPartOfTheAnswer() throws IOException {
+        Path lab = withStarter("@Test void bus() { Toll.of(new Bus()); }", "")
+                .with("in/src/Bus.java", "class Bus { int axles = 907; }")
+                .with("in/src/Toll.java", TOLL.replace("static", "static void of(Bus bus) {} static"))
+                .draft("--starter start");
 
-assertThat(publicText(lab)).doesNotContain("907");
-}
+        assertThat(publicText(lab)).doesNotContain("907");
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {"// BEGIN SOLUTION part b~return 907;~// END SOLUTION", "// BEGN SOLUTION~return 907;~// END SOLUTION", "return 907; // SOLUTION"})
-void anUnusualMarkerBesideAUsualOnePublishesNothing(String body) throws IOException {
-String toll = "class Toll { static int of(int a) {~// BEGIN SOLUTION~return a * a;~// END SOLUTION~} static int more() {~" + body + "~} }";
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "// BEGIN SOLUTION part b~return 907;~// END SOLUTION",
+                "// BEGN SOLUTION~return 907;~// END SOLUTION",
+                "return 907; // SOLUTION"
+            })
+    void anUnusualMarkerBesideAUsualOnePublishesNothing(String body) throws IOException {
+        String toll =
+                "class Toll { static int of(int a) {~// BEGIN SOLUTION~return a * a;~// END SOLUTION~} static int more() {~"
+                        + body + "~} }";
 
-assertThat(publicText(toll("").with("in/src/Toll.java", toll.replace('~', '\n')).draft(""))).doesNotContain("907");
-}
+        assertThat(publicText(toll("").with("in/src/Toll.java", toll.replace('~', '\n'))
+                        .draft("")))
+                .doesNotContain("907");
+    }
 
-@Test
-void markedCodeThatALabHandsOutKeepsItsMarkersForTheSearch() throws IOException {
-Path lab = toll("").draft("");
-Files.writeString(lab.resolve("project/test/TollTest.java"), test("~// BEGIN STRIP~int axles = 907;~// END STRIP~"));
+    @Test
+    void markedCodeThatALabHandsOutKeepsItsMarkersForTheSearch() throws IOException {
+        Path lab = toll("").draft("");
+        Files.writeString(
+                lab.resolve("project/test/TollTest.java"), test("~// BEGIN STRIP~int axles = 907;~// END STRIP~"));
 
-assertThat(publicText(lab)).contains("BEGIN STRIP");
-}
+        assertThat(publicText(lab)).contains("BEGIN STRIP");
+    }
 
-@Test
-void aSolutionInsideTheNamedStarterStaysPrivate() throws IOException {
+    @Test
+    void aSolutionInsideTheNamedStarterStaysPrivate() throws IOException {
         Path lab = toll("").with("in/src/Toll.java", BEGUN)
                 .with("in/solution/Toll.java", TOLL)
-                .with("in/solution/why.md", "907").with("in/answer-key.md", "907")
+                .with("in/solution/why.md", "907")
+                .with("in/answer-key.md", "907")
                 .draft("--starter in");
 
         assertThat(publicText(lab)).contains(BEGUN).doesNotContain("907");
@@ -239,19 +252,23 @@ void aSolutionInsideTheNamedStarterStaysPrivate() throws IOException {
     void anUpdateWithoutOptionsKeepsTheNamedStarter() throws IOException {
         SampleExercise exercise = withStarter("@Test void bus() { assert Toll.of(1) == 907; }", "/* yours */")
                 .with("in/README.md", "907")
-                .with("in/NOTES.md", "Why?").with("start/NOTES.md", "Why?")
-.with("start/.github/classroom/autograding.json", "{}");
+                .with("in/NOTES.md", "Why?")
+                .with("start/NOTES.md", "Why?")
+                .with("start/.github/classroom/autograding.json", "{}");
         assertThat(exercise.importWith(exercise.options("--starter start")))
                 .containsSubsequence(
                         "Not read",
                         "autograding.json",
-                        "Learners get", "Toll.java",
+                        "Learners get",
+                        "Toll.java",
                         "Kept back",
                         "copies",
                         "TollTest.java",
                         "README.md",
                         "Guessed");
 
-        assertThat(publicText(exercise.with("in/NOTES.md", "907").draft(""))).contains("yours", "Why?").doesNotContain("907");
+        assertThat(publicText(exercise.with("in/NOTES.md", "907").draft("")))
+                .contains("yours", "Why?")
+                .doesNotContain("907");
     }
 }

@@ -15,8 +15,8 @@ public final class Markers {
             + "|(?:HIDDEN|PRIVATE|SECRET)(?: TESTS?)?|REPOBEE SANITIZER)";
     private static final String OPENS = "(?:BEGIN|START)(?: OF)? ?" + TOPIC + "(?: NO PROMPT| Q?\\d+\\w?)?|" + TOPIC
             + " ?(?:BEGIN|START)S?(?: HERE)?|REPOBEE SANITIZER BLOCK";
-    private static final String OPENS_WITH_TITLE = "(?:BEGIN|START)(?: OF)? " + TOPIC + " .*";
-private static final String CLOSES =
+    private static final String OPENS_WITH_TITLE = "(?:BEGIN|START)(?: OF)? (?!PRIVATE (?!TEST))" + TOPIC + " .*";
+    private static final String CLOSES =
             "(?:END|STOP)(?: OF)? ?" + TOPIC + "(?: Q?\\d+\\w?)?|" + TOPIC + " ?(?:END|STOP)S?(?: HERE)?";
     private static final String WHOLE_FILE = "(?:SOLUTION|HIDDEN) FILE|REPOBEE SANITIZER SHRED";
     private static final String REPLACES = "REPOBEE SANITIZER REPLACE WITH";
@@ -26,7 +26,7 @@ private static final String CLOSES =
             Pattern.compile("(?<!`)<!--(?s:.*?)-->|(?m)(?<=^[ \t]{0,40})(?://|/\\*|#|%|--|REPOBEE-).*");
 
     private final String text;
-private final boolean isJava;
+    private final boolean isJava;
     private final List<Comment> comments = new ArrayList<>();
 
     /**
@@ -66,7 +66,7 @@ private final boolean isJava;
     private Markers(String path, String text) {
         this.text = text;
         this.isJava = path.endsWith(".java");
-if (!isJava) {
+        if (!isJava) {
             read(OTHER_COMMENT, 0, text.length());
             return;
         }
@@ -88,7 +88,7 @@ if (!isJava) {
         StringBuilder left = new StringBuilder();
         int copied = 0;
         for (Region region : in(path, text)) {
-            left.append(text, copied, region.start()).append(region.replacement());
+            left.append(text, Math.min(copied, region.start()), region.start()).append(region.replacement());
             copied = region.end();
             int line = left.lastIndexOf("\n") + 1;
             int next = text.indexOf('\n', copied) + 1;
@@ -123,10 +123,11 @@ if (!isJava) {
                 regions.add(new Region(first.start(), text.length(), first.isSolution(), ""));
                 break;
             } else if (isJava && first.is(CLOSES) && first.isUnmistakable()) {
-// Its opening marker is missing or misspelt, so all before it is in doubt.
-int start = regions.isEmpty() ? 0 : regions.get(regions.size() - 1).end();
-regions.add(new Region(start, first.end(), first.isSolution(), ""));
-} else if (!stub(first).isEmpty()) {
+                // Its opening marker is missing or misspelt, so all before it is in doubt.
+                int start =
+                        regions.isEmpty() ? 0 : regions.get(regions.size() - 1).end();
+                regions.add(new Region(start, first.end(), first.isSolution(), ""));
+            } else if (!stub(first).isEmpty()) {
                 regions.add(new Region(first.start(), first.end(), true, stub(first)));
             }
         }
@@ -134,11 +135,11 @@ regions.add(new Region(start, first.end(), first.isSolution(), ""));
     }
 
     /** A page may show a marker of Java in an example. */
-private boolean mayBeQuoted(Comment marker) {
-return !isJava && text.startsWith("/", marker.start());
-}
+    private boolean mayBeQuoted(Comment marker) {
+        return !isJava && text.startsWith("/", marker.start());
+    }
 
-/** The index of the marker that closes the part opened before that comment, or -1. */
+    /** The index of the marker that closes the part opened before that comment, or -1. */
     private int closing(int from) {
         int depth = 1;
         int first = -1;

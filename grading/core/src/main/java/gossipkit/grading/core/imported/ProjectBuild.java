@@ -80,7 +80,13 @@ public final class ProjectBuild {
 
     private void add(ReferenceCompiler.Tests tests, boolean hidden) {
         tests.classes().forEach((name, bytes) -> entries.put(Folder.CLASSES.path(hidden) + name, bytes));
-        tests.declarations().forEach((name, bytes) -> entries.put(Folder.DECLARATIONS.path(hidden) + name, ClassFiles.edited(bytes, type -> type.methods.removeIf(method -> sources.markedNames().contains(method.name)))));
+        tests.declarations()
+                .forEach((name, bytes) -> entries.put(
+                        Folder.DECLARATIONS.path(hidden) + name,
+                        ClassFiles.edited(
+                                bytes,
+                                type -> type.methods.removeIf(
+                                        method -> sources.markedNames().contains(method.name)))));
         addIndex(FixedNames.INDEX, hidden, tests.fixedNames());
     }
 

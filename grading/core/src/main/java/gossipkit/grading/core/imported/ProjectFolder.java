@@ -187,20 +187,25 @@ public final class ProjectFolder {
                 Folder.DATA,
                 working.map(key -> existing(key.text(), key)).orElse(resolve("")));
         addLibraries(sources);
-sources.markedNames().addAll(markedNames());
-return sources;
-}
+        sources.markedNames().addAll(markedNames());
+        return sources;
+    }
 
-/** The names that only marked parts of the reference have. */
-private Set<String> markedNames() {
-Set<String> names = JavaLexer.words(texts(Role.LEARNER).values());
-texts(Role.LEARNER).forEach((path, text) -> names.removeAll(JavaLexer.words(List.of(Markers.strip(path, text)))));
-if (!names.isEmpty()) {
-names.removeAll(JavaLexer.words(texts(Role.GIVEN, Role.TESTS, Role.PRIVATE).values()));
-names.removeAll(JavaLexer.words(CourseFolder.files(root.resolve("starter")).stream().filter(file -> isSource(file.toString())).map(ProjectSources::text).toList()));
-}
-return names;
-}
+    /** The names that only marked parts of the reference have. */
+    private Set<String> markedNames() {
+        Set<String> names = JavaLexer.words(texts(Role.LEARNER).values());
+        texts(Role.LEARNER)
+                .forEach((path, text) -> names.removeAll(JavaLexer.words(List.of(Markers.strip(path, text)))));
+        if (!names.isEmpty()) {
+            names.removeAll(
+                    JavaLexer.words(texts(Role.GIVEN, Role.TESTS, Role.PRIVATE).values()));
+            names.removeAll(JavaLexer.words(CourseFolder.files(root.resolve("starter")).stream()
+                    .filter(file -> isSource(file.toString()))
+                    .map(ProjectSources::text)
+                    .toList()));
+        }
+        return names;
+    }
 
     /** The name that the search gives the same file in a submission. */
     private String nameOf(String path, String text, ProjectOutline project) {

@@ -1,7 +1,5 @@
 package gossipkit.grading.core.imported;
 
-import java.util.TreeSet;
-import java.util.Set;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.FileErrors;
@@ -27,8 +25,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Collects the files of an imported lab for its build. */
 public final class ProjectSources implements BundledLab {
@@ -40,7 +40,7 @@ public final class ProjectSources implements BundledLab {
     private final Map<String, Path> origins = new HashMap<>();
     private final Map<String, Path> declared = new HashMap<>();
     private final Set<String> markedNames = new TreeSet<>();
-private final ProjectOutline outline;
+    private final ProjectOutline outline;
 
     /** Starts with the card and the outline alone. */
     public ProjectSources(Path cardFile, ProjectOutline outline) {
@@ -139,7 +139,7 @@ private final ProjectOutline outline;
             }
         });
         markedNames.forEach(hash::addPart);
-return hash.hex();
+        return hash.hex();
     }
 
     @Override
@@ -150,11 +150,11 @@ return hash.hex();
     }
 
     /** The names of methods that the learners' grader must not declare. */
-Set<String> markedNames() {
-return markedNames;
-}
+    Set<String> markedNames() {
+        return markedNames;
+    }
 
-Path cardFile() {
+    Path cardFile() {
         return cardFile;
     }
 

@@ -1,11 +1,11 @@
 package gossipkit.grading.core.imported;
 
-import java.util.List;
 import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.SourceCode;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.compiler.SourceMembers;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Takes out of a teacher's files what is private but no code: marked parts of pages, and comments. */
@@ -29,9 +29,9 @@ public final class PublicText {
         StringBuilder text = new StringBuilder();
         int copied = 0;
         for (Markers.Region region : Markers.in(path, source)) {
-if (hasVisibleCode(region, source, hidden)) {
-continue;
-}
+            if (hasVisibleCode(region, source, hidden)) {
+                continue;
+            }
             text.append(source, copied, region.start())
                     .append(JavaLexer.withoutComments(source.substring(region.start(), region.end())));
             copied = region.end();
@@ -42,13 +42,16 @@ continue;
     }
 
     private static boolean hasVisibleCode(Markers.Region region, String source, List<String> hidden) {
-return new SourceMembers(source).tokens().entrySet().stream()
-.filter(member -> hidden.stream().noneMatch(name -> (member.getKey() + ".").startsWith(name.replaceAll("[#$]", ".") + ".")))
-.flatMap(member -> member.getValue().stream())
-.anyMatch(token -> region.start() <= token.start() && token.start() < region.end());
-}
+        return new SourceMembers(source)
+                .tokens().entrySet().stream()
+                        .filter(member -> hidden.stream()
+                                .noneMatch(
+                                        name -> (member.getKey() + ".").startsWith(name.replaceAll("[#$]", ".") + ".")))
+                        .flatMap(member -> member.getValue().stream())
+                        .anyMatch(token -> region.start() <= token.start() && token.start() < region.end());
+    }
 
-/** The same code as in the solution's source, with the comments and lines of the starter's copy, or else with no comments. */
+    /** The same code as in the solution's source, with the comments and lines of the starter's copy, or else with no comments. */
     static String asInStarter(String source, String ofStarter) {
         SourceMembers starter = new SourceMembers(ofStarter);
         String shared = starter.without(starter.differingFrom(new SourceMembers(source)));
