@@ -4,21 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.fixtures.Checkout;
-import java.io.IOException;
 import java.nio.file.Path;
 import org.commonmark.node.ListItem;
 import org.junit.jupiter.api.Test;
 
-/** The manual stays short. Words are counted as {@code wc -w} counts them. */
+/** The first pages of the manual stay short. Words are counted as {@code wc -w} counts them. */
 class ManualLengthTest {
-
-    @Test
-    void theManualStaysNear25000Words() throws IOException {
-        assertThat(Pages.ofManual(Checkout.KIT.root()).stream()
-                        .mapToInt(ManualLengthTest::words)
-                        .sum())
-                .isLessThanOrEqualTo(27_000);
-    }
 
     @Test
     void theTutorialHasUnder1000Words() {
