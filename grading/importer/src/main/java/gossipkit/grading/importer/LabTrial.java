@@ -7,6 +7,7 @@ import gossipkit.grading.core.base.Reachable;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.imported.CheckSandbox;
+import gossipkit.grading.core.imported.LimitFactor;
 import gossipkit.grading.core.imported.LinkedSubject;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
@@ -18,7 +19,6 @@ import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.remote.testrunner.CallLimits;
 import gossipkit.grading.remote.testrunner.CheckAnswer;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
@@ -247,14 +247,6 @@ public final class LabTrial {
     }
 
     private int limitFactor() {
-        double share = (double) checks.values().stream().mapToLong(Usage::steps).sum() / Limits.STEPS_OF_GRADE;
-        for (Usage used : checks.values()) {
-            share = Math.max(
-                    share,
-                    Math.max(
-                            (double) used.stepsOfCallMax() / Limits.STEPS_OF_CALL,
-                            (double) used.callsOfCaseMax() / Limits.CALLS_OF_CHECK));
-        }
-        return (int) Math.max(1, Math.ceil(share * TrialBench.HEADROOM));
+        return LimitFactor.neededFor(checks.values());
     }
 }

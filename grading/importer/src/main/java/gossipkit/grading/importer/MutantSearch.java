@@ -1,6 +1,7 @@
 package gossipkit.grading.importer;
 
 import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.imported.LimitFactor;
 import gossipkit.grading.core.imported.LinkedSubject;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.submission.SubjectSources;
@@ -143,7 +144,7 @@ public final class MutantSearch {
                 .mapToLong(used)
                 .max()
                 .orElseThrow();
-        return most * TrialBench.HEADROOM + SPARE;
+        return most * LimitFactor.HEADROOM + SPARE;
     }
 
     private void keep(Mutation mutation, CheckInfo killer, SortedMap<String, String> files) {

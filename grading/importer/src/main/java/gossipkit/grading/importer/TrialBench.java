@@ -13,9 +13,6 @@ import java.util.Optional;
 
 /** Runs checks on one version of a lab's classes after another, all in one warm process in the sandbox. */
 record TrialBench(Subjects subjects, LinkedSubject.Sandbox sandbox) {
-    /** The limits of a lab are at least so many times what its reference needs. */
-    static final int HEADROOM = 10;
-
     LinkedSubject link(CompiledSubject compiled) {
         return new LinkedSubject(compiled, Optional.of(sandbox));
     }
@@ -35,8 +32,7 @@ record TrialBench(Subjects subjects, LinkedSubject.Sandbox sandbox) {
     CheckAnswer run(LinkedSubject subject, CheckInfo check, long seed, CallLimits limits) {
         try {
             CheckAnswer answer = new ClassRun(check, subject, sandbox, seed, limits).answer(0);
-            boolean lost =
-                    answer.ending().kind() == Kind.HUNG || answer.ending().kind() == Kind.DIED;
+            boolean lost = answer.ending().kind().isCutOff() && answer.ending().kind() != Kind.ENDLESS;
             return lost ? CheckAnswer.of(Kind.ENDLESS, answer.ending().message()) : answer;
         } catch (HostGone gone) {
             return CheckAnswer.of(Kind.ENDLESS, gone.getMessage());

@@ -124,7 +124,7 @@ class ImportedEffectsTest {
     @CsvSource(delimiter = '|', textBlock = """
             Tools.startThread();                           | Work.java:2: uses java.lang.Thread: a submission may not do that, even through Tools.java
             new Store() {}.store(new StringWriter(), "");  | store(...): a submission may not
-            Tools.spin();                                  | steps and was stopped at Work.java:2
+            Tools.spin();                                  | too long and was stopped at Work.java:2
             Tools.fail();                                  | threw IllegalStateException: no (Work.java:2)
             """)
     void aLibraryHasTheRulesOfTheSubmissionAndTheReportNamesTheCaller(String call, String failure) throws Ungradable {

@@ -135,6 +135,7 @@ public final class MutationAnalysis {
      * @throws GraderFault if the machine has failed
      */
     public Fate judge(LoadedSubject mutant, int probe) {
+        mutant.instances().limitAsMutant();
         List<Sample> samples = reaching(probe);
         if (samples.isEmpty()) {
             return new Survived(false, Witness.of(nearestCheck(probe), 0, Optional.empty()));

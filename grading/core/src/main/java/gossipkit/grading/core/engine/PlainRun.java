@@ -86,6 +86,7 @@ public final class PlainRun implements TestExecutionListener {
                 LinkedClasses.NONE,
                 Optional.empty());
         subject.prepareFor(check.hidden());
+        subject.enter(check);
         Binding binding = Binding.bind(subject, seed, recorder);
         RepeatableJdk.reset(Subject.seedFor(check.id()));
         current = this;

@@ -9,6 +9,7 @@ import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.SampleJson;
 import gossipkit.grading.core.result.Token;
+import gossipkit.grading.core.submission.Hangs;
 import gossipkit.grading.core.submission.LoadedSubject;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,11 +24,10 @@ import java.util.stream.Collectors;
 /** Runs the checks on one subject after another. It is cheap to run again, and not for several threads. */
 public final class Suite {
 
-    private static final String HAD_ENOUGH = "three earlier calls did not return";
-
     private final SuiteSettings settings;
     private final KillSwitch killSwitch;
     private final Replay replay;
+    private Hangs hangs = new Hangs();
     private Optional<Binding> ofSteps = Optional.empty();
 
     /**
@@ -83,6 +83,7 @@ public final class Suite {
     /** What comes next is another subject, which no earlier one's hanging counts against. */
     public void newSubject() {
         killSwitch.newSubject();
+        hangs = new Hangs();
         ofSteps = Optional.empty();
     }
 
@@ -135,8 +136,9 @@ public final class Suite {
     }
 
     private CheckResult runPlain(LoadedSubject subject, long seed, CheckInfo check) {
-        if (killSwitch.hasHadEnough()) {
-            return CheckResult.of(check, Outcome.NOT_RUN, Failure.of(HAD_ENOUGH));
+        Optional<String> givenUp = hangs.whyGivenUp(check.item().id());
+        if (givenUp.isPresent()) {
+            return CheckResult.of(check, Outcome.NOT_RUN, Failure.of(givenUp.get()));
         }
         Token token = token(check, seed, List.of());
         try {
@@ -146,6 +148,7 @@ public final class Suite {
                     .orElseGet(() -> CheckResult.passed(check));
         } catch (TimedOut e) {
             subject.abandonRun();
+            hangs.add(check.item().id());
             return failed(subject, check, Diagnosis.hung(e), token);
         }
     }
@@ -155,7 +158,7 @@ public final class Suite {
         Binding binding = ofSteps.orElseGet(() -> new Binding(subject, null, otherOrder.newSample()));
         SuiteRun run = new SuiteRun(checks, settings, progress, subject, binding.sample());
         binding.bind(seed);
-        run.runAll(killSwitch);
+        run.runAll(killSwitch, hangs);
         binding.requireNoFault();
         List<CheckResult> results = checks.stream()
                 .map(check -> result(subject, seed, check, run.runOf(check), run.wasSuccessful(check)))
@@ -176,7 +179,7 @@ public final class Suite {
                     .withSample(run.sample());
         }
         requireJqwikDidNotBreak(check, run);
-        String why = killSwitch.hasHadEnough() ? HAD_ENOUGH : "the check was skipped or gave up";
+        String why = hangs.whyGivenUp(check.item().id()).orElse("the check was skipped or gave up");
         return CheckResult.of(check, Outcome.NOT_RUN, Failure.of(why));
     }
 
@@ -194,7 +197,10 @@ public final class Suite {
             return asFirstSeen.withToken(token);
         }
         CheckResult again = again(subject, token);
-        if (again.outcome() == Outcome.PASSED || again.outcome() == Outcome.NOT_RUN) {
+        if (again.outcome() == Outcome.NOT_RUN) {
+            return asFirstSeen.withToken(token);
+        }
+        if (again.outcome() == Outcome.PASSED) {
             String note = "This did not happen again when the run was repeated: does your class depend on"
                     + " anything but its constructor arguments and its calls?";
             return first.withNote(note).resultOf(check).withToken(token);

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.submission.Hangs;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.remote.testrunner.Engines;
 import java.lang.reflect.Method;
@@ -55,27 +56,28 @@ final class SuiteRun implements TestExecutionListener {
     }
 
     /** A check that hangs takes its thread, and jqwik on it, out of use: the others go on in a new launch. */
-    void runAll(KillSwitch killSwitch) {
+    void runAll(KillSwitch killSwitch, Hangs hangs) {
         for (boolean over = runs.isEmpty(); !over; ) {
             current = this;
             stopwatch = new Stopwatch();
             try {
-                over = killSwitch.watch(this::launch, stopwatch);
+                over = killSwitch.watch(() -> launch(hangs), stopwatch);
             } catch (TimedOut e) {
                 subject.abandonRun();
                 underWay.hung(e);
                 oneMoreDone();
-                over = killSwitch.hasHadEnough();
+                hangs.add(underWay.check().item().id());
             } finally {
                 current = null;
             }
         }
     }
 
-    private boolean launch() {
+    private boolean launch(Hangs hangs) {
         List<MethodSelector> rest = runs.values().stream()
                 .filter(run -> !run.isOver())
                 .map(CheckRun::check)
+                .filter(check -> hangs.whyGivenUp(check.item().id()).isEmpty())
                 .map(check -> DiscoverySelectors.selectMethod(check.type(), check.method()))
                 .toList();
         Engines.SHARED.execute("jqwik", rest, this);
@@ -96,6 +98,7 @@ final class SuiteRun implements TestExecutionListener {
     TryExecutionResult tryOnce(Method method, TryExecutor executor, List<Object> sample) {
         CheckRun check = runs.get(method);
         underWay = check;
+        subject.enter(check.check());
         // Tries after a failure only shrink it, and how many there are depends on the settings.
         calls.beginTry(check.check(), check.failure().isEmpty());
         TryExecutionResult result = check.tryOnce(stopwatch, executor, sample);

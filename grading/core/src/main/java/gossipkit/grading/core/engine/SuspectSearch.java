@@ -75,7 +75,7 @@ final class SuspectSearch {
             return report;
         }
         FailureGroup group = groups.get(0);
-        Suspects suspects = find(subject.origin().get(), new Evidence(group, failed, passed))
+        Suspects suspects = find(subject, new Evidence(group, failed, passed))
                 .orElse(Suspects.NONE);
         return report.withEachCheck(check -> check == group.first() ? check.withSuspects(suspects) : check);
     }
@@ -107,7 +107,8 @@ final class SuspectSearch {
     }
 
     /** Empty if the subject cannot run with probes. */
-    private Optional<Suspects> find(Origin origin, Evidence evidence) {
+    private Optional<Suspects> find(LoadedSubject subject, Evidence evidence) {
+        Origin origin = subject.origin().orElseThrow();
         boolean bonus = evidence.shown().check().item().bonus();
         CompiledSubject classes = bonus ? origin.compiled().bonus().usable().orElseThrow() : origin.compiled();
         Optional<Probes> probes = Probes.in(classes, origin.sources().files().keySet());
@@ -123,6 +124,7 @@ final class SuspectSearch {
             if (bonus && copy.bonus().usable().isEmpty()) {
                 return Optional.empty();
             }
+            copy.instances().skipStoppedTestsOf(subject.instances());
             long seed = evidence.shown().token().orElseThrow().seed();
             return spectrum(probes.get(), new CoverageRuns(copy, seed, killSwitch), evidence)
                     .map(spectrum -> best(spectrum, probes.get(), origin));

@@ -1,6 +1,5 @@
 package gossipkit.grading.core.imported;
 
-import gossipkit.grading.core.sandbox.HostGone;
 import gossipkit.grading.core.sandbox.TestHostJars;
 import gossipkit.grading.core.sandbox.TestProcess;
 import gossipkit.grading.core.submission.Budget;
@@ -11,9 +10,7 @@ import gossipkit.grading.remote.testrunner.CheckRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.WeakHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -24,12 +21,9 @@ import java.util.stream.Stream;
  * could carry hidden data into the report.
  */
 final class CheckSession implements LinkedSubject.Sandbox {
-    private static final int HANGS_MAX = 3;
-
     private final Supplier<TestProcess> starter;
     private final Path jars;
     private final Budget budget;
-    private final Map<LinkedSubject, Integer> hangsBySubject = new WeakHashMap<>();
     private TestProcess forVisible;
     private TestProcess forHidden;
 
@@ -47,12 +41,6 @@ final class CheckSession implements LinkedSubject.Sandbox {
     @Override
     public void run(
             LinkedSubject subject, boolean hidden, List<CheckRequest> requests, Consumer<CheckProgress> listener) {
-        int hangs = hangsBySubject.getOrDefault(subject, 0);
-        if (hangs >= HANGS_MAX) {
-            throw new HostGone(
-                    HostGone.Reason.GIVEN_UP,
-                    "the submission's process had already ended " + hangs + " times before this check");
-        }
         TestProcess process = process(hidden);
         Duration before = process.computed();
         LongSupplier spent = () ->
@@ -69,11 +57,6 @@ final class CheckSession implements LinkedSubject.Sandbox {
                 }
                 listener.accept(progress);
             });
-        } catch (HostGone gone) {
-            if (gone.reason() == HostGone.Reason.TIMED_OUT) {
-                hangsBySubject.put(subject, hangs + 1);
-            }
-            throw gone;
         } finally {
             budget.spendComputing(spent.getAsLong());
         }

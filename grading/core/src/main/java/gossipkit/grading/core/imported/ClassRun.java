@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -28,13 +29,22 @@ public final class ClassRun {
     private final LinkedSubject subject;
     private final LinkedSubject.Sandbox place;
     private final long seed;
-    private final CallLimits limits;
+    private final Function<CheckInfo, CallLimits> limits;
     private final Map<CheckRequest, CheckAnswer> known;
     private CheckRequest running;
     private boolean traced;
 
     /** Prepares the run. The limits apply to each test of the class. */
     public ClassRun(CheckInfo check, LinkedSubject subject, LinkedSubject.Sandbox place, long seed, CallLimits limits) {
+        this(check, subject, place, seed, any -> limits);
+    }
+
+    ClassRun(
+            CheckInfo check,
+            LinkedSubject subject,
+            LinkedSubject.Sandbox place,
+            long seed,
+            Function<CheckInfo, CallLimits> limits) {
         this.check = check;
         this.subject = subject;
         this.place = place;
@@ -107,7 +117,15 @@ public final class ClassRun {
         return answer != null && answer.ending().kind().isCutOff();
     }
 
+    /** Where no points are awarded, all tasks count as one. */
+    private String task() {
+        return limits.apply(check).grading().isPresent() ? check.item().id() : "";
+    }
+
     private Map<CheckRequest, CheckAnswer> execute(List<CheckRequest> requests) {
+        subject.hangs().whyGivenUp(task()).ifPresent(why -> {
+            throw new HostGone(HostGone.Reason.GIVEN_UP, why);
+        });
         Map<CheckRequest, CheckAnswer> answers = new LinkedHashMap<>();
         running = requests.get(0);
         AtomicReference<Optional<SlowCall>> slow = new AtomicReference<>(Optional.empty());
@@ -120,8 +138,8 @@ public final class ClassRun {
                 progress.answer().ifPresent(answer -> answers.put(running, answer));
             });
         } catch (HostGone gone) {
-            if (gone.reason() == HostGone.Reason.GIVEN_UP) {
-                throw gone;
+            if (gone.reason() == HostGone.Reason.TIMED_OUT) {
+                subject.hangs().add(task());
             }
             answers.put(
                     running,
@@ -129,7 +147,8 @@ public final class ClassRun {
                             ? hung(gone, slow.get())
                             : CheckAnswer.of(Kind.DIED, gone.getMessage()));
         } catch (EndlessCall noTimeLeft) {
-            requests.forEach(one -> answers.putIfAbsent(one, CheckAnswer.of(Kind.ENDLESS, noTimeLeft.getMessage())));
+            answers.putIfAbsent(running, CheckAnswer.of(Kind.ENDLESS, noTimeLeft.getMessage()));
+            requests.forEach(one -> answers.putIfAbsent(one, CheckAnswer.of(Kind.NOT_RUN, noTimeLeft.getMessage())));
         }
         return answers;
     }
@@ -150,7 +169,7 @@ public final class ClassRun {
                 one.testName(),
                 Subject.seedFor(one.id()),
                 shrinkTries,
-                limits,
+                limits.apply(one),
                 place.resources(hidden).toString(),
                 traced);
     }

@@ -19,9 +19,9 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.remote.host.Coverage;
 import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.ForbiddenCall;
+import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.remote.host.StarterTodo;
 import gossipkit.grading.remote.host.ThrownCopy;
-import gossipkit.grading.remote.testrunner.CallLimits;
 import gossipkit.grading.remote.testrunner.CheckAnswer;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
@@ -75,7 +75,7 @@ public final class ImportedRun implements RunKind {
         CheckInfo check = test.check();
         int shrinkTries = test.shrinkTriesMax();
         LinkedSubject subject = (LinkedSubject) loaded.instances();
-        int factor = subject.classes().limitFactor();
+        long factor = subject.limitsOf(check).steps() / Limits.STEPS_OF_CALL;
         ClassRun run = classRun(check, subject, seed, killSwitch);
         subject.lastEndings().remove(check.id());
         CheckAnswer answer;
@@ -89,7 +89,9 @@ public final class ImportedRun implements RunKind {
                             check.lab(),
                             subject,
                             linked -> classRun(check, linked, seed, killSwitch).answer(shrinkTries));
-        } catch (HostGone | EndlessCall | ForbiddenCall stopped) {
+        } catch (EndlessCall nothingLeft) {
+            return notRun(nothingLeft.getMessage());
+        } catch (HostGone | ForbiddenCall stopped) {
             return Optional.of(Diagnosis.of(stopped));
         }
         loaded.budget()
@@ -128,8 +130,11 @@ public final class ImportedRun implements RunKind {
 
     static ClassRun classRun(CheckInfo check, LinkedSubject subject, long seed, KillSwitch killSwitch) {
         LinkedSubject.Sandbox place = subject.sandbox().orElse(new LocalChecks(check.lab(), killSwitch));
-        return new ClassRun(
-                check, subject, place, seed, CallLimits.times(subject.classes().limitFactor()));
+        return new ClassRun(check, subject, place, seed, subject::limitsOf);
+    }
+
+    private static Optional<Diagnosis> notRun(String why) {
+        return Optional.of(Diagnosis.of(new HostGone(HostGone.Reason.GIVEN_UP, why)));
     }
 
     /** What an ending means for its check; empty if it has passed. */
@@ -139,6 +144,7 @@ public final class ImportedRun implements RunKind {
         return switch (ending.kind()) {
             case PASSED -> Optional.empty();
             case SKIPPED -> Optional.of(TestFailure.SKIPPED);
+            case NOT_RUN -> notRun(text);
             case FORBIDDEN -> Optional.of(Diagnosis.of(new ForbiddenCall(text)));
             case ENDLESS -> Optional.of(Diagnosis.of(new EndlessCall(text)));
             case HUNG -> Optional.of(Diagnosis.of(new HostGone(HostGone.Reason.TIMED_OUT, text)));

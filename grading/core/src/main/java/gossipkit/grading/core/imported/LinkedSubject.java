@@ -3,8 +3,11 @@ package gossipkit.grading.core.imported;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.submission.Hangs;
 import gossipkit.grading.core.submission.Instances;
+import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.remote.host.Observations;
+import gossipkit.grading.remote.testrunner.CallLimits;
 import gossipkit.grading.remote.testrunner.CheckAnswer;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
 import gossipkit.grading.remote.testrunner.CheckProgress;
@@ -27,6 +30,9 @@ public final class LinkedSubject implements Instances {
     private final Optional<Sandbox> sandbox;
     private final Map<CheckRequest, CheckAnswer> answers = new HashMap<>();
     private final Map<String, Ending> lastEndings = new HashMap<>();
+    private final Map<String, CallLimits> limits = new HashMap<>();
+    private final Hangs hangs = new Hangs();
+    private boolean mutant;
     private LinkedSubject relinked;
     private long seedOfAnswers;
     private Observations observations = Observations.NONE;
@@ -49,6 +55,7 @@ public final class LinkedSubject implements Instances {
                 compiled.lab(), compiled.classes(), compiled.checks().of(true).files());
         this.compiled = compiled;
         this.sandbox = sandbox;
+        this.mutant = compiled.name().startsWith(KnownMutant.PREFIX);
     }
 
     /** A changed copy in the same sandbox, or this subject if the change is empty. Only the first call computes it. */
@@ -88,6 +95,27 @@ public final class LinkedSubject implements Instances {
     /** How the last run of each check has ended, by the check's id. */
     Map<String, Ending> lastEndings() {
         return lastEndings;
+    }
+
+    @Override
+    public void skipStoppedTestsOf(Instances original) {
+        if (original instanceof LinkedSubject first) {
+            answers(first.seedOfAnswers).putAll(first.answers);
+            answers.values().removeIf(answer -> !answer.ending().kind().isCutOff());
+        }
+    }
+
+    Hangs hangs() {
+        return hangs;
+    }
+
+    @Override
+    public void limitAsMutant() {
+        mutant = true;
+    }
+
+    CallLimits limitsOf(CheckInfo check) {
+        return mutant ? CallLimits.times(classes.limitFactor()) : limits.computeIfAbsent(check.id(), id -> CheckLimits.of(check));
     }
 
     /** Empty if it runs in this process. */

@@ -75,6 +75,9 @@ public final class ProjectBuild {
         addIndex(Effects.INDEX, false, effects.lines());
         addIndex(Project.TEST_LIBRARIES, false, libraries);
         entries.put("lab.yaml", sources.card().getBytes(StandardCharsets.UTF_8));
+        if (LimitFactor.exceedsNeed(lab, sources.reference())) {
+            addIndex(LimitFactor.CHOSEN, false, List.of(String.valueOf(lab.limitFactor())));
+        }
         return lab;
     }
 

@@ -85,7 +85,7 @@ public final class CheckCatalogue {
      * @throws GraderFault if there is an item or a guarantee without checks: nobody is to lose points or to pass by that
      */
     public static CheckCatalogue of(Lab lab) {
-        CheckCatalogue catalogue = new CheckCatalogue(lab, shownClasses(lab), hiddenClasses(lab));
+        CheckCatalogue catalogue = unverified(lab);
         for (Item item : lab.items()) {
             if (catalogue.of(item).isEmpty() && !lab.withholds(item)) {
                 throw new GraderFault("the kit is damaged: no check for task " + item.id() + " of the lab " + lab);
@@ -99,9 +99,14 @@ public final class CheckCatalogue {
         return catalogue;
     }
 
+    /** The checks of a lab whose tasks may still lack some. */
+    public static CheckCatalogue unverified(Lab lab) {
+        return new CheckCatalogue(lab, shownClasses(lab), hiddenClasses(lab));
+    }
+
     /** The checks that one engine finds in the class of that check, which is among them. */
     public static List<CheckInfo> classOf(CheckInfo check) {
-        CheckCatalogue all = new CheckCatalogue(check.lab(), shownClasses(check.lab()), hiddenClasses(check.lab()));
+        CheckCatalogue all = unverified(check.lab());
         TestName name = check.testName();
         return all.of(check.item()).stream()
                 .filter(other -> other.testName().isBeside(name))

@@ -5,10 +5,12 @@ import gossipkit.grading.core.lab.ProjectJar.Folder;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.objectweb.asm.tree.ClassNode;
 
 /** Loads the tests of an imported lab to list them and to read their annotations. The loader is named after the lab. */
 public final class ListedTests extends ClassLoader {
@@ -16,6 +18,7 @@ public final class ListedTests extends ClassLoader {
     private final SortedMap<String, byte[]> visible;
     private final SortedMap<String, byte[]> all;
     private final SortedMap<String, byte[]> declarations;
+    private final Map<String, ClassNode> parsed = new ConcurrentHashMap<>();
     private final Map<String, Set<String>> visibleMethods = new ConcurrentHashMap<>();
 
     ListedTests(String lab, Project project) {
@@ -31,6 +34,12 @@ public final class ListedTests extends ClassLoader {
                 .filter(name -> visible.containsKey(ClassFiles.topLevel(name)) != hidden)
                 .<Class<?>>map(this::define)
                 .toList();
+    }
+
+    /** The class file as javac wrote it; empty if that class is not one of the tests. */
+    public Optional<ClassNode> code(Class<?> type) {
+        return Optional.ofNullable(all.get(type.getName()))
+                .map(bytes -> parsed.computeIfAbsent(type.getName(), name -> ClassFiles.parse(bytes)));
     }
 
     /** Whether the sources that learners get lack that class. */

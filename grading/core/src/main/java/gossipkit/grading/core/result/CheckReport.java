@@ -267,6 +267,16 @@ public record CheckReport(
         return id.substring(id.indexOf('.') + 1).replace('-', ' ');
     }
 
+    /** Whether a limit of steps, calls or time has stopped it, or one of its rows. */
+    public boolean hitLimit() {
+        return outcome == Outcome.TIMED_OUT;
+    }
+
+    /** Whether it was skipped or given up, and so says nothing about the code. */
+    public boolean didNotRun() {
+        return outcome == Outcome.NOT_RUN;
+    }
+
     /** Whether it earned points. */
     public boolean passed() {
         return outcome == Outcome.PASSED;

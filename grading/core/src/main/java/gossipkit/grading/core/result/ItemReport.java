@@ -63,9 +63,21 @@ public record ItemReport(Item item, Points points, List<CheckReport> checks) {
 
     /** The same of any checks. Those that stop at a TODO have not failed: they wait. */
     public static String remark(List<CheckReport> checks) {
+        long notRun = checks.stream().filter(CheckReport::didNotRun).count();
+        String others = remarkOnRun(checks, notRun);
+        if (notRun == 0) {
+            return others;
+        }
+        if (notRun == checks.size()) {
+            return "not run";
+        }
+        return (others.isEmpty() ? notRun + " of " + checks.size() + " checks" : others + ", " + notRun) + " not run";
+    }
+
+    private static String remarkOnRun(List<CheckReport> checks, long notRun) {
         int all = checks.size();
         long waiting = checks.stream().filter(CheckReport::isUnwritten).count();
-        long failed = checks.stream().filter(check -> !check.passed()).count() - waiting;
+        long failed = checks.stream().filter(check -> !check.passed()).count() - waiting - notRun;
         if (waiting == all) {
             return "not written yet";
         }
@@ -79,7 +91,7 @@ public record ItemReport(Item item, Points points, List<CheckReport> checks) {
         List<CheckReport> essentials =
                 checks.stream().filter(CheckReport::essential).toList();
         boolean essential = (essentials.size() == 1 || essentials.size() < all)
-                && essentials.stream().anyMatch(check -> !check.passed() && !check.isUnwritten());
+                && essentials.stream().anyMatch(check -> check.isViolated() || check.hitLimit());
         String including = essentials.size() == 1 ? ", including the essential one" : ", including an essential one";
         String more = essential ? including : waiting == 0 ? "" : ", " + waiting + wait;
         return failed + " of " + all + " checks failed" + more;

@@ -5,6 +5,7 @@ import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.sandbox.HostGone.Reason;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.submission.Hangs;
 import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.remote.client.Place;
 import gossipkit.grading.remote.client.Recording;
@@ -23,8 +24,6 @@ import java.util.SplittableRandom;
  * The objects of one class of a submission, in a process of their own; one that is gone is replaced, but not for ever.
  */
 final class RemoteInstances implements Instances {
-
-    private static final int DEATHS_MAX = 3;
 
     /** One object in so many is run again alone, and the second of all. */
     private static final int RECORDED_EVERY = 37;
@@ -45,7 +44,9 @@ final class RemoteInstances implements Instances {
     private HostProcess paused;
 
     private boolean runsHidden;
-    private int deaths;
+    private final Hangs hangs = new Hangs();
+    private String task = "";
+    private String taskOfLastCall = "";
     private int made;
     private boolean earlierHostUsedOrder;
 
@@ -107,6 +108,11 @@ final class RemoteInstances implements Instances {
         }
     }
 
+    @Override
+    public void enterTask(String next) {
+        task = next;
+    }
+
     private void closePaused() {
         if (paused != null) {
             paused.close();
@@ -129,13 +135,12 @@ final class RemoteInstances implements Instances {
         if (host != null && host.isGone()) {
             earlierHostUsedOrder = observations().usedOrder();
             host = null;
-            deaths++;
+            hangs.add(taskOfLastCall);
         }
-        if (deaths >= DEATHS_MAX) {
-            throw new HostGone(
-                    Reason.GIVEN_UP,
-                    "the submission's process had already ended " + DEATHS_MAX + " times before this check");
-        }
+        hangs.whyGivenUp(task).ifPresent(why -> {
+            throw new HostGone(Reason.GIVEN_UP, why);
+        });
+        taskOfLastCall = task;
         if (host == null) {
             budget.require();
             host = start(budget);

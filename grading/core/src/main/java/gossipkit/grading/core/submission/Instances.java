@@ -78,6 +78,21 @@ public interface Instances extends AutoCloseable {
         // Each object has its own static fields, which is enough for trusted code.
     }
 
+    /** A check of the task with that id runs next. */
+    default void enterTask(String task) {
+        // Only a process of its own can be lost.
+    }
+
+    /** These classes are a copy of those, so they need not repeat the tests that a limit has stopped there. */
+    default void skipStoppedTestsOf(Instances original) {
+        // Only imported tests run without being asked for.
+    }
+
+    /** From now on these classes get the limits of a mutant, for which a long run is not worth the wait. */
+    default void limitAsMutant() {
+        // A built-in lab has one limit for all.
+    }
+
     /** A run is over: none of the objects made so far will be called again. */
     default void endRun() {
         // The garbage collector sees to it.

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
 import java.util.Optional;
@@ -83,6 +84,12 @@ public record LoadedSubject(
     public void prepareFor(boolean hidden) {
         instances.prepareFor(hidden);
         bonus.usable().ifPresent(second -> second.prepareFor(hidden));
+    }
+
+    /** That check runs next, so a hang counts for its task. */
+    public void enter(CheckInfo check) {
+        instances.enterTask(check.item().id());
+        bonus.usable().ifPresent(second -> second.enterTask(check.item().id()));
     }
 
     /** A run is over, see {@link Instances#endRun()}. */

@@ -52,6 +52,11 @@ public final class EndlessCall extends Error {
                 SLOW_OR_ENDLESS));
     }
 
+    /** A call that {@link LongCalls} has stopped. Which limit comes first depends on the machine, so none is named. */
+    static EndlessCall tooLongAt(int loop) {
+        return stopped("ran too long and was stopped" + place(loop) + ": " + SLOW_OR_ENDLESS);
+    }
+
     private static String place(int loop) {
         return SubmissionLine.running()
                 .map(line -> loop > 0 ? " in the loop at " + line.file() + ":" + loop : " at " + line)

@@ -13,7 +13,10 @@ public final class Limits {
     /** How often one call may go round a loop or enter a method. The reference needs some thousands. */
     public static final long STEPS_OF_CALL = 10_000_000;
 
-    /** The same for all calls of one grade, the bonus included. */
+    /** The steps of one call in an imported test that does not grade speed: a few seconds of a plain loop. */
+    public static final long STEPS_OF_SLOW_CALL = 2_000_000_000;
+
+    /** The steps of all calls of one grade, the bonus included. */
     public static final long STEPS_OF_GRADE = 1_000_000_000;
 
     /** How often in a row a call may go round a loop in which an earlier call has used up its steps. */

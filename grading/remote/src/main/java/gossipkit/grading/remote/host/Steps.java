@@ -20,6 +20,7 @@ public final class Steps {
     private static long budget = UNLIMITED;
     private static long left = UNLIMITED;
     private static EndlessCall spent;
+    private static LongCalls longCalls;
 
     private Steps() {}
 
@@ -43,6 +44,11 @@ public final class Steps {
         if (spent != null) {
             throw spent;
         }
+        LongCalls judge = longCalls;
+        if (judge != null) {
+            watchLongCall(judge, site);
+            return;
+        }
         if (!watching) {
             watching = true;
             loops = SubmissionLine.running()
@@ -64,6 +70,23 @@ public final class Steps {
         }
     }
 
+    private static void watchLongCall(LongCalls judge, int site) {
+        if (!watching) {
+            watching = true;
+            judge.beginCall();
+        }
+        long taken = budget - left;
+        watchedBelow = Math.max(0, left - judge.unwatchedSteps(taken));
+        if (judge.stops(site, taken, budget)) {
+            throw stop(EndlessCall.tooLongAt(StepSite.lineOf(site)));
+        }
+    }
+
+    /** Until the next {@link #begin}, that judge decides when a call is stopped. */
+    public static void judgeBy(LongCalls judge) {
+        longCalls = judge;
+    }
+
     /** Ends the call under way for that reason, even if it catches the result. The steps that it had left stay unspent. */
     static EndlessCall stop(EndlessCall reason) {
         if (budget != UNLIMITED && spent == null) {
@@ -76,6 +99,7 @@ public final class Steps {
 
     /** Ends the call under way at its next step, even if it catches what it was thrown. */
     public static void spendAll() {
+        longCalls = null;
         if (budget != UNLIMITED) {
             left = 0;
         }
@@ -89,6 +113,7 @@ public final class Steps {
     /** A call begins, which may take so many steps. */
     public static void begin(long steps) {
         budget = steps;
+        longCalls = null;
         spent = null;
         renew();
     }

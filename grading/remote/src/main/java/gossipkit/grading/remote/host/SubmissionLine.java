@@ -12,15 +12,26 @@ record SubmissionLine(SubmissionScope submission, String file, int number) {
      * caller counts.
      */
     static Optional<SubmissionLine> running() {
-        return STACK.walk(frames -> frames.filter(
-                        frame -> frame.getDeclaringClass().getClassLoader() instanceof SubmissionScope scope
-                                && scope.isOfSubmission(frame.getClassName()))
+        return STACK.walk(frames -> frames.filter(SubmissionLine::isOfSubmission)
                 .filter(frame -> frame.getLineNumber() > 0)
                 .findFirst()
                 .map(frame -> new SubmissionLine(
                         (SubmissionScope) frame.getDeclaringClass().getClassLoader(),
                         frame.getFileName(),
                         frame.getLineNumber())));
+    }
+
+    /** The submission's oldest method on this thread's stack; empty if there is none. */
+    static String calledMethod() {
+        return STACK.walk(frames -> frames.filter(SubmissionLine::isOfSubmission)
+                .reduce((newer, older) -> older)
+                .map(frame -> frame.getClassName() + "." + frame.getMethodName())
+                .orElse(""));
+    }
+
+    private static boolean isOfSubmission(StackWalker.StackFrame frame) {
+        return frame.getDeclaringClass().getClassLoader() instanceof SubmissionScope scope
+                && scope.isOfSubmission(frame.getClassName());
     }
 
     @Override

@@ -1,9 +1,28 @@
 package gossipkit.grading.remote.testrunner;
 
 import gossipkit.grading.remote.host.Limits;
+import java.util.Optional;
 
 /** The steps that one call of a submission may take, and the calls that one case of a test or one try may make. */
-public record CallLimits(long steps, long calls) {
+public record CallLimits(long steps, long calls, Optional<Grading> grading) {
+
+    /**
+     * What only the grade of a submission needs. For a mutant, the first stop is the whole answer.
+     *
+     * @param strictSteps the limit of a test that grades speed
+     * @param cpuMillis the CPU time after which the grader would end the process
+     * @param byRow whether the rows after a stopped one can earn points
+     */
+    public record Grading(long strictSteps, long cpuMillis, boolean byRow) {}
+
+    /** Limits for a run that awards no points. */
+    public CallLimits(long steps, long calls) {
+        this(steps, calls, Optional.empty());
+    }
+
+    boolean isByRow() {
+        return grading.filter(Grading::byRow).isPresent();
+    }
     /** A multiple of the usual limits. */
     public static CallLimits times(long factor) {
         return new CallLimits(Limits.STEPS_OF_CALL * factor, Limits.CALLS_OF_CHECK * factor);

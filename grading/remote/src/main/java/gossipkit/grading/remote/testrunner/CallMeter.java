@@ -44,7 +44,7 @@ public final class CallMeter {
 
     /** From now on this meter counts, also after {@link #end}. */
     void resume() {
-        stop = stop == over ? null : stop;
+        stop = stop == over || limits.isByRow() && stop instanceof EndlessCall ? null : stop;
         Steps.begin(limits.steps());
         current = this;
     }

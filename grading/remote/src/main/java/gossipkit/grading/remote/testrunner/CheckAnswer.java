@@ -33,11 +33,13 @@ public record CheckAnswer(Ending ending, Rows rows, Usage usage, byte[] printed,
         /** The grader has stopped its process, or abandoned its thread. */
         HUNG,
         /** Its process has ended. */
-        DIED;
+        DIED,
+        /** Earlier tests have used up the time of the grade. */
+        NOT_RUN;
 
         /** Whether the test was cut off, and so has not cleaned up for the next one. */
         public boolean isCutOff() {
-            return this == ENDLESS || this == HUNG || this == DIED;
+            return this == ENDLESS || this == HUNG || this == DIED || this == NOT_RUN;
         }
     }
 

@@ -2,17 +2,20 @@ package gossipkit.grading.remote.testrunner;
 
 import gossipkit.grading.remote.files.CheckFiles;
 import gossipkit.grading.remote.host.DefaultZone;
+import gossipkit.grading.remote.host.LongCalls;
 import gossipkit.grading.remote.host.Printed;
 import gossipkit.grading.remote.host.jdk.MemberJvm;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.lang.reflect.AnnotatedElement;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import net.jqwik.api.lifecycle.AroundPropertyHook;
@@ -29,6 +32,7 @@ import net.jqwik.api.lifecycle.TryLifecycleContext;
 public final class CheckRunner {
 
     private static final Map<TestName, Integer> DEBUGGED = new ConcurrentHashMap<>();
+    private static final Map<LinkedClasses, LongCalls> LONG_CALLS = Collections.synchronizedMap(new WeakHashMap<>());
     private static volatile CheckRunner current;
 
     private final TestLoader loader;
@@ -36,7 +40,8 @@ public final class CheckRunner {
     private final SlowCallWatch watch;
     private int triesSinceFailure;
 
-    private CheckRunner(TestLoader loader, List<CheckRequest> requests, Consumer<CheckProgress> progress) {
+    private CheckRunner(
+            TestLoader loader, LongCalls longCalls, List<CheckRequest> requests, Consumer<CheckProgress> progress) {
         this.loader = loader;
         List<RunningCheck> checks = requests.stream()
                 .map(request -> new RunningCheck(request, new Endings(loader)))
@@ -44,7 +49,7 @@ public final class CheckRunner {
         checks.forEach(
                 check -> Optional.ofNullable(DEBUGGED.remove(check.request().test()))
                         .ifPresent(check.meter().trace()::debug));
-        this.watch = new SlowCallWatch(new Endings(loader), progress);
+        this.watch = new SlowCallWatch(new Endings(loader), longCalls, progress);
         this.turns = new CheckTurns(checks, Printed.install(), watch);
     }
 
@@ -65,7 +70,8 @@ public final class CheckRunner {
                 libraries,
                 request.traced());
         Runnable restore = saveJvmState();
-        CheckRunner runner = new CheckRunner(loader, requests, progress);
+        LongCalls longCalls = LONG_CALLS.computeIfAbsent(subject, first -> new LongCalls());
+        CheckRunner runner = new CheckRunner(loader, longCalls, requests, progress);
         try {
             runner.run(request);
         } finally {

@@ -25,7 +25,7 @@ import org.junit.platform.launcher.TestPlan;
 final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
     private final List<RunningCheck> checks;
     private final Printed printed;
-    private final Consumer<CheckProgress> progress;
+    private final SlowCallWatch progress;
 
     /** The test methods that have not finished, in JUnit's order. Empty if a check runs alone. */
     private final Map<UniqueId, RunningCheck> pending = new LinkedHashMap<>();
@@ -34,7 +34,7 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
     private final Set<UniqueId> unfinished = new HashSet<>();
     private volatile RunningCheck current;
 
-    CheckTurns(List<RunningCheck> checks, Printed printed, Consumer<CheckProgress> progress) {
+    CheckTurns(List<RunningCheck> checks, Printed printed, SlowCallWatch progress) {
         this.checks = checks;
         this.printed = printed;
         this.progress = progress;
@@ -105,6 +105,10 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
         }
         ended(test, check -> check.finished(test, result));
         unfinished.remove(id);
+        if (test.isTest() && current.needsNewTurn()) {
+            endTurn();
+            begin(current);
+        }
     }
 
     /** If the set-up of a class fails, JUnit says nothing of its tests. They all get the result of the class. */
@@ -144,6 +148,7 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
         progress.accept(new CheckProgress(checks.indexOf(next), Optional.empty()));
         current = next;
         current.beginTurn();
+        current.request().limits().grading().ifPresent(progress::limitTurn);
     }
 
     private void endTurn() {

@@ -1,6 +1,7 @@
 package gossipkit.grading.remote.testrunner;
 
 import gossipkit.grading.remote.host.Coverage;
+import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
@@ -49,6 +50,13 @@ final class RunningCheck {
         RepeatableJdk.reseed(request.seed() + turns++);
         meter.resume();
         Coverage.beginCall();
+    }
+
+    /** Whether a limit has stopped a row, and the next row needs a turn of its own. */
+    boolean needsNewTurn() {
+        return request.limits().isByRow()
+                && !request.traced()
+                && meter.stopped().filter(EndlessCall.class::isInstance).isPresent();
     }
 
     void skip() {
@@ -105,6 +113,7 @@ final class RunningCheck {
     void endTurn(byte[] output) {
         Coverage.endCall();
         badEnding = meter.stopped()
+                .filter(stop -> !(stop instanceof EndlessCall && wasCutOff()))
                 .map(stop -> endings.of(stop, meter.testLine(), testCase, List.of()))
                 .or(() -> badEnding)
                 .or(() -> Optional.ofNullable(failure).map(thrown -> endings.of(thrown, testLine, testCase, sample)));
@@ -113,6 +122,10 @@ final class RunningCheck {
         if (printed.size() < Limits.PRINTED_BYTES) {
             printed.writeBytes(output);
         }
+    }
+
+    private boolean wasCutOff() {
+        return badEnding.filter(ending -> ending.kind().isCutOff()).isPresent();
     }
 
     CheckAnswer answer() {

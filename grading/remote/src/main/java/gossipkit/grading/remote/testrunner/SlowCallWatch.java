@@ -1,6 +1,9 @@
 package gossipkit.grading.remote.testrunner;
 
+import gossipkit.grading.remote.host.LongCalls;
+import gossipkit.grading.remote.host.Steps;
 import gossipkit.grading.remote.testrunner.CheckProgress.SlowCall;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +20,10 @@ final class SlowCallWatch extends TimerTask implements Consumer<CheckProgress> {
     private static final int PERIOD_MILLIS = 100;
     private static final int UNWATCHED_PERIODS = 10;
 
+    /** A call is asked to stop so long before the grader would end its process. */
+    private static final int MARGIN_MILLIS = 500;
+
+    private final LongCalls longCalls;
     private final Thread tester = Thread.currentThread();
     private final Map<SlowCall, Integer> samples = new HashMap<>();
     private final Endings endings;
@@ -24,8 +31,12 @@ final class SlowCallWatch extends TimerTask implements Consumer<CheckProgress> {
     private SlowCall reported;
     private int index;
     private int periods;
+    private long cpuMillisMax;
+    private long cpuMillisBefore;
+    private boolean pastHalfTime;
 
-    SlowCallWatch(Endings endings, Consumer<CheckProgress> listener) {
+    SlowCallWatch(Endings endings, LongCalls longCalls, Consumer<CheckProgress> listener) {
+        this.longCalls = longCalls;
         this.endings = endings;
         this.listener = listener;
         TIMER.schedule(this, PERIOD_MILLIS, PERIOD_MILLIS);
@@ -35,13 +46,39 @@ final class SlowCallWatch extends TimerTask implements Consumer<CheckProgress> {
     public synchronized void accept(CheckProgress progress) {
         index = progress.index();
         periods = 0;
+        cpuMillisMax = 0;
         samples.clear();
         reported = null;
         listener.accept(progress);
     }
 
+    /** Applies the limits of a grade to the turn that has just begun. */
+    synchronized void limitTurn(CallLimits.Grading limits) {
+        periods = 0;
+        pastHalfTime = false;
+        cpuMillisMax = limits.cpuMillis() - MARGIN_MILLIS;
+        longCalls.beginTurn(limits.strictSteps());
+        Steps.judgeBy(longCalls);
+    }
+
+    private void checkTime(Duration cpu) {
+        if (periods == 0) {
+            cpuMillisBefore = cpu.toMillis();
+        }
+        long used = cpu.toMillis() - cpuMillisBefore;
+        if (used > cpuMillisMax) {
+            longCalls.timeUp();
+        } else if (used > cpuMillisMax / 2 && !pastHalfTime) {
+            pastHalfTime = true;
+            longCalls.halfTime();
+        }
+    }
+
     @Override
     public synchronized void run() {
+        if (cpuMillisMax > 0) {
+            ProcessHandle.current().info().totalCpuDuration().ifPresent(this::checkTime);
+        }
         if (++periods > UNWATCHED_PERIODS) {
             SlowCall seen = endings.callIn(tester.getStackTrace());
             if (samples.merge(seen, 1, Integer::sum) > samples.getOrDefault(reported, 0)) {
@@ -54,6 +91,7 @@ final class SlowCallWatch extends TimerTask implements Consumer<CheckProgress> {
     /** After this, not even a sample that is already due reaches the listener. */
     synchronized void close() {
         listener = late -> {};
+        cpuMillisMax = 0;
         cancel();
     }
 }

@@ -56,7 +56,7 @@ class GradescopeReportTest {
 
         assertThat(tests.get(1).get("output").asText())
                 .startsWith("""
-                        4 of 5 checks failed, including the essential one
+                        3 of 5 checks failed, including the essential one, 1 not run
 
                           refutation.failed  FAILED  essential: the task scores 0 until this check passes
                             rule S1   a sentence

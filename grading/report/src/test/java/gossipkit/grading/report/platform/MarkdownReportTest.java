@@ -45,7 +45,7 @@ class MarkdownReportTest {
                 | task | name | category | points | of | checks |
                 |---:|---|---|---:|---:|---|
                 | 1 | `bootstrap` | Basic | 5.0 | 5 | all passed |
-                | 6 | `refutation` | Safety | 8.2 | 15 | 4 of 5 checks failed, including the essential one |
+                | 6 | `refutation` | Safety | 8.2 | 15 | 3 of 5 checks failed, including the essential one, 1 not run |
                 | 9 | `leave` | Edge | 0.0 | 5 | not written yet |
 
                 ```text
