@@ -121,7 +121,7 @@ public final class LabImport {
         excludeChecks(options.excluded(), draft, folder);
         Lab tried = ProjectBuild.lab(sourcesIn(folder), release);
         List<CheckInfo> checks = new ArrayList<>(checksOf(tried));
-        LabTrial.Result trial = trial(tried, draft, folder);
+        LabTrial.Result trial = earlier.exists() ? trial(tried, draft, folder) : firstTrial(tried, draft, folder);
         checks.removeIf(check -> !trial.checks().contains(check.id()));
         if (checks.isEmpty()) {
             throw draft.roles()
@@ -159,6 +159,23 @@ public final class LabImport {
             }
         }
         return summary;
+    }
+
+    /** An exercise whose tests pass only in English without a country gets that locale. */
+    private LabTrial.Result firstTrial(Lab tried, Draft draft, Path folder) throws IOException {
+        try {
+            return trial(tried, draft, folder);
+        } catch (UsageError withCountry) {
+            draft.yaml().imported().put("locale", "en");
+            draft.yaml().imported().remove("isolateTests");
+            draft.writeCard(folder);
+            try {
+                return trial(ProjectBuild.lab(sourcesIn(folder), release), draft, folder);
+            } catch (UsageError withoutCountry) {
+                withCountry.addSuppressed(withoutCountry);
+                throw withCountry;
+            }
+        }
     }
 
     /** Tests that disturb each other on the reference get a second trial, in which each runs alone. */

@@ -41,6 +41,8 @@ final class LabYaml {
         if (!earlier.exists()) {
             card.put("id", lab);
             card.put("title", title(java, others));
+            // Not the locale of this machine: an import gives the same lab everywhere.
+            imported.put("locale", "en-US");
         }
         if (java.written().stream().allMatch(one -> Collections.disjoint(one.types(), exercise.texts("class")))) {
             exercise.put("class", java.mainClass().name());

@@ -106,6 +106,16 @@ final class SampleExercise {
         return new Grader(checks, SuiteSettings.outcomesOnly()).grade(subject, 1, Optional.empty());
     }
 
+    /** Searches and grades the files in that folder. */
+    GradeReport gradeFolder(String path) throws Ungradable {
+        SubjectSources sources = LabTrial.handedIn(path, lab(), folder.resolve(path));
+        try (LoadedSubject subject = subjects.load(sources)) {
+            return new Grader(checks, SuiteSettings.explaining())
+                    .grade(subject, 1, Optional.empty())
+                    .withFiles(sources.selection());
+        }
+    }
+
     /** A line for the verdict, and one for each check that has not passed. */
     static String failures(GradeReport report) {
         return report.reason()

@@ -3,11 +3,12 @@ package gossipkit.grading.core.base;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Which files of a submission were graded, and which were not. Paths are those inside the submission, safe to print.
  *
- * @param graded the file that declares the class of the lab
+ * @param graded the file that declares the class of the lab, or else another class that the lab asks for
  * @param helpers the other files that were compiled
  * @param passedOver the first files that were not compiled, copies first
  * @param morePassedOver how many more of these there are
@@ -50,6 +51,12 @@ public record FileSelection(
         passedOver = passedOver.stream().limit(PASSED_OVER_MAX).toList();
         notUtf8 = List.copyOf(notUtf8);
         remarks = remarks == null ? List.of() : List.copyOf(remarks);
+    }
+
+    /** This selection with further remarks. */
+    public FileSelection withMore(List<String> further) {
+        List<String> all = Stream.concat(remarks.stream(), further.stream()).toList();
+        return new FileSelection(graded, helpers, passedOver, morePassedOver, notUtf8, all);
     }
 
     /** Whether there was nothing to choose or remark: the graded file has that name, and no file was passed over. */

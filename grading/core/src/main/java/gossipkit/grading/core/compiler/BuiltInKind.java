@@ -11,6 +11,7 @@ import gossipkit.tests.purity.Gate;
 import gossipkit.tests.purity.Violation;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** A lab that was written for the kit. Its checks call one class through an interface. */
@@ -18,10 +19,28 @@ record BuiltInKind(Lab lab) implements LabKind {
 
     @Override
     public CompiledSubject compile(Javac javac, SubjectSources sources, CompilerMessages messages) throws Ungradable {
+        SortedMap<String, String> files = new TreeMap<>(moved(sources.files()));
+        UnusedImports imports = new UnusedImports();
+        CompilerMessages latest = messages;
+        while (true) {
+            try {
+                return compileOnce(javac, new SubjectSources(sources.name(), lab, files), latest)
+                        .withRemarks(imports.remarks());
+            } catch (Ungradable why) {
+                if (!imports.removeFrom(files, latest)) {
+                    imports.correct(messages, latest);
+                    throw why;
+                }
+            }
+            latest = new CompilerMessages(SubjectCompiler.AVAILABLE, lab);
+        }
+    }
+
+    private CompiledSubject compileOnce(Javac javac, SubjectSources sources, CompilerMessages messages)
+            throws Ungradable {
         AtomicReference<String> packageName = new AtomicReference<>();
-        DefaultPackage moved = DefaultPackage.move(lab, sources.files());
         SortedMap<String, byte[]> classes = javac.compile(
-                new SubjectSources(sources.name(), lab, moved.files()),
+                sources,
                 files -> MemoryFiles.vocabularyOnly(files, lab),
                 // Before the types are resolved: in the wrong package every one of them may be an error.
                 units -> packageName.set(SubjectPackage.of(sources, units)),

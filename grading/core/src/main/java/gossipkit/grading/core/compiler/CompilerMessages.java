@@ -65,6 +65,16 @@ public final class CompilerMessages implements DiagnosticListener<JavaFileObject
         }
     }
 
+    /** Forgets these errors, and takes those of another attempt. */
+    void replaceWith(CompilerMessages other) {
+        errors.clear();
+        errors.addAll(other.errors);
+        located.clear();
+        located.addAll(other.located);
+        causes.clear();
+        causes.putAll(other.causes);
+    }
+
     /** The same sources compile for that release. This replaces the causes that were only recognised. */
     void blame(JavaRelease newer) {
         causes.clear();

@@ -152,7 +152,8 @@ public final class Grader {
                     bonus.problem(),
                     all.printed(),
                     all.visiblePrinted(),
-                    Optional.empty());
+                    Optional.empty(),
+                    subject.origin().map(origin -> origin.compiled().remarks()).orElse(List.of()));
             List<CheckResult> both =
                     Stream.concat(checks.stream(), ofBonus.stream()).toList();
             GradeReport shown = states.addTo(report, subject, both);

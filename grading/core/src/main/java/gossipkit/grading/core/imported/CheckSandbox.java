@@ -121,7 +121,7 @@ public final class CheckSandbox implements Hosting {
         return passes(
                 reference,
                 checks,
-                ActiveCourse.sourceHash(lab.id(), true).orElseThrow() + lab.java() + lab.limitFactor());
+                ActiveCourse.sourceHash(lab.id(), true).orElseThrow() + lab.java() + lab.locale() + lab.limitFactor());
     }
 
     @Override

@@ -115,11 +115,13 @@ record ImportedKind(Lab lab, Relocation relocation) implements LabKind {
 
     @Override
     public CompiledSubject compile(Javac javac, SubjectSources sources, CompilerMessages messages) throws Ungradable {
-        SortedMap<String, byte[]> own = new ProjectCompiler(javac, sources).compile(messages);
+        ProjectCompiler compiler = new ProjectCompiler(javac, sources);
+        SortedMap<String, byte[]> own = compiler.compile(messages);
         FixedNames names = FixedNames.of(lab.project());
         SortedMap<String, byte[]> classes = Linker.withFreeNames(lab, own, names::isTaken);
         return new CompiledSubject(sources.name(), lab, lab.project().outline().mainPackage(), classes)
-                .with(new ChecksCompiler(sources.name(), lab, classes).compile(names));
+                .with(new ChecksCompiler(sources.name(), lab, classes).compile(names))
+                .withRemarks(compiler.remarks());
     }
 
     @Override
@@ -151,7 +153,8 @@ record ImportedKind(Lab lab, Relocation relocation) implements LabKind {
     @Override
     public Instances load(CompiledSubject compiled) throws Ungradable {
         Part part = lab.exercise();
-        if (!compiled.classes().containsKey(compiled.className(part))) {
+        if (!compiled.classes().containsKey(compiled.className(part))
+                && lab.project().outline().required().stream().noneMatch(compiled.classes()::containsKey)) {
             throw new Ungradable(
                     Verdict.NOT_FOUND, compiled.name(), part.file() + " declares no class " + part.className());
         }

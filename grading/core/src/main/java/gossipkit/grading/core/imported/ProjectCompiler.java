@@ -2,18 +2,17 @@ package gossipkit.grading.core.imported;
 
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.CodeSources;
-import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.compiler.CompilerMessages;
 import gossipkit.grading.core.compiler.Javac;
 import gossipkit.grading.core.compiler.MemoryFiles;
 import gossipkit.grading.core.compiler.SourceCuts;
 import gossipkit.grading.core.compiler.SubjectCompiler;
+import gossipkit.grading.core.compiler.UnusedImports;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.Outline;
 import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.core.submission.SubjectSources;
-import gossipkit.grading.core.submission.TestLibrary;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.SubmissionLoader;
 import gossipkit.grading.remote.testrunner.NotCompiled;
@@ -35,6 +34,7 @@ final class ProjectCompiler {
     private final SubjectSources sources;
     private final Lab lab;
     private final GivenCopies copies;
+    private final UnusedImports imports = new UnusedImports();
 
     ProjectCompiler(Javac javac, SubjectSources sources) {
         this.javac = javac;
@@ -59,8 +59,9 @@ final class ProjectCompiler {
             } catch (Ungradable why) {
                 boolean inOwn = latest.located().stream()
                         .anyMatch(error -> own.containsKey(error.source().fileName()));
-                boolean mended = inOwn ? removeTestImports(own) : given.cut(latest.located());
+                boolean mended = inOwn ? imports.removeFrom(own, latest) : given.cut(latest.located());
                 if (!mended) {
+                    imports.correct(messages, latest);
                     sources.files().values().stream()
                             .flatMap(text -> copies.changedIn(text).stream())
                             .forEach(
@@ -74,11 +75,9 @@ final class ProjectCompiler {
         }
     }
 
-    /** Returns whether there was any. Editors add them by mistake, and a project with one class path compiles with them. */
-    private static boolean removeTestImports(Map<String, String> files) {
-        Map<String, String> before = Map.copyOf(files);
-        files.replaceAll((name, text) -> JavaLexer.replaceDeclarations(text, "import", TestLibrary::isTestImport, ""));
-        return !files.equals(before);
+    /** What the author of the compiled files is told about them. */
+    List<String> remarks() {
+        return imports.remarks();
     }
 
     /** The search skips such files, but only javac knows the package of one that is written with Unicode escapes. */
@@ -95,7 +94,19 @@ final class ProjectCompiler {
 
     /** Compiles the reference or one of its mutants, which must fit all given files. */
     SortedMap<String, byte[]> compileWhole(CompilerMessages messages) throws Ungradable {
-        return compile(ownFiles(), givenFiles(), messages);
+        return compileWhole(ownFiles(), messages);
+    }
+
+    private SortedMap<String, byte[]> compileWhole(Map<String, String> own, CompilerMessages messages)
+            throws Ungradable {
+        try {
+            return compile(own, givenFiles(), messages);
+        } catch (Ungradable why) {
+            if (!imports.removeFrom(own, messages)) {
+                throw why;
+            }
+            return compileWhole(own, new CompilerMessages(SubjectCompiler.AVAILABLE, lab));
+        }
     }
 
     private SortedMap<String, String> givenFiles() {

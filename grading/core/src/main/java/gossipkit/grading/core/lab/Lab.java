@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import gossipkit.grading.core.base.JavaRelease;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -164,6 +165,11 @@ public record Lab(
     /** Multiplies the limits of steps and calls. */
     public int limitFactor() {
         return exercise.imported().map(Part.Imported::limitFactor).orElse(1);
+    }
+
+    /** The default locale of its tests, as a language tag. */
+    public String locale() {
+        return exercise.imported().map(Part.Imported::locale).orElse(Locale.ENGLISH.toLanguageTag());
     }
 
     /** The ids of the tests that are no checks. */

@@ -8,6 +8,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -122,7 +123,15 @@ public final class LabCard {
                 new Project(card.get("id").text(), files),
                 new TreeSet<>(node.texts("leftOut")),
                 Math.max(1, node.find("limitFactor").map(CardNode::number).orElse(1)),
-                new Weights(items.entries()));
+                new Weights(items.entries()),
+                node.find("locale").map(LabCard::locale).orElse(Locale.ENGLISH.toLanguageTag()));
+    }
+
+    private static String locale(CardNode tag) {
+        if (!tag.text().matches("[a-z]{2,3}(-[A-Z][a-z]{3})?(-[A-Z]{2}|-[0-9]{3})?")) {
+            throw tag.wrong("must be a language tag, such as en-US or de-AT");
+        }
+        return tag.text();
     }
 
     private static int points(CardNode points, int least) {

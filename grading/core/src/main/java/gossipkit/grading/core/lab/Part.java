@@ -38,8 +38,9 @@ public record Part(
      * @param project its files
      * @param leftOut the ids of the tests that are no checks
      * @param limitFactor multiplies the limits of steps and calls
+     * @param locale the default locale of the tests, as a language tag
      */
-    public record Imported(Project project, Set<String> leftOut, int limitFactor, Weights weights) {}
+    public record Imported(Project project, Set<String> leftOut, int limitFactor, Weights weights, String locale) {}
 
     /**
      * What it costs if answers depend on an order or a hash code that the JVM chooses.

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.result;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.Harmless;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
  * @param printed what the subject printed, not part of {@code report.json}
  * @param visiblePrinted what it printed during visible checks
  * @param files which of the subject's files were graded; empty if none was found, or it is the kit's own
+ * @param remarks the compiler's, which are cached with the grade and shown with the files
  */
 public record GradeReport(
         @JsonUnwrapped GradeHeader header,
@@ -39,7 +41,8 @@ public record GradeReport(
         Optional<String> bonusProblem,
         String printed,
         String visiblePrinted,
-        Optional<FileSelection> files) {
+        Optional<FileSelection> files,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> remarks) {
 
     /** The version of the report's format. */
     public static final int SCHEMA = 1;
@@ -65,7 +68,8 @@ public record GradeReport(
                 Optional.empty(),
                 printed,
                 printed,
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     /** Makes the text safe to print. */
@@ -74,6 +78,9 @@ public record GradeReport(
         bonusProblem = bonusProblem.map(Harmless::block);
         printed = Harmless.block(printed);
         // Absent in the grades that earlier releases have kept.
+        remarks = remarks == null
+                ? List.of()
+                : remarks.stream().map(Harmless::block).toList();
         guarantees = guarantees == null ? List.of() : guarantees;
         visiblePrinted = visiblePrinted == null ? "" : Harmless.block(visiblePrinted);
     }
@@ -105,7 +112,7 @@ public record GradeReport(
 
     GradeReport with(GradeHeader another) {
         return new GradeReport(
-                another, verdict, reason, items, guarantees, bonusItems, bonusProblem, printed, visiblePrinted, files);
+                another, verdict, reason, items, guarantees, bonusItems, bonusProblem, printed, visiblePrinted, files, remarks);
     }
 
     /** The same with other items, and what the subject printed while they were graded. */
@@ -120,7 +127,8 @@ public record GradeReport(
                 bonusProblem,
                 printedThen,
                 visiblePrinted,
-                files);
+                files,
+                remarks);
     }
 
     /** This report with the output of visible checks only, and with its reason and the bonus's problem redacted. */
@@ -135,7 +143,8 @@ public record GradeReport(
                 bonusProblem.map(redaction),
                 visiblePrinted,
                 visiblePrinted,
-                files);
+                files,
+                remarks);
     }
 
     /** The same with other items. */
@@ -150,7 +159,8 @@ public record GradeReport(
                 bonusProblem,
                 printed,
                 visiblePrinted,
-                files);
+                files,
+                remarks);
     }
 
     /** Applies the change to each check of the tasks, the bonus and the guarantees. The points stay. */
@@ -166,7 +176,7 @@ public record GradeReport(
     /** This report with other results of the guarantees. */
     public GradeReport withGuarantees(List<CheckReport> others) {
         return new GradeReport(
-                header, verdict, reason, items, others, bonusItems, bonusProblem, printed, visiblePrinted, files);
+                header, verdict, reason, items, others, bonusItems, bonusProblem, printed, visiblePrinted, files, remarks);
     }
 
     /** The same of a subject with those files. They are no part of a grade: identical sources share one. */
@@ -183,7 +193,8 @@ public record GradeReport(
                 bonusProblem.map(explained),
                 printed,
                 visiblePrinted,
-                chosen);
+                chosen.map(found -> found.withMore(remarks)),
+                remarks);
     }
 
     /** The items' points added up: what is shown adds up too. The bonus is no part of it. */

@@ -106,6 +106,7 @@ final class CompilerHost {
     private void write(CompiledSubject compiled) {
         answer.u8(COMPILED);
         Codec.of(CompiledChecks.class).write(answer, compiled.checks());
+        Lists.write(answer, compiled.remarks(), Encoder::text);
         answer.text(compiled.packageName());
         answer.classes(compiled.classes());
     }

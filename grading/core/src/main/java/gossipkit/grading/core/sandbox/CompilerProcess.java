@@ -55,7 +55,10 @@ final class CompilerProcess implements AutoCloseable {
         CompiledSubject compiled = exchange(kind, sources, answer -> {
             CompiledChecks checks =
                     (CompiledChecks) Codec.of(CompiledChecks.class).read(answer);
-            return new CompiledSubject(sources.name(), sources.lab(), answer.text(), answer.classes()).with(checks);
+            List<String> remarks = Lists.read(answer, Decoder::text);
+            return new CompiledSubject(sources.name(), sources.lab(), answer.text(), answer.classes())
+                    .with(checks)
+                    .withRemarks(remarks);
         });
         // Once more here: the process that said so has seen the submission.
         Subjects.requireAllowed(compiled);

@@ -1,7 +1,10 @@
 package gossipkit.grading.core.search;
 
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.FileSelection.PassedOver;
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.NearestNames;
 import gossipkit.grading.core.compiler.LabKind;
 import gossipkit.grading.core.lab.Project;
 import gossipkit.grading.core.submission.KitFolder;
@@ -9,6 +12,7 @@ import gossipkit.grading.core.submission.Outline;
 import gossipkit.grading.core.submission.References;
 import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.remote.host.SubmissionLoader;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -42,7 +46,34 @@ record LeftOutFiles(Inventory inventory, WantedClass wanted, SourceFile main) {
         List<PassedOver> passedOver = reasons.entrySet().stream()
                 .map(file -> new PassedOver(file.getKey(), file.getValue()))
                 .toList();
-        return new FileSelection(main.path(), helpers, passedOver, 0, used.notUtf8(), remarks);
+        return new FileSelection(main.path(), helpers, passedOver, 0, used.notUtf8(), remarks)
+                .withMore(similarFiles(used, reasons.keySet()));
+    }
+
+    /** A remark for each missing class that a file's name resembles. */
+    private List<String> similarFiles(UsedFiles used, Set<String> passedOver) {
+        LabKind kind = LabKind.of(wanted.lab());
+        List<String> required = wanted.lab().project().outline().required();
+        List<String> missing = new ArrayList<>(required);
+        List<String> paths = new ArrayList<>();
+        for (SourceFile file : inventory.sources()) {
+            List<String> types = kind.typesOf(file.outline());
+            missing.removeAll(types);
+            if (Collections.disjoint(types, required)
+                    && (passedOver.contains(file.path()) || used.paths().contains(file.path()))) {
+                paths.add(file.path());
+            }
+        }
+        paths.addAll(inventory.others());
+        Map<String, String> byStem = new LinkedHashMap<>();
+        paths.forEach(path -> byStem.putIfAbsent(
+                path.substring(path.lastIndexOf('/') + 1).split("\\.", 2)[0], path));
+        return missing.stream()
+                .flatMap(type -> NearestNames.typoOf(ClassFiles.simpleName(type), byStem.keySet()).stream()
+                        .map(stem -> "no Java source declares the class " + type + ". If "
+                                + Harmless.name(byStem.get(stem))
+                                + " is meant, check the names of the file, the class and the package"))
+                .toList();
     }
 
     /** Nobody expects these to be graded, and in a whole kit they would hide the files that matter. */
@@ -79,6 +110,6 @@ record LeftOutFiles(Inventory inventory, WantedClass wanted, SourceFile main) {
             return "to be used, it must begin with \"package " + expected + ";\""
                     + (own.isEmpty() ? "" : " or be imported");
         }
-        return wanted.name() + " does not use it";
+        return wanted.mayBeIn(main) ? wanted.name() + " does not use it" : "no graded file uses it";
     }
 }

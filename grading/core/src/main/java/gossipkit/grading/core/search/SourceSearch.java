@@ -10,6 +10,7 @@ import gossipkit.grading.core.compiler.LabKind;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.Outline;
 import gossipkit.grading.core.submission.SubjectPackage;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.TypeIndex;
@@ -52,12 +53,13 @@ final class SourceSearch {
     SubjectSources find(List<WantedClass> classes) throws IOException, Ungradable {
         WantedClass wanted = handedIn(classes).stream().findFirst().orElse(classes.get(0));
         TypeIndex<SourceFile> helpers = helpersOf(wanted);
-        Copies copies = rank(wanted);
+        Optional<String> substitute = substituteFor(wanted);
+        Copies copies = substitute.isPresent() ? rank(copiesOf(wanted.lab(), substitute.get()), wanted) : rank(wanted);
         SourceFile main = copies.choose(file -> used(wanted, file, helpers).codeHash());
         requireNoBetterOneUnread(wanted, main);
         passedOver.putAll(copies.passedOver());
         UsedFiles used = used(wanted, main, helpers);
-        if (used.texts().get(wanted.file()).isBlank()) {
+        if (substitute.isEmpty() && used.texts().get(wanted.file()).isBlank()) {
             throw new Ungradable(Verdict.NOT_FOUND, name, main.name() + " is empty: hand in your class");
         }
         addOtherClasses(wanted.lab(), main, used);
@@ -85,7 +87,10 @@ final class SourceSearch {
         inventory.openArchives(wanted::isWrittenIn);
         SourceFile file = rank(wanted).choose();
         requireNoBetterOneUnread(wanted, file);
-        return used(wanted, file, new TypeIndex<>(wanted.lab())).texts().get(wanted.file());
+        return new UsedFiles(inventory, new TypeIndex<>(wanted.lab()), file, "")
+                .add(wanted.file(), file)
+                .texts()
+                .get(wanted.file());
     }
 
     /** A failure of the disk is nobody's grade. Exceptions name paths of this machine, which are nobody's business. */
@@ -96,11 +101,46 @@ final class SourceSearch {
         return new Ungradable(Verdict.GRADER_ERROR, name, name + " cannot be read: " + why);
     }
 
-    /** Those of the classes that somebody has worked on, or else those that are there. */
+    /** Those of the classes that somebody has worked on, or else those that are there, or else the best fits. */
     private List<WantedClass> handedIn(List<WantedClass> classes) throws IOException, Ungradable {
         inventory.openArchives(file -> classes.stream().anyMatch(one -> one.isWrittenIn(file)));
         List<WantedClass> written = present(classes, WantedClass::isWrittenIn);
-        return written.isEmpty() ? present(classes, WantedClass::mayBeIn) : written;
+        List<WantedClass> found = written.isEmpty() ? present(classes, WantedClass::mayBeIn) : written;
+        if (!found.isEmpty()) {
+            return found;
+        }
+        // Several labs may ask for a class such as Node.
+        int most = classes.stream()
+                .mapToInt(one -> requiredHere(one.lab()).size())
+                .reduce(1, Math::max);
+        return classes.stream()
+                .filter(one -> requiredHere(one.lab()).size() == most)
+                .toList();
+    }
+
+    /** Another class that the lab asks for, if its first class is missing. The search then starts there. */
+    private Optional<String> substituteFor(WantedClass wanted) {
+        List<String> types = requiredHere(wanted.lab());
+        return types.contains(wanted.lab().project().outline().mainClass())
+                ? Optional.empty()
+                : types.stream().findFirst();
+    }
+
+    private List<String> requiredHere(Lab lab) {
+        return lab.project().outline().required().stream()
+                .filter(type -> !declaring(lab, type).isEmpty())
+                .toList();
+    }
+
+    private List<SourceFile> declaring(Lab lab, String type) {
+        LabKind kind = LabKind.of(lab);
+        return inventory.sources().stream()
+                .filter(file -> kind.typesOf(file.outline()).contains(type))
+                .toList();
+    }
+
+    private Copies copiesOf(Lab lab, String type) throws Ungradable {
+        return new Copies(name, ClassFiles.simpleName(type), declaring(lab, type));
     }
 
     private List<WantedClass> present(List<WantedClass> classes, BiPredicate<WantedClass, SourceFile> isIn) {
@@ -111,19 +151,22 @@ final class SourceSearch {
 
     private UsedFiles used(WantedClass wanted, SourceFile main, TypeIndex<SourceFile> helpers)
             throws IOException, Ungradable {
-        return new UsedFiles(inventory, helpers, main).add(wanted.file(), main);
+        Outline outline = main.outline();
+        if (substituteFor(wanted).isEmpty()) {
+            return new UsedFiles(inventory, helpers, main, outline.packageName()).add(wanted.file(), main);
+        }
+        boolean stays = LabKind.of(wanted.lab()).typesOf(outline).equals(outline.qualifiedTypes());
+        String top = stays ? wanted.lab().project().outline().mainPackage() : outline.packageName();
+        UsedFiles used = new UsedFiles(inventory, helpers, main, top);
+        return used.add(used.nameOf(main), main);
     }
 
     /** An imported lab may ask for classes that its first class does not use. A missing one fails only its tests. */
     private void addOtherClasses(Lab lab, SourceFile main, UsedFiles used) throws IOException, Ungradable {
-        LabKind kind = LabKind.of(lab);
-        for (String type : lab.project().outline().required()) {
-            List<SourceFile> files = inventory.sources().stream()
-                    .filter(file -> kind.typesOf(file.outline()).contains(type))
-                    .toList();
-            if (!files.isEmpty() && files.stream().map(SourceFile::path).noneMatch(used.paths()::contains)) {
+        for (String type : requiredHere(lab)) {
+            if (declaring(lab, type).stream().map(SourceFile::path).noneMatch(used.paths()::contains)) {
                 Copies copies = rank(
-                        UsedFiles.preferNear(new Copies(name, ClassFiles.simpleName(type), files), main),
+                        UsedFiles.preferNear(copiesOf(lab, type), main),
                         WantedClass.of(lab, lab.exercise()));
                 SourceFile chosen = copies.choose();
                 passedOver.putAll(copies.passedOver());

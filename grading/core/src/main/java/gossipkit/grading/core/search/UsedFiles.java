@@ -32,6 +32,7 @@ final class UsedFiles {
     private final TypeIndex<SourceFile> helpers;
     private final UploadOrder order;
     private final SourceFile main;
+    private final String topPackage;
     private final SourceReader reader;
     private final SortedMap<String, String> texts = new TreeMap<>();
     private final SortedMap<String, SourceFile> files = new TreeMap<>();
@@ -43,13 +44,15 @@ final class UsedFiles {
      * Starts with no file in use.
      *
      * @param helpers the files that may be used
-     * @param main the file of the lab's class: packages and folders are relative to it
+     * @param main the file of the lab's class: the copies near it are preferred
+     * @param topPackage the names of files are relative to it
      */
-    UsedFiles(Inventory inventory, TypeIndex<SourceFile> helpers, SourceFile main) {
+    UsedFiles(Inventory inventory, TypeIndex<SourceFile> helpers, SourceFile main, String topPackage) {
         this.subject = inventory.name();
         this.helpers = helpers;
         this.order = inventory.order();
         this.main = main;
+        this.topPackage = topPackage;
         this.reader = new SourceReader(subject);
     }
 
@@ -172,6 +175,6 @@ final class UsedFiles {
     }
 
     String nameOf(SourceFile helper) {
-        return subfolder(helper, main) + helper.outline().fileName(helper.name());
+        return helper.outline().folderFrom(topPackage) + helper.outline().fileName(helper.name());
     }
 }

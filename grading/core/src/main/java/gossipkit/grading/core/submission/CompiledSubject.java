@@ -19,6 +19,7 @@ import org.objectweb.asm.tree.ClassNode;
  * @param classes the class files, by binary name
  * @param bonus its expert part, compiled apart
  * @param checks the tests of an imported lab, compiled against it
+ * @param remarks on its sources, in sentences; they cost no points
  */
 public record CompiledSubject(
         String name,
@@ -26,7 +27,8 @@ public record CompiledSubject(
         String packageName,
         SortedMap<String, byte[]> classes,
         Bonus<CompiledSubject> bonus,
-        CompiledChecks checks) {
+        CompiledChecks checks,
+        List<String> remarks) {
 
     /** Copies the map. */
     public CompiledSubject {
@@ -35,22 +37,27 @@ public record CompiledSubject(
 
     /** One without the expert part. */
     public CompiledSubject(String name, Lab lab, String packageName, SortedMap<String, byte[]> classes) {
-        this(name, lab, packageName, classes, Bonus.none(), CompiledChecks.NONE);
+        this(name, lab, packageName, classes, Bonus.none(), CompiledChecks.NONE, List.of());
     }
 
     /** The same with that expert part. */
     public CompiledSubject with(Bonus<CompiledSubject> other) {
-        return new CompiledSubject(name, lab, packageName, classes, other, checks);
+        return new CompiledSubject(name, lab, packageName, classes, other, checks, remarks);
     }
 
     /** This subject with tests that were compiled against it. */
     public CompiledSubject with(CompiledChecks tests) {
-        return new CompiledSubject(name, lab, packageName, classes, bonus, tests);
+        return new CompiledSubject(name, lab, packageName, classes, bonus, tests, remarks);
+    }
+
+    /** This subject with the compiler's remarks. */
+    public CompiledSubject withRemarks(List<String> sentences) {
+        return new CompiledSubject(name, lab, packageName, classes, bonus, checks, sentences);
     }
 
     /** The same with other class files. */
     public CompiledSubject with(SortedMap<String, byte[]> rewritten) {
-        return new CompiledSubject(name, lab, packageName, rewritten, bonus, checks);
+        return new CompiledSubject(name, lab, packageName, rewritten, bonus, checks, remarks);
     }
 
     /**

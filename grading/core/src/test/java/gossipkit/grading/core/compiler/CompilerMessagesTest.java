@@ -93,14 +93,14 @@ class CompilerMessagesTest {
         "static org.junit.Assert.*, org.junit"
     })
     void aLibraryThatIsNotThereIsToldWithItsRemedy(String imported, String library) {
-        assertThat(errors(sources(PACKAGE + "import " + imported + ";\nclass Gate {}")))
+        assertThat(errors(sources(PACKAGE + "import " + imported + ";\nclass Gate { Getter used; }")))
                 .startsWith("Gate.java:2: " + library + " is not available, only the JDK and the types of the lab are:"
                         + " delete this import");
     }
 
     @Test
     void aHelperThatWasNotHandedInIsToldSo() {
-        assertThat(errors(sources(PACKAGE + "import gossipkit.exercise.seal.util.Slot;\nclass Gate {}")))
+        assertThat(errors(sources(PACKAGE + "import gossipkit.exercise.seal.util.Slot;\nclass Gate { Slot used; }")))
                 .startsWith("Gate.java:2: no file of the package gossipkit.exercise.seal.util was found");
     }
 
@@ -145,5 +145,29 @@ class CompilerMessagesTest {
 
         assertThat(why.verdict()).isEqualTo(Verdict.GRADER_ERROR);
         assertThat(why.reason()).contains("fails on a correct solution too", "no modules file");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sun.security.x509.AVA", "absent.*", "absent.n", "static absent.A.n", "static absent.A.*"})
+    void anUnusedImportGetsOnlyARemark(String imported) throws Ungradable {
+        SubjectSources sources = sources(PACKAGE + "import " + imported + ";\nclass Gate { int n; int m = n; }");
+
+        assertThat(new SubjectCompiler().compile(sources).remarks())
+                .singleElement()
+                .asString()
+                .startsWith("Gate.java:2: the import of " + imported.replace("static ", "") + " was ignored");
+    }
+
+    @Test
+    void anUnusedImportIsNotBlamedForAnotherError() {
+        assertThat(errors(sources(PACKAGE + "import absent\n.A;\nclass Gate { int n = typo; }")))
+                .startsWith("Gate.java:4: cannot find symbol")
+                .doesNotContain("absent");
+    }
+
+    @Test
+    void anImportWithoutItsSemicolonIsAnError() {
+        assertThat(errors(sources(PACKAGE + "import absent.A\nimport absent.B; class Gate {}")))
+                .contains("';' expected");
     }
 }

@@ -67,6 +67,7 @@ public final class CheckRunner {
         Runnable restore = saveJvmState();
         CheckRunner runner = new CheckRunner(loader, requests, progress);
         try {
+            subject.resetLocale();
             runner.run(request);
         } finally {
             runner.watch.close();
@@ -103,7 +104,6 @@ public final class CheckRunner {
         Optional.ofNullable(current).ifPresent(abandoned -> abandoned.watch.close());
         current = this;
         System.setIn(InputStream.nullInputStream());
-        Locale.setDefault(Locale.ENGLISH);
         DefaultZone.fix();
         RepeatableJdk.reset(request.seed());
         CheckFiles.reset(Optional.ofNullable(Path.of(request.resources()).getParent()), RepeatableJdk.source());

@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.TimeZone;
 
-/** What an imported lab gets beside {@link RepeatableJdk}: the test's input, and older ways to a date or a seed. */
+/** What an imported lab gets beside {@link RepeatableJdk}: the test's input, the locale, and older ways to a date or a seed. */
 public final class ImportedJdk {
 
     /** The JDK reads a year of two digits as lying in the century that began so many years ago. */
@@ -56,6 +56,17 @@ public final class ImportedJdk {
     @Replaces("java/lang/Thread.sleep")
     public static void sleep(long millis, int nanos) throws InterruptedException {
         RepeatableJdk.sleep(Duration.ofMillis(millis).plusNanos(nanos));
+    }
+
+    /** The JDK's formats read the real default, so it must change. Each run starts with the lab's locale again. */
+    @Replaces("java/util/Locale.setDefault")
+    public static void setLocale(Locale locale) {
+        Locale.setDefault(locale);
+    }
+
+    @Replaces("java/util/Locale.setDefault")
+    public static void setLocale(Locale.Category category, Locale locale) {
+        Locale.setDefault(category, locale);
     }
 
     /** For {@code SecureRandom}, which is renamed to {@code Random} first. */

@@ -1,6 +1,7 @@
 package gossipkit.grading.remote.testrunner;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -11,9 +12,15 @@ import java.util.Map;
  * @param given the top-level classes that learners get
  * @param assertions whether {@code assert} is on in these classes
  * @param limitFactor multiplies the limits of steps and calls
+ * @param locale the default locale with which each run starts, as a language tag
  */
 public record LinkedClasses(
-        Map<String, byte[]> classes, List<String> required, List<String> given, boolean assertions, int limitFactor) {
+        Map<String, byte[]> classes, List<String> required, List<String> given, boolean assertions, int limitFactor, String locale) {
     /** No classes, for tests whose implementation is in another process. */
-    public static final LinkedClasses NONE = new LinkedClasses(Map.of(), List.of(), List.of(), true, 1);
+    public static final LinkedClasses NONE = new LinkedClasses(Map.of(), List.of(), List.of(), true, 1, "en");
+
+    /** Sets the default locale of this JVM, whatever an earlier run has left there. */
+    void resetLocale() {
+        Locale.setDefault(Locale.forLanguageTag(locale));
+    }
 }

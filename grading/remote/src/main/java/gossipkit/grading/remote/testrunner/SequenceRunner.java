@@ -23,7 +23,6 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -58,7 +57,6 @@ final class SequenceRunner {
                 return -1;
             }
         });
-        Locale.setDefault(Locale.ENGLISH);
         DefaultZone.fix();
     }
 
@@ -134,6 +132,7 @@ final class SequenceRunner {
     /** Each variation has other random numbers and another date, and every second one another order of sets. */
     private SequencePlayer begin(PlaySettings settings, int variation) {
         boolean otherOrder = variation % 2 == 1;
+        subject.resetLocale();
         RepeatableJdk.reset(variation, CLOCK_SHIFT.multipliedBy(variation % CLOCK_SHIFTS));
         CheckFiles.reset(Optional.empty(), RepeatableJdk.source());
         new MemberJvm(otherOrder, () -> {}).enterAllThreads();

@@ -176,6 +176,7 @@ public final class TestHost {
         // The engines look for classes, and for their own parts, by it.
         thread.setContextClassLoader(loader);
         Runnable restore = CheckRunner.saveJvmState();
+        subject.resetLocale();
         thread.start();
         thread.join();
         restore.run();

@@ -127,7 +127,8 @@ public final class Reports {
                 problem,
                 base.printed(),
                 base.visiblePrinted(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     /** One that passed. */

@@ -68,8 +68,10 @@ public record SubmittedLab(List<Submission> submissions, boolean tests) {
     private void read(Submission submission, Lab lab) throws Ungradable {
         if (tests) {
             submission.readTests(lab);
-        } else {
-            submission.read(lab);
+        } else if (!submission.read(lab).files().containsKey(lab.exercise().file())
+                && !submission.labs().contains(lab)) {
+            // It only shares the name of a further class with this lab.
+            throw new Ungradable(Verdict.NOT_FOUND, submission.name(), submission.name() + " is for another lab");
         }
     }
 
