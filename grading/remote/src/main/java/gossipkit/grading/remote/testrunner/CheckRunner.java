@@ -73,6 +73,7 @@ public final class CheckRunner {
         LongCalls longCalls = LONG_CALLS.computeIfAbsent(subject, first -> new LongCalls());
         CheckRunner runner = new CheckRunner(loader, longCalls, requests, progress);
         try {
+            subject.resetLocale();
             runner.run(request);
         } finally {
             runner.watch.close();
@@ -109,7 +110,6 @@ public final class CheckRunner {
         Optional.ofNullable(current).ifPresent(abandoned -> abandoned.watch.close());
         current = this;
         System.setIn(InputStream.nullInputStream());
-        Locale.setDefault(Locale.ENGLISH);
         DefaultZone.fix();
         RepeatableJdk.reset(request.seed());
         CheckFiles.reset(Optional.ofNullable(Path.of(request.resources()).getParent()), RepeatableJdk.source());
