@@ -95,6 +95,9 @@ class ShownCallsTest {
                 @net.jqwik.api.Property void any(@net.jqwik.api.ForAll @net.jqwik.api.constraints.IntRange(max = 19) int grams) {
                     assertEquals(grams, Shelf.net(grams));
                 }
+                @Test void text() {
+                    assertEquals("top\\n" + " ".repeat(10) + "x", "top\\n" + " ".repeat((int) Shelf.net(10)) + "x");
+                }
             }
             """;
     private static final String WRONG = "return Math.min(grams, 9);";
@@ -197,8 +200,16 @@ class ShownCallsTest {
     }
 
     @Test
-    void aLongTestShowsItsEnd() {
-        assertThat(calls(find(reports, "many"))).hasSizeLessThan(30).endsWith("30002 Shelf#1.put(50) -> 9");
+    void aLongTestShowsItsEndWithEqualCallsFolded() {
+        assertThat(calls(find(reports, "many")))
+                .containsExactly("29503 Shelf#1.put(0) -> 0 (the same up to call 30001)", "30002 Shelf#1.put(50) -> 9");
+    }
+
+    @Test
+    void comparedTextsShowTheirDifference() {
+        assertThat(find(reports, "text").message().orElseThrow().found())
+                .startsWith("line 2, column 10: expected a space")
+                .contains("\n   1 | top\n");
     }
 
     @Test

@@ -4,7 +4,9 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.remote.testrunner.TextDifference;
 import gossipkit.tests.RunState;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -20,6 +22,11 @@ public final class TestFailure {
             new Diagnosis(Outcome.NOT_RUN, Failure.of("the check was skipped or gave up"), "aborted", Optional.empty());
 
     private static final int CHARS_MAX = 2_000;
+    private static final int LINES_AT_EACH_END = 20;
+
+    /** These line breaks are the library's, and belong to no value. */
+    private static final Pattern TWO_VALUES =
+            Pattern.compile("((\\[|value of).*\\n)?[Ee]xpected *: .*\\n *but( was)? *: .*");
 
     /** AssertJ quotes the stack of an exception, which differs between a process of its own and the grader's. */
     private static final Pattern STACK_LINE =
@@ -39,6 +46,36 @@ public final class TestFailure {
                 .collect(Collectors.joining(" "));
         return Harmless.block(line, CHARS_MAX)
                 + (place.isEmpty() ? "" : " (" + Harmless.line(repeatable(place), CHARS_MAX) + ")");
+    }
+
+    /** The difference of two texts, or else a message whose lines matter. Empty if {@link #text} shows all. */
+    public static Optional<Failure.Display> display(String message, Optional<TextDifference> difference, String place) {
+        if (difference.isPresent()) {
+            TextDifference texts = difference.get();
+            String summary = texts.summary() + text("", place);
+            return Optional.of(new Failure.Display(
+                    summary, (lines(texts.remark()) + "\n" + summary).strip() + "\n" + texts.excerpts()));
+        }
+        String lines = lines(message);
+        return lines.contains("\n") && !TWO_VALUES.matcher(lines).matches()
+                ? Optional.of(new Failure.Display(
+                        text(message, place), (lines + "\n" + text("", place).strip()).stripTrailing()))
+                : Optional.empty();
+    }
+
+    private static String lines(String message) {
+        List<String> lines = repeatable(message)
+                .strip()
+                .lines()
+                .filter(line -> !STACK_LINE.matcher(line.strip()).matches())
+                .toList();
+        if (lines.size() <= 2 * LINES_AT_EACH_END) {
+            return Harmless.block(String.join("\n", lines), CHARS_MAX);
+        }
+        // Libraries put what they expected before or after a long output.
+        return Stream.of(lines.subList(0, LINES_AT_EACH_END), lines.subList(lines.size() - LINES_AT_EACH_END, lines.size()))
+                .map(end -> Harmless.block(String.join("\n", end), CHARS_MAX))
+                .collect(Collectors.joining("\n...\n"));
     }
 
     private static String repeatable(String text) {
@@ -78,7 +115,7 @@ public final class TestFailure {
         String where = Stream.concat(line.stream(), Stream.of(which))
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(", "));
-        Failure failure = Failure.of(text(what, where));
+        Failure failure = Failure.of(text(what, where)).shownAs(display(what, TextDifference.of(meant), where));
         return new Diagnosis(Outcome.FAILED, failure, found.kind() + " " + line.orElse(""), Optional.empty());
     }
 }

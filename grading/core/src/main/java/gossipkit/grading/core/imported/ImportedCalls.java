@@ -25,6 +25,7 @@ import java.util.Optional;
 
 /** Repeats a test of an imported lab to see its calls. No score depends on these runs. */
 public record ImportedCalls(LoadedSubject subject, KillSwitch killSwitch) {
+    private static final int FOLDED_CALLS_MIN = 4;
 
     /** Adds the calls that a rerun of the test records. A hidden test, or one that ends differently, gets none. */
     CheckResult addTo(CheckResult shown) {
@@ -35,15 +36,28 @@ public record ImportedCalls(LoadedSubject subject, KillSwitch killSwitch) {
         List<Event> events = new ArrayList<>();
         List<RecordedCall> calls = new ArrayList<>();
         int dropped = trace.calls() - trace.lines().size();
+        int shownUpTo = 0;
         for (String line : trace.lines()) {
-            int number = dropped + events.size() + 1;
-            events.add(new Event.Called(number, "your code", line, false));
+            int number = dropped + calls.size() + 1;
+            if (number > shownUpTo) {
+                shownUpTo = number + foldedAfter(trace.lines(), calls.size());
+                String repeats = shownUpTo > number ? " (the same up to call " + shownUpTo + ")" : "";
+                events.add(new Event.Called(number, "your code", line + repeats, false));
+            }
             Moment moment = new Moment(events.size(), number);
             calls.add(new RecordedCall(
                     number, trace.before() + number, moment, 0, "", List.of(), Optional.empty(), Optional.empty()));
         }
         Story story = new Story("", Diagram.CALLS, events, dropped, trace.calls(), Story.Prelude.NONE);
         return calls.isEmpty() ? shown : shown.withRun(() -> story).withCalls(calls);
+    }
+
+    /** How many equal calls share the row of that one. The test's last call keeps its own row. */
+    private static int foldedAfter(List<String> lines, int index) {
+        int equal = (int) lines.subList(index, lines.size() - 1).stream()
+                .takeWhile(lines.get(index)::equals)
+                .count();
+        return equal < FOLDED_CALLS_MIN ? 0 : equal - 1;
     }
 
     /** The calls behind a result; none if its run cannot be repeated. */

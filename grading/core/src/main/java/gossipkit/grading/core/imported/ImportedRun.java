@@ -134,8 +134,7 @@ public final class ImportedRun implements RunKind {
 
     /** What an ending means for its check; empty if it has passed. */
     public static Optional<Diagnosis> diagnosis(Ending ending) {
-        String place = ending.testPlace().text();
-        String text = TestFailure.text(ending.message(), place.isEmpty() ? "" : "at " + place);
+        String text = TestFailure.text(ending.message(), placeOf(ending));
         return switch (ending.kind()) {
             case PASSED -> Optional.empty();
             case SKIPPED -> Optional.of(TestFailure.SKIPPED);
@@ -156,6 +155,11 @@ public final class ImportedRun implements RunKind {
         };
     }
 
+    private static String placeOf(Ending ending) {
+        String place = ending.testPlace().text();
+        return place.isEmpty() ? "" : "at " + place;
+    }
+
     private static Diagnosis failed(Outcome outcome, String text, Ending ending) {
         Optional<Failure.Place> place = Optional.of(
                         new Failure.Place(Harmless.line(ending.file(), Harmless.CHARS_MAX), ending.line()))
@@ -165,7 +169,8 @@ public final class ImportedRun implements RunKind {
                 .filter(type ->
                         StarterTodo.isType(type) || type.equals(ExceptionInInitializerError.class.getSimpleName()))
                 .flatMap(type -> Todo.in(ending.message()));
-        Failure failure = Failure.thrown(text, todo, place);
+        Failure failure = Failure.thrown(text, todo, place)
+                .shownAs(TestFailure.display(ending.message(), ending.difference(), placeOf(ending)));
         return new Diagnosis(
                 outcome, ending.exception().map(failure::causedBy).orElse(failure), outcome.name(), Optional.empty());
     }

@@ -28,6 +28,7 @@ import java.util.function.UnaryOperator;
  * @param rows how many rows of the check earn points all the same
  * @param compileError why the test does not compile with the submission, without its place
  * @param statement the source of the statement at which a visible test of an imported lab has failed
+ * @param display what reports show in place of {@code found}, which identifies the answer for saved comments
  */
 public record Failure(
         Optional<String> rule,
@@ -45,7 +46,22 @@ public record Failure(
         Optional<String> exception,
         int rows,
         Optional<String> compileError,
-        Optional<String> statement) {
+        Optional<String> statement,
+        Optional<Display> display) {
+
+    /** What was found: in short, and in lines that keep their white space. */
+    public record Display(String summary, String lines) {
+
+        /** Makes the text safe to print. */
+        public Display {
+            summary = Harmless.block(summary);
+            lines = Harmless.block(lines);
+        }
+
+        private Display withNote(String note) {
+            return new Display(summary + "\n" + note, lines + "\n" + note);
+        }
+    }
 
     /** A line of the subject. */
     public record Place(String file, int line) {
@@ -72,6 +88,7 @@ public record Failure(
         exception = exception == null ? Optional.empty() : exception.map(Harmless::block);
         compileError = compileError == null ? Optional.empty() : compileError.map(Harmless::block);
         statement = statement == null ? Optional.empty() : statement.map(Harmless::block);
+        display = display == null ? Optional.empty() : display;
         awkward = awkward == null
                 ? List.of()
                 : awkward.stream().map(Legible::line).map(Harmless::block).toList();
@@ -111,6 +128,7 @@ public record Failure(
                 Optional.empty(),
                 0,
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -136,7 +154,12 @@ public record Failure(
 
     /** This, with a sentence added to what was found. */
     public Failure withNote(String note) {
-        return with(copy -> copy.found = found + "\n" + note);
+        return with(copy -> copy.found = found + "\n" + note).shownAs(display.map(shown -> shown.withNote(note)));
+    }
+
+    /** This, with a clearer form of what was found. */
+    public Failure shownAs(Optional<Display> clearer) {
+        return with(copy -> copy.display = clearer);
     }
 
     /** This, caused by an exception with that simple name. */
@@ -193,7 +216,8 @@ public record Failure(
                 copy.exception,
                 copy.rows,
                 copy.compileError,
-                copy.statement);
+                copy.statement,
+                copy.display);
     }
 
     /** The parts of a failure that are added after it was found. */
@@ -208,5 +232,6 @@ public record Failure(
         private int rows = rows();
         private Optional<String> compileError = compileError();
         private Optional<String> statement = statement();
+        private Optional<Display> display = display();
     }
 }

@@ -8,6 +8,7 @@ import gossipkit.grading.core.lab.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -100,7 +101,14 @@ public record Message(
 
     /** What happened. What is not written yet has not failed: nobody needs to know what was thrown there. */
     public String found() {
-        return failure.todo().map(todo -> "not written yet: " + todo.text()).orElse(failure.found());
+        return found(Failure.Display::lines);
+    }
+
+    private String found(Function<Failure.Display, String> form) {
+        return failure.todo()
+                .map(todo -> "not written yet: " + todo.text())
+                .or(() -> failure.display().map(form))
+                .orElse(failure.found());
     }
 
     /** The parts but the test's statement, a line each with its label; or what was found alone, without a label. */
@@ -118,7 +126,7 @@ public record Message(
      */
     public String inOneLine(int charsMax) {
         if (failure.expected().isEmpty()) {
-            return found();
+            return found(Failure.Display::summary);
         }
         String start = rule.map(broken -> broken + ", ").orElse("") + "expected ";
         String middle = ", found ";

@@ -47,6 +47,7 @@ public record CheckAnswer(Ending ending, Rows rows, Usage usage, byte[] printed,
      * @param file the file of the submission that threw, or empty
      * @param exception the simple name of what the submission threw
      * @param copy the failure as {@code ThrownCopy} writes it, if it names a rule or a guarantee
+     * @param difference where the texts differ, if the test has compared two
      */
     public record Ending(
             Kind kind,
@@ -55,10 +56,11 @@ public record CheckAnswer(Ending ending, Rows rows, Usage usage, byte[] printed,
             String file,
             int line,
             Optional<String> exception,
-            Optional<byte[]> copy) {
+            Optional<byte[]> copy,
+            Optional<TextDifference> difference) {
         /** An ending without a line of the submission. */
         public static Ending of(Kind kind, String message, TestPlace testPlace) {
-            return new Ending(kind, message, testPlace, "", 0, Optional.empty(), Optional.empty());
+            return new Ending(kind, message, testPlace, "", 0, Optional.empty(), Optional.empty(), Optional.empty());
         }
     }
 

@@ -55,7 +55,7 @@ record Endings(TestLoader loader) {
             // Where the stack or the heap ends is chance, so no line of the submission is named.
             String type = thrown.getClass().getSimpleName();
             return new Ending(
-                    Kind.CRASHED, "a call threw " + type, testPlace, "", 0, Optional.of(type), Optional.empty());
+                    Kind.CRASHED, "a call threw " + type, testPlace, "", 0, Optional.of(type), Optional.empty(), Optional.empty());
         }
         List<Throwable> causes = Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
                 .limit(CAUSES_MAX)
@@ -76,6 +76,7 @@ record Endings(TestLoader loader) {
                         cut("" + own.get(0).getFileName()),
                         own.get(0).getLineNumber(),
                         Optional.of(cause.getClass().getSimpleName()),
+                        Optional.empty(),
                         Optional.empty());
             }
         }
@@ -87,7 +88,8 @@ record Endings(TestLoader loader) {
                 "",
                 0,
                 Optional.empty(),
-                namesRule ? Optional.of(ThrownCopy.write(thrown, thrown.getClass())) : Optional.empty());
+                namesRule ? Optional.of(ThrownCopy.write(thrown, thrown.getClass())) : Optional.empty(),
+                TextDifference.of(thrown));
     }
 
     /** The call of the submission that is running on that stack. */
