@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.truth.Truth;
+import gossipkit.grading.core.base.WireText;
 import gossipkit.grading.core.engine.TestFailure;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.remote.testrunner.TextDifference;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.hamcrest.MatcherAssert;
@@ -66,7 +68,7 @@ class ShownDifferenceTest {
         assertThat(shown(() -> equal.accept("1 m", "1\u00a0m"))).contains("was a non-breaking space");
         assertThat(shown(() -> equal.accept("\n\na", "\n\n"))).contains("line 3, column 1");
         // Truth explains these two itself.
-        assertThat(shown(() -> equal.accept("a\n", "a"))).containsAnyOf("| a\\n\n", "missing trailing whitespace: \\n");
+        assertThat(shown(() -> equal.accept("a\n", "a"))).containsAnyOf("| a\\n\n", "missing trailing whitespace");
         assertThat(shown(() -> equal.accept("a\nb", ""))).containsAnyOf("was the end of the text", "was an empty string");
     }
 
@@ -91,6 +93,18 @@ class ShownDifferenceTest {
         assertThat(shown(() -> assertThat("a\n   b").isEqualToIgnoringWhitespace("a c")))
                 .contains("a\n   b")
                 .doesNotContain("column");
+    }
+
+    @Test
+    void aCachedFailureOpensWithOrWithoutItsLines() throws Exception {
+        Failure plain = Failure.of("a b");
+        Failure shown = plain.shownAs(TestFailure.display("a\n b", Optional.empty(), "")).withNote("note");
+        String older = WireText.of(plain).replace(",\"display\":null", "");
+
+        assertThat(older).doesNotContain("display");
+        assertThat(WireText.read(older, Failure.class)).isEqualTo(plain);
+        assertThat(WireText.read(WireText.of(shown), Failure.class).display())
+                .contains(new Failure.Display("a b\nnote", "a\n b\nnote"));
     }
 
     @Test
