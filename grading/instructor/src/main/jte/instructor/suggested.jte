@@ -16,15 +16,15 @@
 @if(found.tests().isEmpty())
 <p>The search found no test to add. That does not prove that none is missing.</p>
 @else
-<p><strong>No mark has changed.</strong> Each test expects what the reference does, which your exercise may leave unspecified. Each adds a mutant or a submission that the tests before it miss. They are in:</p>
+<p><strong>No mark has changed.</strong> Each test expects what the reference does, which your exercise may leave unspecified. Each adds a mutant or a submission that the tests before it miss. Output is compared and shown without blanks at the ends of lines, and without the white space or case that your tests seem to ignore. The tests are in:</p>
 <ul>
 @for(String path : found.files().keySet())
-<li><a class="mono" href="${SuggestedTests.FOLDER}/${path}">${SuggestedTests.FOLDER}/${path}</a></li>
+<li><a class="mono" href="${SuggestedTests.FOLDER}/${path}">${SuggestedTests.FOLDER}/${path}</a>, for the task <span class="mono">${found.tasks().get(path)}</span></li>
 @endfor
 </ul>
 <p>Copy the tests that you agree with into the lab, and grade again:</p>
 <ul>
-<li><strong>Hidden:</strong> put the file into <span class="mono">checks/${lab.id()}</span> in your course, and write <code>${"@"}gossipkit.tests.Checks("${lab.exercise().items().get(0).id()}")</code> above the class, with the task that they count for.</li>
+<li><strong>Hidden:</strong> put each file into <span class="mono">checks/${lab.id()}</span> in your course, and write <code>${"@"}gossipkit.tests.Checks("${found.tasks().get(found.tasks().firstKey())}")</code> above the class, with that file's task.</li>
 <li><strong>Visible:</strong> add them to a test class of your project, run <code>kit lab import ${lab.id()}${lab.isProject() ? "" : " PROJECT"} --update</code> with your <code>--course</code>, and raise their weights from 0 in <span class="mono">lab.yaml</span>.@if(lab.project().hasHiddenTests()) Their inputs may come from your hidden tests.@endif</li>
 </ul>
 @endif

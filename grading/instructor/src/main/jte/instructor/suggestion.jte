@@ -10,7 +10,7 @@
 <div class="suggestion stack" id="${id}">
 <h3>${title}</h3>
 @if(test.isDisputed())
-<p><span class="badge warn">disputed</span> Most submissions with full marks agree against the reference. Either may be wrong.</p>
+<p><span class="badge warn">disputed</span> Most submissions with full marks agree against the reference. Either may be wrong.@if(suggested.found().tests().contains(test)) The test is commented out in its file.@endif</p>
 @elseif(test.isContested())
 <p><span class="badge warn">most fail</span> Most submissions with full marks fail this test, with different answers. Does the exercise specify the answer?</p>
 @endif

@@ -69,7 +69,7 @@ class SuggestTest {
     @Test
     void theScreenHasBothScoresAndWhatWasLeftOut() {
         assertThat(screen)
-                .contains("without them: 2 / 6", "with them: 4 / 6", "2 of 3 with full marks (2 more without");
+                .contains("without them: 2 / 6", "with them: 3 / 6", "0 of 3 with full marks (2 more without");
     }
 
     @Test
@@ -111,13 +111,15 @@ class SuggestTest {
     }
 
     @Test
-    void marksChangeOnlyWhenTheTeacherCopiesTheTests() throws Exception {
+    void aDisputedTestChangesMarksOnlyWhenTheTeacherEnablesIt() throws Exception {
+        String tests = Files.readString(folder.resolve("report/suggested/post/StampSuggestedTest.java"))
+                .replace("public class", "@gossipkit.tests.Checks(\"stamp\") public class");
+        write("course/checks/post/StampSuggestedTest.java", tests);
+
+        assertThat(tests).contains("// Disabled: 2 of 3 submissions");
         assertThat(kit(0, "grade in/bo --isolation none")).contains("100.0");
 
-        String tests = Files.readString(folder.resolve("report/suggested/post/StampSuggestedTest.java"));
-        write(
-                "course/checks/post/StampSuggestedTest.java",
-                tests.replace("public class", "@gossipkit.tests.Checks(\"stamp\") public class"));
+        write("course/checks/post/StampSuggestedTest.java", tests.replaceAll("// (?!Disabled)", ""));
 
         assertThat(kit(1, "grade in/bo --isolation none")).contains("66.");
         assertThat(kit(0, "report --lab post --suggest --out again"))

@@ -20,6 +20,9 @@ import java.util.stream.IntStream;
 /** Compares each submission with the reference, in a process of its own, and finds a minimal test for each that differs. */
 final class CohortSearch {
 
+    /** On so many tests a submission may use up the whole limit of steps. */
+    private static final int STOPPED_TESTS_MAX = 2;
+
     private final Cohort cohort;
     private final CheckSandbox sandbox;
     private final Oracle oracle;
@@ -99,7 +102,7 @@ final class CohortSearch {
         forEach(
                 "trying the tests",
                 tests.isEmpty() ? Set.of() : cohort.fullMarks().keySet(),
-                (name, search) -> answers.put(name, search.answers(tests)));
+                (name, search) -> answers.put(name, search.answers(tests, STOPPED_TESTS_MAX)));
         return answers;
     }
 

@@ -3,6 +3,7 @@ package gossipkit.grading.importer.suggest;
 import gossipkit.grading.core.imported.SequenceProcess;
 import gossipkit.grading.remote.sequence.Comparison;
 import gossipkit.grading.remote.sequence.Comparison.Result;
+import gossipkit.grading.remote.sequence.PlaySettings;
 import gossipkit.grading.remote.sequence.Playback;
 import gossipkit.grading.remote.sequence.Sequence;
 import gossipkit.grading.remote.sequence.Statement;
@@ -25,13 +26,19 @@ final class DifferenceSearch {
     /** A try counts once more for each so many steps of the reference. */
     private static final int STEPS_OF_TRY = 5_000;
 
-    /** A try that runs into the limit of steps costs as much time as this many others. */
-    private static final int TRIES_OF_STOP = 30;
+    /** An endless loop costs the whole limit of steps. So most tries get a short limit: this many times the reference's. */
+    private static final int SHORT_LIMIT_FACTOR = 20;
+
+    private static final long SHORT_LIMIT_MIN = 5_000;
+
+    private static final Comparison CUT_SHORT =
+            new Comparison(Result.UNKNOWN, 0, "was stopped here too, under a lower limit than in earlier tests");
 
     private final SequenceProcess process;
     private final Oracle oracle;
     private final Domains domains;
     private long tries;
+    private long stoppedSteps;
     private Input smallest;
 
     DifferenceSearch(SequenceProcess process, Oracle oracle, Domains domains) {
@@ -42,27 +49,48 @@ final class DifferenceSearch {
 
     /** The comparisons for the first of those inputs: for all, unless the implementation keeps hitting limits. */
     List<Comparison> scan(List<Input> inputs) {
-        return compare(inputs, false, STOPS_MAX);
-    }
-
-    /** The answers to those tests, each played alone; fewer if the implementation has cost its process. */
-    List<Comparison> answers(List<Input> tests) {
-        return compare(tests, true, Integer.MAX_VALUE);
-    }
-
-    private List<Comparison> compare(List<Input> inputs, boolean alone, int stopsMax) {
         List<Sequence> sequences = inputs.stream().map(Input::sequence).toList();
         List<Comparison> all = new ArrayList<>();
         int stops = 0;
-        while (all.size() < inputs.size() && stops < stopsMax && !process.hasGivenUp()) {
-            for (Comparison one :
-                    process.compareSome(sequences.subList(all.size(), inputs.size()), oracle.settings(alone))) {
+        while (all.size() < inputs.size() && stops < STOPS_MAX && !process.hasGivenUp()) {
+            PlaySettings settings = oracle.settings(false).limitedTo(stops == 0 ? Long.MAX_VALUE : oracle.stepsMax());
+            for (Comparison one : process.compareSome(sequences.subList(all.size(), inputs.size()), settings)) {
                 all.add(one);
                 stops += one.result() == Result.STOPPED ? 1 : 0;
                 stops += one.result() == Result.LOST ? STOPS_MAX : 0;
             }
         }
         return all;
+    }
+
+    /**
+     * The answers to those tests, each played alone; fewer if the implementation has cost its process.
+     *
+     * @param stopsMax after so many stops, the other tests get the short limit, at which a stop proves nothing
+     */
+    List<Comparison> answers(List<Input> tests, int stopsMax) {
+        List<Comparison> all = new ArrayList<>();
+        for (Input test : tests) {
+            boolean quick = all.stream().filter(DifferenceSearch::isStop).count() >= stopsMax;
+            PlaySettings settings = oracle.settings(true)
+                    .limitedTo(quick ? shortLimit(oracle.stepsOf(test.sequence())) : Long.MAX_VALUE);
+            process.compareSome(List.of(test.sequence()), settings)
+                    .forEach(one -> all.add(quick && isStop(one) ? CUT_SHORT : one));
+        }
+        return all;
+    }
+
+    private static boolean isStop(Comparison answer) {
+        return answer.result() == Result.STOPPED || answer.result() == Result.LOST;
+    }
+
+    private static long shortLimit(long stepsOfReference) {
+        return Math.max(SHORT_LIMIT_MIN, SHORT_LIMIT_FACTOR * stepsOfReference);
+    }
+
+    /** Whether the stopped tries for one witness have cost as many steps as they may. */
+    private boolean hasLoopedEnough() {
+        return stoppedSteps >= STOPS_MAX * oracle.settings(false).steps();
     }
 
     /** An input up to the call that was answered differently. */
@@ -77,13 +105,14 @@ final class DifferenceSearch {
      */
     Optional<Input> witness(List<Input> differing, Predicate<Sequence> fair) {
         int minimisations = 0;
+        stoppedSteps = 0;
         for (Input start : differing.stream()
                 .sorted(Input.BEST_FIRST)
                 .limit(CANDIDATES_MAX)
                 .toList()) {
             tries = 0;
-            if (differs(start.sequence(), start, fair, true)) {
-                // New static fields for each try are slow, and rarely needed.
+            if (!hasLoopedEnough() && differs(start.sequence(), start, fair, true, true)) {
+                // New static fields and the whole limit for each try are slow, and rarely needed.
                 Optional<Input> test = minimal(start, fair, false).or(() -> minimal(start, fair, true));
                 if (test.isPresent() || ++minimisations == MINIMISATIONS_MAX) {
                     return test;
@@ -99,11 +128,11 @@ final class DifferenceSearch {
                 start.sequence().statements().stream()
                         .map(one -> new ShrinkableStatement(one.id(), one.call()))
                         .toList(),
-                steps -> differs(sequenceOf(steps), smallest, fair, alone),
-                () -> tries >= TRIES_MAX);
+                steps -> differs(sequenceOf(steps), smallest, fair, alone, !alone),
+                () -> tries >= TRIES_MAX || hasLoopedEnough());
         Input found = smallest;
-        boolean reliable =
-                oracle.confirms(found.sequence()) && (found == whole || differs(found.sequence(), found, fair, true));
+        // Only the whole limit tells slow code from endless code.
+        boolean reliable = oracle.confirms(found.sequence()) && differs(found.sequence(), found, fair, true, false);
         smallest = whole;
         tries = 0;
         return Optional.of(found).filter(any -> reliable);
@@ -117,7 +146,7 @@ final class DifferenceSearch {
     }
 
     /** Tries a sequence as a test of its last call. It must not be further from the lab's tests than the one before it. */
-    private boolean differs(Sequence calls, Input before, Predicate<Sequence> fair, boolean alone) {
+    private boolean differs(Sequence calls, Input before, Predicate<Sequence> fair, boolean alone, boolean quick) {
         if (calls.length() == 0 || !before.novelty().containsAll(domains.noveltyOf(calls))) {
             return false;
         }
@@ -127,8 +156,10 @@ final class DifferenceSearch {
         if (test.length() < calls.length() || exceptions(test) > exceptions(before.sequence())) {
             return false;
         }
-        for (Comparison one : process.compareSome(List.of(test), oracle.settings(alone))) {
-            tries += one.result() == Result.LOST ? TRIES_MAX : one.result() == Result.STOPPED ? TRIES_OF_STOP : 0;
+        PlaySettings settings = oracle.settings(alone).limitedTo(quick ? shortLimit(answer.steps()) : Long.MAX_VALUE);
+        for (Comparison one : process.compareSome(List.of(test), settings)) {
+            tries += one.result() == Result.LOST ? TRIES_MAX : 0;
+            stoppedSteps += isStop(one) ? settings.steps() : 0;
             if (one.differs() && fair.test(test)) {
                 smallest = Input.of(test, domains, new BitSet());
                 return true;

@@ -71,11 +71,12 @@ final class Oracle {
 
     /** The settings for comparing another implementation, with the usual limit of steps. */
     PlaySettings settings(boolean alone) {
-        return new PlaySettings(process.limits().steps(), alone, constructors, conventions.tolerance());
+        return new PlaySettings(
+                process.limits().steps(), alone, constructors, conventions.tolerance(), conventions.ignored());
     }
 
     private List<Playback> play(List<Sequence> sequences) {
-        return process.withNewBudget().observe(sequences, new PlaySettings(stepsMax, false, constructors, 0));
+        return process.withNewBudget().observe(sequences, new PlaySettings(stepsMax, false, constructors, 0, List.of()));
     }
 
     /** Plays each sequence twice, with other random numbers, dates and orders, and expects only what both runs agree on. */
@@ -95,10 +96,14 @@ final class Oracle {
         return answered;
     }
 
+    /** The steps that the reference takes for that test. */
+    long stepsOf(Sequence test) {
+        return play(List.of(test)).stream().mapToLong(Playback::steps).sum();
+    }
+
     /** Whether the reference passes that test alone, and many times in a row. Two runs can agree by chance. */
     boolean confirms(Sequence test) {
-        long steps = play(List.of(test)).stream().mapToLong(Playback::steps).sum();
-        int runs = (int) Math.min(CONFIRMATIONS, 2 + CONFIRMATION_STEPS / (steps + 1));
+        int runs = (int) Math.min(CONFIRMATIONS, 2 + CONFIRMATION_STEPS / (stepsOf(test) + 1));
         List<Comparison> all = new ArrayList<>(process.compareSome(Collections.nCopies(runs, test), settings(false)));
         all.addAll(process.compareSome(List.of(test), settings(true)));
         return all.size() > runs && all.stream().allMatch(one -> one.result() == Comparison.Result.SAME);

@@ -3,6 +3,7 @@ package gossipkit.grading.importer.suggest;
 import gossipkit.grading.core.imported.CheckSandbox;
 import gossipkit.grading.core.imported.SequenceProcess;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.suspects.Probes;
@@ -50,12 +51,8 @@ public final class Suggester implements AutoCloseable {
         SequenceProcess original = open(reference);
         SequenceProcess mutated = open(reference);
         progress.accept("recording the tests");
-        Examples examples = new Examples(
-                checks.checks().stream()
-                        .flatMap(check -> original.record(check, seed).stream())
-                        .toList(),
-                types,
-                conventions);
+        TaskCalls tasks = new TaskCalls();
+        Examples examples = new Examples(record(original, tasks, seed), types, conventions);
         Constants constants = Constants.of(reference.classes().values());
         Domains domains = new Domains(examples, constants);
         Oracle oracle = new Oracle(original.use(probed.subject()), examples, types, conventions);
@@ -80,17 +77,19 @@ public final class Suggester implements AutoCloseable {
                 .toList();
 
         progress.accept("writing the tests");
-        TestFiles drafts = new TestFiles(found, checks.lab(), types, conventions);
+        TestFiles drafts = new TestFiles(found, checks.lab(), tasks, types, conventions);
         List<Input> valid = drafts.passing(reference, original);
         Selection selection = new Selection(valid, drafts, oracle, ofMutants.answers(valid), ofCohort.answers(valid));
         List<Input> chosen = selection.choose();
-        TestFiles files = new TestFiles(chosen, checks.lab(), types, conventions);
+        TestFiles files = new TestFiles(chosen, checks.lab(), tasks, types, conventions);
+        chosen.forEach(test -> selection.resultsOf(test).dispute().ifPresent(reason -> files.disable(test, reason)));
         UntestedMethods untested = new UntestedMethods(examples, inputs, oracle, types);
         return new Suggestions(
                 chosen.stream()
                         .map(test -> selection.resultsOf(test).withSource(files.method(test)))
                         .toList(),
                 files.sources(),
+                files.tasks(),
                 selection.smallestByMutant(),
                 selection.smallerThan(chosen),
                 untested.find(),
@@ -98,6 +97,17 @@ public final class Suggester implements AutoCloseable {
                 ofCohort.incomplete(),
                 inputs.size(),
                 found.size() - valid.size());
+    }
+
+    /** Returns the calls of all checks, and notes them by task. A test class of the project has one task. */
+    private List<Sequence> record(SequenceProcess original, TaskCalls tasks, long seed) {
+        List<Sequence> all = new ArrayList<>();
+        for (CheckInfo check : checks.checks()) {
+            List<Sequence> recorded = original.record(check, seed);
+            all.addAll(recorded);
+            tasks.add(check.item().id(), recorded);
+        }
+        return all;
     }
 
     /** Each round aims at the mutants that are left. Without a cohort, the search ends when none is. */

@@ -6,6 +6,7 @@ import gossipkit.grading.remote.sequence.Comparison;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -82,6 +83,13 @@ public record Suggestion(
                 .values()
                 .stream()
                 .anyMatch(count -> isMajority(count, submissions.size()));
+    }
+
+    /** Why this test is disabled, if it is. It goes into a source file, so it quotes no submission. */
+    Optional<String> dispute() {
+        return Optional.of(exposed().size() + " of " + submissions.size()
+                        + " submissions with full marks fail it, and most agree against the reference.")
+                .filter(any -> isDisputed());
     }
 
     /** Whether most of the cohort fails this test, with any answers. */

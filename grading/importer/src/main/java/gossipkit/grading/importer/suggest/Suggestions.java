@@ -4,15 +4,18 @@ import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.course.CourseFolder;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.function.Function;
 
 /**
  * The result of a search.
  *
  * @param tests the most useful first
  * @param files their sources, by their paths
+ * @param tasks the task of each file, by its path
  * @param smallest for each mutant that a test kills, by its index: the smallest test that was found for it, suggested or not
  * @param simpler the tests that are not needed, but show more simply how a submission differs
  * @param untested why nothing was generated for a method, by its signature
@@ -24,6 +27,7 @@ import java.util.SortedSet;
 public record Suggestions(
         List<Suggestion> tests,
         SortedMap<String, String> files,
+        SortedMap<String, String> tasks,
         SortedMap<Integer, Suggestion> smallest,
         List<Suggestion> simpler,
         SortedMap<String, String> untested,
@@ -32,10 +36,20 @@ public record Suggestions(
         int inputs,
         int dropped) {
 
-    /** How many submissions fail any of the tests. */
+    /** How many submissions fail any of the enabled tests. */
     public long exposed() {
-        return tests.stream()
-                .flatMap(test -> test.exposed().stream())
+        return countOfEnabled(Suggestion::exposed);
+    }
+
+    /** How many mutants the enabled tests kill. */
+    public int killed() {
+        return countOfEnabled(test -> test.mutants().keySet());
+    }
+
+    private int countOfEnabled(Function<Suggestion, Collection<?>> failing) {
+        return (int) tests.stream()
+                .filter(test -> !test.isDisputed())
+                .flatMap(test -> failing.apply(test).stream())
                 .distinct()
                 .count();
     }

@@ -82,7 +82,7 @@ final class SurvivorSearch {
         SortedMap<Integer, List<Comparison>> answers = new TreeMap<>();
         for (int mutant = 0; mutant < mutants.size(); mutant++) {
             process.use(mutants.get(mutant).classes());
-            answers.put(mutant, search.answers(tests));
+            answers.put(mutant, search.answers(tests, Integer.MAX_VALUE));
         }
         return answers;
     }

@@ -1,5 +1,6 @@
 package gossipkit.grading.importer.suggest;
 
+import gossipkit.grading.remote.sequence.Leniency;
 import gossipkit.grading.remote.sequence.Sequence;
 import gossipkit.grading.remote.sequence.Statement;
 import gossipkit.grading.remote.sequence.Term;
@@ -158,6 +159,10 @@ final class TestBody {
                         "System.setOut(new " + stream + "(printedBytes, true, \"UTF-8\"));",
                         "try {"));
         lines.addAll(List.of("} finally {", INDENT + "System.setOut(standardOut);", "}"));
-        assertions.expect(expected, "printedBytes.toString(\"UTF-8\").replace(\"\\r\\n\", \"\\n\")", false);
+        lines.add("String printedText = printedBytes.toString(\"UTF-8\").replace(\"\\r\\n\", \"\\n\");");
+        assertions.expect(
+                expected.withText(Leniency.apply(conventions.ignored(), expected.text())),
+                conventions.ignored().stream().map(Leniency::source).reduce("printedText", String::concat),
+                false);
     }
 }

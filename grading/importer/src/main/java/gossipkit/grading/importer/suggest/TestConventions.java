@@ -3,6 +3,7 @@ package gossipkit.grading.importer.suggest;
 import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.remote.sequence.Leniency;
 import gossipkit.grading.remote.sequence.Term;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,8 +22,10 @@ import org.objectweb.asm.tree.MethodInsnNode;
  * @param words all names in their sources
  * @param tolerance the largest that they give a floating-point result, or 0
  * @param fields those that they read
+ * @param ignored what they ignore in standard output
  */
-record TestConventions(JunitVersion junit, Set<String> words, double tolerance, List<Term> fields) {
+record TestConventions(
+        JunitVersion junit, Set<String> words, double tolerance, List<Term> fields, List<Leniency> ignored) {
 
     private static final Pattern TAKES_TOLERANCE = Pattern.compile(
             "assert(Array)?Equals\\(.*(DDD|FFF|\\[DD|\\[FF)\\).*|(offset|within|withPrecision|isWithin|closeTo)\\(.*");
@@ -56,7 +59,8 @@ record TestConventions(JunitVersion junit, Set<String> words, double tolerance, 
                 JunitVersion.of(checks),
                 JavaLexer.words(checks.lab().project().tests(true).values()),
                 tolerance,
-                List.copyOf(fields));
+                List.copyOf(fields),
+                IgnoredOutput.in(checks.lab().project().tests(true).values()));
     }
 
     /** Whether any test accepts a list in any order. */

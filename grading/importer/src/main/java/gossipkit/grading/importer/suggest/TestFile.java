@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Writes a JUnit class with the suggested tests of one package. */
+/** Writes a JUnit class with the suggested tests of one task in one package. */
 final class TestFile {
 
     /** Matches the name of each such file. */
@@ -27,12 +27,7 @@ final class TestFile {
     private final Imports imports;
     private final Map<String, String> methods = new LinkedHashMap<>();
 
-    /** The name avoids those in the lab's tests, to which earlier suggestions may have been added. */
-    TestFile(String packageName, String mainClass, ReferenceTypes types, TestConventions conventions) {
-        String name = mainClass + "SuggestedTest";
-        for (int number = 2; conventions.words().contains(name); number++) {
-            name = mainClass + "Suggested" + number + "Test";
-        }
+    TestFile(String packageName, String name, ReferenceTypes types, TestConventions conventions) {
         this.className = ClassFiles.qualified(packageName, name);
         this.types = types;
         this.conventions = conventions;
@@ -100,12 +95,17 @@ final class TestFile {
                 .filter(word -> word.matches("\\p{Alnum}{1," + NAME_PART_MAX + "}"));
     }
 
-    private static String capitalised(String word) {
+    static String capitalised(String word) {
         return Character.toUpperCase(word.charAt(0)) + word.substring(1);
     }
 
     private static String indented(String block) {
         return block.indent(4).replaceAll("(?m)^ +$", "");
+    }
+
+    /** Comments a test out. JUnit 3 has no annotation for this, and a hidden check that is skipped would cost its points. */
+    void disable(TestName test, String reason) {
+        methods.put(test.method(), ("Disabled: " + reason + "\n" + method(test)).replaceAll("(?m)^(?=.)", "// "));
     }
 
     String method(TestName test) {

@@ -14,31 +14,73 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The source files for some tests: one for each package, since a test may call what is package-private. */
+/** The source files for some tests: one for each task and package, since a test may call what is package-private. */
 final class TestFiles {
 
-    private final SortedMap<String, TestFile> byPackage = new TreeMap<>();
+    private final Map<Place, TestFile> files = new HashMap<>();
+    private final Map<Input, TestFile> fileOfTest = new HashMap<>();
     private final Map<TestName, Input> tests = new LinkedHashMap<>();
     private final Map<Input, String> methods = new HashMap<>();
 
-    TestFiles(List<Input> inputs, Lab lab, ReferenceTypes types, TestConventions conventions) {
+    /** Some file systems ignore case. */
+    private final Set<String> classNames = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
+    private record Place(String task, String packageName) {}
+
+    TestFiles(List<Input> inputs, Lab lab, TaskCalls tasks, ReferenceTypes types, TestConventions conventions) {
         String mainClass = ClassFiles.simpleName(lab.project().outline().mainClass());
         for (Input input : inputs) {
-            TestFile file = byPackage.computeIfAbsent(
-                    types.packageFor(input.sequence().last().call()),
-                    name -> new TestFile(name, mainClass, types, conventions));
+            String task = tasks.taskOf(input.sequence());
+            String packageName = types.packageFor(input.sequence().last().call());
+            String stem = mainClass + (tasks.hasSeveralTasks() ? camelCase(task) : "");
+            TestFile file = files.computeIfAbsent(
+                    new Place(task, packageName),
+                    first -> new TestFile(packageName, newName(packageName, stem, conventions), types, conventions));
+            fileOfTest.put(input, file);
             TestName name = file.add(input.sequence());
             tests.put(name, input);
             methods.put(input, file.method(name));
         }
     }
 
+    private static String camelCase(String task) {
+        return Texts.tokens(task).stream()
+                .filter(token -> Character.isLetterOrDigit(token.charAt(0)))
+                .map(TestFile::capitalised)
+                .collect(Collectors.joining());
+    }
+
+    /** The name avoids those in the lab's tests, to which earlier suggestions may have been added. */
+    private String newName(String packageName, String stem, TestConventions conventions) {
+        String name = stem + "SuggestedTest";
+        int number = 1;
+        while (conventions.words().contains(name) || !classNames.add(ClassFiles.qualified(packageName, name))) {
+            name = stem + "Suggested" + ++number + "Test";
+        }
+        return name;
+    }
+
+    /** Disables a test in its file. {@link #method} still gives the test as it would run. */
+    void disable(Input test, String reason) {
+        tests.keySet().stream()
+                .filter(name -> tests.get(name).equals(test))
+                .forEach(name -> fileOfTest.get(test).disable(name, reason));
+    }
+
+    /** The task of each file, by its path. */
+    SortedMap<String, String> tasks() {
+        SortedMap<String, String> tasks = new TreeMap<>();
+        files.forEach((place, file) -> tasks.put(file.path(), place.task()));
+        return tasks;
+    }
+
     /** The texts by their paths. */
     SortedMap<String, String> sources() {
         SortedMap<String, String> sources = new TreeMap<>();
-        byPackage.values().forEach(file -> sources.put(file.path(), file.source()));
+        files.values().forEach(file -> sources.put(file.path(), file.source()));
         return sources;
     }
 

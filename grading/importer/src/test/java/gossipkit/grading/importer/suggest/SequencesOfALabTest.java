@@ -18,6 +18,7 @@ import gossipkit.grading.remote.sequence.Term;
 import gossipkit.grading.remote.sequence.Term.Kind;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SequencesOfALabTest {
     private static final Term NEW = new Term(Kind.NEW, "shop.Till", "<init>()V", List.of());
     private static final Term TOTAL = call("total()D");
+    private static Lab lab;
     private static ReferenceTypes types;
     private static Constants constants;
 
@@ -57,7 +59,7 @@ class SequencesOfALabTest {
                   items:
                     till: {class: shop.TillTest, category: Core, points: 100}
                 """);
-        Lab lab = ProjectBuild.lab(new ProjectFolder(folder).sources(), JavaRelease.DEFAULT);
+        lab = ProjectBuild.lab(new ProjectFolder(folder).sources(), JavaRelease.DEFAULT);
         CompiledSubject reference =
                 new Subjects().compile(new SubjectSources("it", lab, new TreeMap<>(Map.of("Till.java", till))));
         types = new ReferenceTypes(reference);
@@ -108,6 +110,26 @@ class SequencesOfALabTest {
                 .containsSubsequence("try {", "till.add(4712);", "fail(", "catch (IllegalStateException");
     }
 
+    @Test
+    void eachTaskGetsAFileInWhichADisabledTestIsAComment() {
+        TaskCalls tasks = new TaskCalls();
+        tasks.add("add-up", List.of(sequence(Term.ANY, add(5), TOTAL)));
+        tasks.add("empty", List.of(sequence(Term.ANY, TOTAL)));
+        List<Input> tests = Stream.of(sequence(Literals.of(0.0), TOTAL), sequence(Literals.of(7.0), add(7), TOTAL))
+                .map(one -> new Input(one, Set.of(), Novelty.Distance.EDGE, 1, new BitSet()))
+                .toList();
+
+        TestFiles files = new TestFiles(tests, lab, tasks, types, conventions(JunitVersion.FIVE));
+        files.disable(tests.get(0), "most disagree");
+
+        assertThat(files.tasks().values()).containsExactly("add-up", "empty");
+        assertThat(files.sources().get("shop/TillAddUpSuggestedTest.java"))
+                .contains("till.add(7)")
+                .doesNotContain("//");
+        assertThat(files.sources().get("shop/TillEmptySuggestedTest.java"))
+                .containsSubsequence("// Disabled: most disagree", "// @Test", "// }");
+    }
+
     private static List<Sequence> varied(long seed) {
         Sequence recorded = sequence(Term.ANY, add(5), TOTAL);
         Examples examples = new Examples(List.of(recorded), types, conventions(JunitVersion.FIVE));
@@ -124,7 +146,7 @@ class SequencesOfALabTest {
     }
 
     private static TestConventions conventions(JunitVersion junit) {
-        return new TestConventions(junit, Set.of(), 0, List.of());
+        return new TestConventions(junit, Set.of(), 0, List.of(), List.of());
     }
 
     private static Sequence sequence(Term lastResult, Term... calls) {

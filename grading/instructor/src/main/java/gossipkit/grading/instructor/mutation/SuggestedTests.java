@@ -100,7 +100,7 @@ public record SuggestedTests(Suggestions found, PitResults before, List<PitMutat
     public Map<String, String> summary() {
         Map<String, String> facts = new LinkedHashMap<>();
         Score score = before.score();
-        int killed = found.smallest().size();
+        int killed = found.killed();
         int excluded = before.survivors().size() - survivors.size();
         facts.put(
                 "suggested tests",
@@ -130,7 +130,8 @@ public record SuggestedTests(Suggestions found, PitResults before, List<PitMutat
         long disputed = found.tests().stream().filter(Suggestion::isDisputed).count();
         if (disputed > 0) {
             facts.put(
-                    "tests on which most submissions agree against the reference", disputed + " (either may be wrong)");
+                    "tests on which most submissions agree against the reference",
+                    disputed + " (either may be wrong: disabled, and left out of the kills and failures above)");
         }
         return facts;
     }

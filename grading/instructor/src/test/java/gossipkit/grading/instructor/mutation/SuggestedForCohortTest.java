@@ -93,6 +93,20 @@ class SuggestedForCohortTest {
     }
 
     @Test
+    void neitherATrailingBlankNorSlowCodeHidesABug(@TempDir Path folder) throws Exception {
+        String shop = "class Shop { static void show(int price) { System.out.println(price + \"\"); } }";
+        String blank = shop.replace("\"\"", "\" \"").replace("System", "for (int i = 0; i < 6000; i++) {} System");
+        String wrong = blank.replace("(price", "(Math.min(price, 9)");
+        WeakLab printing = new WeakLab(folder, "", shop, WeakLab.JUNIT_5.formatted("Shop.show(3);"));
+
+        SuggestedTests tests = printing.suggest(Map.of("blank", blank, "wrong", wrong));
+
+        assertThat(tests.found().exposed()).isOne();
+        assertThat(printing.failingOn(blank, tests)).isEmpty();
+        assertThat(printing.failingOn(wrong, tests)).hasSize(1);
+    }
+
+    @Test
     void anotherDeclarationIsNoDifference(@TempDir Path folder) throws Exception {
         String shop = "class Shop { static List<Integer> all(int price) { return List.of(price); } }";
         WeakLab lenient = new WeakLab(folder, "", shop, WeakLab.JUNIT_5.formatted("new Shop().all(3);"));

@@ -122,12 +122,17 @@ public final class SequencePlayer {
         }
         ResultMatcher matcher = new ResultMatcher(evaluator, settings.tolerance());
         boolean same = matcher.matches(expected.result(), effect.result())
-                && matcher.matches(expected.printed(), effect.printed());
+                && (expected.printed().kind() == Kind.ANY
+                        || compared(expected.printed().text()).equals(compared(effect.printed())));
         for (int index = 0; same && index < expected.arguments().size(); index++) {
             same = matcher.matches(
                     expected.arguments().get(index), effect.arguments().get(index));
         }
         return same;
+    }
+
+    private String compared(String printed) {
+        return Leniency.apply(settings.ignored(), printed);
     }
 
     private static boolean isExpected(Statement expected, Throwable thrown) {
@@ -146,7 +151,7 @@ public final class SequencePlayer {
             all.add("returns " + text.apply(effect.result()));
         }
         if (expected.printed().kind() != Kind.ANY) {
-            all.add("prints " + text.apply(effect.printed()));
+            all.add("prints " + text.apply(compared(effect.printed())));
         }
         for (int index = 0; index < expected.arguments().size(); index++) {
             if (expected.arguments().get(index).kind() != Kind.ANY) {

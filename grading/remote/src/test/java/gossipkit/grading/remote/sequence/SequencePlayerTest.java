@@ -21,7 +21,7 @@ class SequencePlayerTest {
     private final SequencePlayer player = new SequencePlayer(
             new Members(getClass().getClassLoader()),
             false,
-            new PlaySettings(1_000, false, List.of(), 0),
+            new PlaySettings(1_000, false, List.of(), 0, List.of()),
             printed,
             String::valueOf);
 

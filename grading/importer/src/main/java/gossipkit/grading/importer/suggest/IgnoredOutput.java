@@ -1,0 +1,50 @@
+package gossipkit.grading.importer.suggest;
+
+import gossipkit.grading.core.base.JavaLexer;
+import gossipkit.grading.remote.sequence.Leniency;
+import java.util.Collection;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Tells from the calls in a lab's tests what they ignore in output. In doubt it ignores more, which wrongs no learner. */
+final class IgnoredOutput {
+
+    /** The tokens of {@code replace("a", "b")} up to its last argument. */
+    private static final int TOKENS_OF_CALL = 5;
+
+    private IgnoredOutput() {}
+
+    static List<Leniency> in(Collection<String> sources) {
+        List<String> calls = sources.stream().flatMap(IgnoredOutput::calls).toList();
+        return Stream.of(Leniency.values())
+                .filter(one ->
+                        calls.stream().anyMatch(Pattern.compile(callsFor(one)).asPredicate()))
+                .toList();
+    }
+
+    /** The beginning of each call, without layout. */
+    private static Stream<String> calls(String source) {
+        List<String> tokens = JavaLexer.tokens(source);
+        return IntStream.range(0, tokens.size())
+                .filter(name -> JavaLexer.at(tokens, name + 1).equals("("))
+                .mapToObj(
+                        name -> String.join("", tokens.subList(name, Math.min(tokens.size(), name + TOKENS_OF_CALL))));
+    }
+
+    private static String callsFor(Leniency leniency) {
+        return switch (leniency) {
+            // Any test will do: nobody sees these blanks, and most learners print them.
+            case TRAILING_BLANKS -> "";
+            case LINE_BREAKS -> "^replace(All)?\\(\".*\\\\[nR].*\",\"\"|^\\w+IgnoringNewLines\\(";
+            case BLANKS -> "^replace(All)?\\(\" [+*]?\",\"\"";
+            case WHITE_SPACE -> "^replaceAll\\(\"\\[?\\\\+s]?[+*]?\",\"\"|^\\w+IgnoringWhitespaces?\\(";
+            case AMOUNT_OF_WHITE_SPACE ->
+                "^(replaceAll|split)\\(\"(\\\\+s| )\\+\"(,\" \"|\\))|^\\w+(NormalizingWhitespace|ingWhiteSpace)\\(";
+            case OUTER_WHITE_SPACE ->
+                "^(trim|strip\\w*|split|lines|contains(String)?|\\w+(NormalizingWhitespace|ingWhiteSpace))\\(";
+            case CASE -> "^(to(Lower|Upper)|\\w+Ignor(e|ing))Case\\(";
+        };
+    }
+}

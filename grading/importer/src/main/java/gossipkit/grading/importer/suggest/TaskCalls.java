@@ -1,0 +1,41 @@
+package gossipkit.grading.importer.suggest;
+
+import gossipkit.grading.remote.sequence.Sequence;
+import gossipkit.grading.remote.sequence.Term;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The members that the tests of each task call. They tell which task a new test belongs to. */
+final class TaskCalls {
+
+    private final Map<String, List<Term>> byTask = new LinkedHashMap<>();
+
+    void add(String task, List<Sequence> recorded) {
+        List<Term> members = byTask.computeIfAbsent(task, first -> new ArrayList<>());
+        recorded.forEach(sequence -> members.addAll(membersOf(sequence)));
+    }
+
+    boolean hasSeveralTasks() {
+        return byTask.size() > 1;
+    }
+
+    /** The task that calls the asserted member, and most of the others. Among equals, the one that calls least else. */
+    String taskOf(Sequence test) {
+        List<Term> used = membersOf(test);
+        Comparator<List<Term>> fit = Comparator.comparing(
+                        (List<Term> called) -> called.contains(test.last().call().member()))
+                .thenComparingLong(
+                        called -> used.stream().filter(called::contains).count())
+                .thenComparingDouble(
+                        called -> called.stream().filter(used::contains).count() / Math.max(1.0, called.size()));
+        return Collections.max(byTask.keySet(), Comparator.comparing(byTask::get, fit));
+    }
+
+    private static List<Term> membersOf(Sequence sequence) {
+        return sequence.calls().stream().map(Term::member).distinct().toList();
+    }
+}
