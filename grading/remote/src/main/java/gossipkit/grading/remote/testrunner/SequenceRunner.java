@@ -11,6 +11,7 @@ import gossipkit.grading.remote.host.jdk.MemberJvm;
 import gossipkit.grading.remote.sequence.Comparison;
 import gossipkit.grading.remote.sequence.Comparison.Result;
 import gossipkit.grading.remote.sequence.Members;
+import gossipkit.grading.remote.sequence.OutputLimit;
 import gossipkit.grading.remote.sequence.PlaySettings;
 import gossipkit.grading.remote.sequence.Playback;
 import gossipkit.grading.remote.sequence.Sequence;
@@ -41,7 +42,8 @@ final class SequenceRunner {
     private static final Term OVERFLOW = Term.of(Term.Kind.THROWN, StackOverflowError.class.getName());
 
     private final LinkedClasses subject;
-    private final Printed output = new Printed(0, OutputStream.nullOutputStream());
+    private final OutputLimit outputLimit = new OutputLimit();
+    private final Printed output = new Printed(0, outputLimit);
     private final boolean hasStaticState;
     private Members members;
     private CallMeter meter;
@@ -116,9 +118,12 @@ final class SequenceRunner {
     private Comparison compare(Sequence sequence, SequencePlayer player, boolean describe) {
         Comparison last = null;
         for (Statement statement : sequence.statements()) {
+            outputLimit.begin(statement);
             last = player.compare(statement, describe && statement == sequence.last());
             Throwable stop = meter.stopped().orElse(null);
-            if (stop instanceof EndlessCall || stop instanceof ForbiddenCall) {
+            if (outputLimit.end()) {
+                return new Comparison(Result.STOPPED, statement.id(), "prints far more than the reference");
+            } else if (stop instanceof EndlessCall || stop instanceof ForbiddenCall) {
                 return new Comparison(
                         Result.STOPPED,
                         statement.id(),

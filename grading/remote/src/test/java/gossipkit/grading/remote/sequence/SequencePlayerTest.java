@@ -2,9 +2,11 @@ package gossipkit.grading.remote.sequence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.remote.host.Printed;
 import gossipkit.grading.remote.sequence.Comparison.Result;
 import gossipkit.grading.remote.sequence.Term.Kind;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -109,6 +111,20 @@ class SequencePlayerTest {
         assertThat(recorder.sequences())
                 .map(one -> observe(0, one.last().call()).result().text())
                 .containsExactly("[2, 1]");
+    }
+
+    @Test
+    void onlyOutputThatIsAssertedHasALimit() throws IOException {
+        OutputLimit limit = new OutputLimit();
+        byte[] flood = new byte[Limits.PRINTED_BYTES + 1];
+
+        limit.begin(new Statement(0, NEW_LIST, Term.ANY, Literals.of("short"), List.of()));
+        limit.write(flood);
+        assertThat(limit.end()).isTrue();
+
+        limit.begin(new Statement(0, NEW_LIST, Term.ANY));
+        limit.write(flood);
+        assertThat(limit.end()).isFalse();
     }
 
     private Statement observe(int id, Term call) {
