@@ -29,7 +29,8 @@ class HarmlessHabitsTest {
 
     private static String test(String name, String expected) {
         return """
-                import org.junit.jupiter.api.*;
+                import org.junit.jupiter.api.Assertions;
+                import org.junit.jupiter.api.Test;
                 class %sTest { @Test void formats() { Assertions.assertEquals("%s", %1$s.of(2.5)); } }
                 """.formatted(name, expected);
     }
@@ -57,7 +58,8 @@ class HarmlessHabitsTest {
 
     @Test
     void eachTestClassStartsWithTheLocaleOfTheLab() throws IOException, Ungradable {
-        String body = "try { " + CURRENCY + " } finally { Locale.setDefault(%s); assert \"%%.1f\".formatted(n).equals(\"2,5\"); }";
+        String body = "try { " + CURRENCY
+                + " } finally { Locale.setDefault(%s); assert \"%%.1f\".formatted(n).equals(\"2,5\"); }";
         exercise.with("bob/Fare.java", code("Fare", body.formatted("Locale.GERMANY")))
                 .with("bob/Toll.java", code("Toll", body.formatted("Locale.Category.FORMAT, Locale.FRANCE")));
 

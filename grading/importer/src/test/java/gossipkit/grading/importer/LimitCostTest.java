@@ -48,7 +48,10 @@ class LimitCostTest {
                 old: {class: Tests, category: Core, points: 50}
             """;
     private static final String TESTS = """
-            import org.junit.jupiter.api.*; import org.junit.jupiter.params.*;
+            import org.junit.jupiter.api.Assertions;
+            import org.junit.jupiter.api.Test;
+            import org.junit.jupiter.api.Timeout;
+            import org.junit.jupiter.params.ParameterizedTest;
             class RulerTest {
                 @Test void plain() { Ruler.draw(10); }
                 @Test @Timeout(1) void timed() { Ruler.draw(10); }

@@ -31,7 +31,8 @@ class ShownDifferenceTest {
                 (expected, found) -> junit.framework.TestCase.assertEquals("[roof]", expected, found),
                 (expected, found) -> assertThat(found).as("roof").isEqualTo(expected),
                 (expected, found) -> MatcherAssert.assertThat("[roof]", found, Matchers.is(expected)),
-                (expected, found) -> Truth.assertWithMessage("[roof]").that(found).isEqualTo(expected));
+                (expected, found) ->
+                        Truth.assertWithMessage("[roof]").that(found).isEqualTo(expected));
     }
 
     private static String shown(ThrowingCallable assertion) {
@@ -44,7 +45,8 @@ class ShownDifferenceTest {
     @ParameterizedTest
     @MethodSource("libraries")
     void whiteSpaceIsVisibleOnlyWhereItDiffers(BiConsumer<String, String> equal) {
-        assertThat(shown(() -> equal.accept("a \"b\"\n  /\\ x\n end", "a \"b\"\n/\\ x\n end"))).isEqualTo("""
+        assertThat(shown(() -> equal.accept("a \"b\"\n  /\\ x\n end", "a \"b\"\n/\\ x\n end")))
+                .isEqualTo("""
                 [roof]
                 line 2, column 1: expected a space (\\s) but was '/'
                 expected:
@@ -69,7 +71,8 @@ class ShownDifferenceTest {
         assertThat(shown(() -> equal.accept("\n\na", "\n\n"))).contains("line 3, column 1");
         // Truth explains these two itself.
         assertThat(shown(() -> equal.accept("a\n", "a"))).containsAnyOf("| a\\n\n", "missing trailing whitespace");
-        assertThat(shown(() -> equal.accept("a\nb", ""))).containsAnyOf("was the end of the text", "was an empty string");
+        assertThat(shown(() -> equal.accept("a\nb", "")))
+                .containsAnyOf("was the end of the text", "was an empty string");
     }
 
     @ParameterizedTest
@@ -98,7 +101,8 @@ class ShownDifferenceTest {
     @Test
     void aCachedFailureOpensWithOrWithoutItsLines() throws Exception {
         Failure plain = Failure.of("a b");
-        Failure shown = plain.shownAs(TestFailure.display("a\n b", Optional.empty(), "")).withNote("note");
+        Failure shown = plain.shownAs(TestFailure.display("a\n b", Optional.empty(), ""))
+                .withNote("note");
         String older = WireText.of(plain).replace(",\"display\":null", "");
 
         assertThat(older).doesNotContain("display");
@@ -110,8 +114,13 @@ class ShownDifferenceTest {
     @Test
     void noLineBecomesACommand() {
         String text = "a\n::error::x\n##[group]\u001b[2J\r::error::y";
-        for (String lines : List.of(shown(() -> assertEquals("a", text, text)), shown(() -> assertThat(text).isEmpty()))) {
-            assertThat(lines).contains("error").doesNotContain("##[", "\u001b", "\r").doesNotContainPattern("(?m)^\\s*::");
+        for (String lines : List.of(
+                shown(() -> assertEquals("a", text, text)),
+                shown(() -> assertThat(text).isEmpty()))) {
+            assertThat(lines)
+                    .contains("error")
+                    .doesNotContain("##[", "\u001b", "\r")
+                    .doesNotContainPattern("(?m)^\\s*::");
         }
     }
 }

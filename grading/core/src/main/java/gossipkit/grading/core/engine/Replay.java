@@ -102,7 +102,7 @@ public final class Replay {
                         .withToken(token);
             }
             subject.prepareFor(check.hidden());
-        subject.enter(check);
+            subject.enter(check);
             Binding.bind(subject, token.seed(), recorder);
             Ran ran = killSwitch.call(() -> Ran.of(invoke(check, arguments), recorder));
             subject.endRun();

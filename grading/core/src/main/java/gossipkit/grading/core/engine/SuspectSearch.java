@@ -75,8 +75,7 @@ final class SuspectSearch {
             return report;
         }
         FailureGroup group = groups.get(0);
-        Suspects suspects = find(subject, new Evidence(group, failed, passed))
-                .orElse(Suspects.NONE);
+        Suspects suspects = find(subject, new Evidence(group, failed, passed)).orElse(Suspects.NONE);
         return report.withEachCheck(check -> check == group.first() ? check.withSuspects(suspects) : check);
     }
 

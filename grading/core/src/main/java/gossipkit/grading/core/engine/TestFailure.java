@@ -73,7 +73,9 @@ public final class TestFailure {
             return Harmless.block(String.join("\n", lines), CHARS_MAX);
         }
         // Libraries put what they expected before or after a long output.
-        return Stream.of(lines.subList(0, LINES_AT_EACH_END), lines.subList(lines.size() - LINES_AT_EACH_END, lines.size()))
+        return Stream.of(
+                        lines.subList(0, LINES_AT_EACH_END),
+                        lines.subList(lines.size() - LINES_AT_EACH_END, lines.size()))
                 .map(end -> Harmless.block(String.join("\n", end), CHARS_MAX))
                 .collect(Collectors.joining("\n...\n"));
     }

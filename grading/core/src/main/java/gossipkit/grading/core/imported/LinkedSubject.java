@@ -115,7 +115,9 @@ public final class LinkedSubject implements Instances {
     }
 
     CallLimits limitsOf(CheckInfo check) {
-        return mutant ? CallLimits.times(classes.limitFactor()) : limits.computeIfAbsent(check.id(), id -> CheckLimits.of(check));
+        return mutant
+                ? CallLimits.times(classes.limitFactor())
+                : limits.computeIfAbsent(check.id(), id -> CheckLimits.of(check));
     }
 
     /** Empty if it runs in this process. */

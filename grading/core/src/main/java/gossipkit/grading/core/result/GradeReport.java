@@ -112,7 +112,17 @@ public record GradeReport(
 
     GradeReport with(GradeHeader another) {
         return new GradeReport(
-                another, verdict, reason, items, guarantees, bonusItems, bonusProblem, printed, visiblePrinted, files, remarks);
+                another,
+                verdict,
+                reason,
+                items,
+                guarantees,
+                bonusItems,
+                bonusProblem,
+                printed,
+                visiblePrinted,
+                files,
+                remarks);
     }
 
     /** The same with other items, and what the subject printed while they were graded. */
@@ -176,7 +186,17 @@ public record GradeReport(
     /** This report with other results of the guarantees. */
     public GradeReport withGuarantees(List<CheckReport> others) {
         return new GradeReport(
-                header, verdict, reason, items, others, bonusItems, bonusProblem, printed, visiblePrinted, files, remarks);
+                header,
+                verdict,
+                reason,
+                items,
+                others,
+                bonusItems,
+                bonusProblem,
+                printed,
+                visiblePrinted,
+                files,
+                remarks);
     }
 
     /** The same of a subject with those files. They are no part of a grade: identical sources share one. */

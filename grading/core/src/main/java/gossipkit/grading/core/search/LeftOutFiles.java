@@ -66,8 +66,8 @@ record LeftOutFiles(Inventory inventory, WantedClass wanted, SourceFile main) {
         }
         paths.addAll(inventory.others());
         Map<String, String> byStem = new LinkedHashMap<>();
-        paths.forEach(path -> byStem.putIfAbsent(
-                path.substring(path.lastIndexOf('/') + 1).split("\\.", 2)[0], path));
+        paths.forEach(path ->
+                byStem.putIfAbsent(path.substring(path.lastIndexOf('/') + 1).split("\\.", 2)[0], path));
         return missing.stream()
                 .flatMap(type -> NearestNames.typoOf(ClassFiles.simpleName(type), byStem.keySet()).stream()
                         .map(stem -> "no Java source declares the class " + type + ". If "

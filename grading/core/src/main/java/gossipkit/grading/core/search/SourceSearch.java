@@ -110,9 +110,8 @@ final class SourceSearch {
             return found;
         }
         // Several labs may ask for a class such as Node.
-        int most = classes.stream()
-                .mapToInt(one -> requiredHere(one.lab()).size())
-                .reduce(1, Math::max);
+        int most =
+                classes.stream().mapToInt(one -> requiredHere(one.lab()).size()).reduce(1, Math::max);
         return classes.stream()
                 .filter(one -> requiredHere(one.lab()).size() == most)
                 .toList();
@@ -165,9 +164,8 @@ final class SourceSearch {
     private void addOtherClasses(Lab lab, SourceFile main, UsedFiles used) throws IOException, Ungradable {
         for (String type : requiredHere(lab)) {
             if (declaring(lab, type).stream().map(SourceFile::path).noneMatch(used.paths()::contains)) {
-                Copies copies = rank(
-                        UsedFiles.preferNear(copiesOf(lab, type), main),
-                        WantedClass.of(lab, lab.exercise()));
+                Copies copies =
+                        rank(UsedFiles.preferNear(copiesOf(lab, type), main), WantedClass.of(lab, lab.exercise()));
                 SourceFile chosen = copies.choose();
                 passedOver.putAll(copies.passedOver());
                 used.add(used.nameOf(chosen), chosen);

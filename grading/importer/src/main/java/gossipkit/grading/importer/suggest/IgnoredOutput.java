@@ -29,8 +29,8 @@ final class IgnoredOutput {
         List<String> tokens = JavaLexer.tokens(source);
         return IntStream.range(0, tokens.size())
                 .filter(name -> JavaLexer.at(tokens, name + 1).equals("("))
-                .mapToObj(
-                        name -> String.join("", tokens.subList(name, Math.min(tokens.size(), name + TOKENS_OF_CALL))));
+                .mapToObj(name ->
+                        String.join("", tokens.subList(name, Math.min(tokens.size(), name + TOKENS_OF_CALL))));
     }
 
     private static String callsFor(Leniency leniency) {

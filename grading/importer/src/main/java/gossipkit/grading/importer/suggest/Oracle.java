@@ -76,7 +76,8 @@ final class Oracle {
     }
 
     private List<Playback> play(List<Sequence> sequences) {
-        return process.withNewBudget().observe(sequences, new PlaySettings(stepsMax, false, constructors, 0, List.of()));
+        return process.withNewBudget()
+                .observe(sequences, new PlaySettings(stepsMax, false, constructors, 0, List.of()));
     }
 
     /** Plays each sequence twice, with other random numbers, dates and orders, and expects only what both runs agree on. */

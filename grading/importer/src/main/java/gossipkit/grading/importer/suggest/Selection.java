@@ -78,7 +78,8 @@ final class Selection {
 
     /** Tests that the teacher may well reject come last, so that nothing depends on them which a safer test finds too. */
     List<Input> choose() {
-        Comparator<Input> mostUseful = Comparator.comparing((Input test) -> candidates.get(test).isDisputed())
+        Comparator<Input> mostUseful = Comparator.comparing(
+                        (Input test) -> candidates.get(test).isDisputed())
                 .thenComparing(test -> test.distance() == Novelty.Distance.OUTSIDE)
                 .thenComparing(test -> candidates.get(test).isContested())
                 .thenComparingLong(test -> -gain(test))

@@ -26,8 +26,8 @@ final class TaskCalls {
     /** The task that calls the asserted member, and most of the others. Among equals, the one that calls least else. */
     String taskOf(Sequence test) {
         List<Term> used = membersOf(test);
-        Comparator<List<Term>> fit = Comparator.comparing(
-                        (List<Term> called) -> called.contains(test.last().call().member()))
+        Comparator<List<Term>> fit = Comparator.comparing((List<Term> called) ->
+                        called.contains(test.last().call().member()))
                 .thenComparingLong(
                         called -> used.stream().filter(called::contains).count())
                 .thenComparingDouble(

@@ -14,9 +14,8 @@ import org.opentest4j.AssertionFailedError;
  */
 record ComparedTexts(String remark, String expected, String found) {
     /** Only some labs have these classes, and Truth extends the first. Their messages shorten the texts. */
-    private static final Set<String> WITH_GETTERS = Set.of(
-            "org.junit.ComparisonFailure",
-            "junit.framework.ComparisonFailure");
+    private static final Set<String> WITH_GETTERS =
+            Set.of("org.junit.ComparisonFailure", "junit.framework.ComparisonFailure");
 
     private static final Pattern END_OF_REMARK = Pattern.compile("(?m)expected:<|^expected *:|^diff\\b");
     private static final String LITERAL = "\"((?:[^\"\\\\\\n]++|\\\\[\"\\\\nrt])*+)\"";
@@ -29,8 +28,9 @@ record ComparedTexts(String remark, String expected, String found) {
             return ofJupiterOrAssertJ(failed, message);
         } else if (WITH_GETTERS.contains(thrown.getClass().getName())
                 || WITH_GETTERS.contains(thrown.getClass().getSuperclass().getName())) {
-            return get(thrown, "getExpected").flatMap(expected -> get(thrown, "getActual")
-                    .map(found -> new ComparedTexts(END_OF_REMARK.split(message, 2)[0], expected, found)));
+            return get(thrown, "getExpected")
+                    .flatMap(expected -> get(thrown, "getActual")
+                            .map(found -> new ComparedTexts(END_OF_REMARK.split(message, 2)[0], expected, found)));
         }
         Matcher quoted = HAMCREST.matcher(message);
         return quoted.find()
@@ -54,8 +54,9 @@ record ComparedTexts(String remark, String expected, String found) {
         }
         int assertJ = message.indexOf("\nexpected: ");
         return assertJ >= 0 && message.contains("\n but was: ")
-                ? unquoted(expected).flatMap(wanted -> unquoted(found)
-                        .map(got -> new ComparedTexts(message.substring(0, assertJ), wanted, got)))
+                ? unquoted(expected)
+                        .flatMap(wanted -> unquoted(found)
+                                .map(got -> new ComparedTexts(message.substring(0, assertJ), wanted, got)))
                 : Optional.empty();
     }
 
@@ -67,7 +68,8 @@ record ComparedTexts(String remark, String expected, String found) {
 
     private static Optional<String> get(Throwable thrown, String getter) {
         try {
-            return Optional.ofNullable((String) thrown.getClass().getMethod(getter).invoke(thrown));
+            return Optional.ofNullable(
+                    (String) thrown.getClass().getMethod(getter).invoke(thrown));
         } catch (ReflectiveOperationException olderLibrary) {
             // JUnit 3.8.1 has only the message.
             return Optional.empty();

@@ -55,7 +55,14 @@ record Endings(TestLoader loader) {
             // Where the stack or the heap ends is chance, so no line of the submission is named.
             String type = thrown.getClass().getSimpleName();
             return new Ending(
-                    Kind.CRASHED, "a call threw " + type, testPlace, "", 0, Optional.of(type), Optional.empty(), Optional.empty());
+                    Kind.CRASHED,
+                    "a call threw " + type,
+                    testPlace,
+                    "",
+                    0,
+                    Optional.of(type),
+                    Optional.empty(),
+                    Optional.empty());
         }
         List<Throwable> causes = Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
                 .limit(CAUSES_MAX)

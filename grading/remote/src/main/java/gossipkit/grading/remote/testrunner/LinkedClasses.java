@@ -15,7 +15,12 @@ import java.util.Map;
  * @param locale the default locale with which each run starts, as a language tag
  */
 public record LinkedClasses(
-        Map<String, byte[]> classes, List<String> required, List<String> given, boolean assertions, int limitFactor, String locale) {
+        Map<String, byte[]> classes,
+        List<String> required,
+        List<String> given,
+        boolean assertions,
+        int limitFactor,
+        String locale) {
     /** No classes, for tests whose implementation is in another process. */
     public static final LinkedClasses NONE = new LinkedClasses(Map.of(), List.of(), List.of(), true, 1, "en");
 

@@ -61,15 +61,14 @@ record MarkedText(String text, int start, int end) {
             return "the end of the text";
         }
         int first = text.codePointAt(start);
-        String name =
-                switch (first) {
-                    case ' ' -> "a space";
-                    case '\t' -> "a tab";
-                    case '\n' -> "a line break";
-                    case '\r' -> "a carriage return";
-                    case '\u00a0', '\u202f' -> "a non-breaking space";
-                    default -> start < end ? "a special character" : "'" + Character.toString(first) + "'";
-                };
+        String name = switch (first) {
+            case ' ' -> "a space";
+            case '\t' -> "a tab";
+            case '\n' -> "a line break";
+            case '\r' -> "a carriage return";
+            case '\u00a0', '\u202f' -> "a non-breaking space";
+            default -> start < end ? "a special character" : "'" + Character.toString(first) + "'";
+        };
         return start < end || first > '~' ? name + " (" + escaped(Character.toString(first)) + ")" : name;
     }
 
@@ -102,7 +101,8 @@ record MarkedText(String text, int start, int end) {
             }
             String margin = String.format(Locale.ROOT, "%4d", number);
             List<String> shown = number == marked ? markedLine() : List.of(cut(restOfLine(from)));
-            rows.append(("\n" + margin + " | " + String.join("\n" + " ".repeat(margin.length() + 3), shown)).stripTrailing());
+            rows.append(("\n" + margin + " | " + String.join("\n" + " ".repeat(margin.length() + 3), shown))
+                    .stripTrailing());
             from = lineEnd(text, from);
         }
         return rows.toString();

@@ -27,7 +27,9 @@ public record TextDifference(String remark, String summary, String excerpts) {
             return of(several.getFailures().get(0))
                     .map(first -> new TextDifference(which + first.remark, first.summary, first.excerpts));
         }
-        return thrown instanceof AssertionError ? ComparedTexts.of(thrown).flatMap(TextDifference::between) : Optional.empty();
+        return thrown instanceof AssertionError
+                ? ComparedTexts.of(thrown).flatMap(TextDifference::between)
+                : Optional.empty();
     }
 
     private static Optional<TextDifference> between(ComparedTexts texts) {
