@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.batch;
 
+import gossipkit.grading.instructor.classroom.handin.Notice;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.CourseTerms;
@@ -172,7 +173,7 @@ record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns
     }
 
     private void doubt(String text) {
-        handIns.addDoubt(submission.name(), text);
+        handIns.addNotice(submission.name(), new Notice(Notice.Kind.HAND_IN, text));
     }
 
     private long lateDays(Instant time) {

@@ -6,7 +6,7 @@ import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.instructor.classroom.handin.Attribution;
-import gossipkit.grading.instructor.classroom.handin.Caution;
+import gossipkit.grading.instructor.classroom.handin.Notice;
 import gossipkit.grading.instructor.classroom.handin.Download;
 import gossipkit.grading.instructor.classroom.handin.HandIns;
 import gossipkit.grading.instructor.classroom.handin.Receipt;
@@ -186,7 +186,7 @@ public final class Gradebook {
     private LearnerResult resultOf(Learner learner) {
         LearnerTerms terms = adjustments.of(learner);
         List<Submission> own = attribution.submissionsOf(learner);
-        List<Caution> cautions = new ArrayList<>(handIns.cautionsOf(learner));
+        List<Notice> notices = new ArrayList<>(handIns.noticesOf(learner));
         Optional<RosterCell> present =
                 importFile.map(file -> file.cellOf(learner)).filter(cell -> !cell.isEmpty());
         Optional<Omission> missing =
@@ -196,15 +196,15 @@ public final class Gradebook {
                     .and(present.map(cell -> "; the roster keeps " + cell.text())
                             .orElse(""));
             return new LearnerResult(
-                    learner, own, Optional.empty(), Optional.of(why), false, present.isPresent(), cautions);
+                    learner, own, Optional.empty(), Optional.of(why), false, present.isPresent(), notices);
         }
         Mark mark = scheme.mark(work -> scoreOf(learner, work), terms);
         Optional<Omission> conflict = importFile.flatMap(file -> file.conflict(learner, mark));
         Optional<ImportFile> changed = importFile.filter(file -> conflict.isEmpty() && file.changes(learner, mark));
-        changed.ifPresent(file -> cautions.addAll(file.cautions(learner, mark)));
+        changed.ifPresent(file -> notices.addAll(file.notices(learner, mark)));
 
         return new LearnerResult(
-                learner, own, Optional.of(mark), conflict, changed.isPresent(), conflict.isPresent(), cautions);
+                learner, own, Optional.of(mark), conflict, changed.isPresent(), conflict.isPresent(), notices);
     }
 
     private boolean isScored(String submission) {

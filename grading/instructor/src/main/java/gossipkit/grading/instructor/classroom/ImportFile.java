@@ -2,7 +2,7 @@ package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.instructor.classroom.ExportRecord.Export;
-import gossipkit.grading.instructor.classroom.handin.Caution;
+import gossipkit.grading.instructor.classroom.handin.Notice;
 import gossipkit.grading.instructor.classroom.marking.Mark;
 import gossipkit.grading.instructor.classroom.platform.Learner;
 import gossipkit.grading.instructor.classroom.platform.MarkColumn;
@@ -128,25 +128,25 @@ public final class ImportFile {
     }
 
     /** What the instructor should know of a row that changes. */
-    List<Caution> cautions(Learner learner, Mark mark) {
+    List<Notice> notices(Learner learner, Mark mark) {
         RosterCell cell = cellOf(learner);
-        List<Caution> cautions = new ArrayList<>();
+        List<Notice> notices = new ArrayList<>();
         boolean replaces = !cell.isEmpty() && !cell.shows(mark);
         if (replaces) {
-            cautions.add(new Caution(
-                    Caution.Kind.CHANGE,
+            notices.add(new Notice(
+                    Notice.Kind.CHANGE,
                     cell.text() + " -> " + written(mark)
                             + cell.droppedBy(mark)
                                     .map(lost -> ", now without \"" + lost + "\"")
                                     .orElse("")));
         }
         if (cell.hasInstructorsText() && replaces && cell.sourceOfComment().isEmpty()) {
-            cautions.add(new Caution(Caution.Kind.COMMENT, "the comment stays, and may speak of the old mark"));
+            notices.add(new Notice(Notice.Kind.COMMENT, "the comment stays, and may speak of the old mark"));
         }
         if (cell.hasInstructorsText() && format.isOfOneAssignment()) {
-            cautions.add(Caution.FLATTENED_COMMENT);
+            notices.add(Notice.FLATTENED_COMMENT);
         }
-        return cautions;
+        return notices;
     }
 
     /** The record after those marks are exported. */

@@ -2,7 +2,7 @@ package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.core.search.Submission;
-import gossipkit.grading.instructor.classroom.handin.Caution;
+import gossipkit.grading.instructor.classroom.handin.Notice;
 import gossipkit.grading.instructor.classroom.marking.Mark;
 import gossipkit.grading.instructor.classroom.platform.Learner;
 import gossipkit.grading.instructor.classroom.platform.Roster;
@@ -26,7 +26,7 @@ record LearnerResult(
         Optional<Omission> problem,
         boolean changesRow,
         boolean keepsOtherMark,
-        List<Caution> cautions) {
+        List<Notice> notices) {
 
     boolean isWritten() {
         return problem.isEmpty();
@@ -56,7 +56,7 @@ record LearnerResult(
                                 + problem.map(why -> "; not written: " + why.text())
                                         .orElse(""))
                         .orElseGet(() -> problem.orElseThrow().text())
-                + cautions.stream().map(caution -> "; check: " + caution.text()).collect(Collectors.joining());
+                + notices.stream().map(notice -> "; check: " + notice.text()).collect(Collectors.joining());
     }
 
     /** What the learner's report says of the final mark. */

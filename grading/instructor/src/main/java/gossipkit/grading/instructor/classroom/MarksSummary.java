@@ -3,7 +3,7 @@ package gossipkit.grading.instructor.classroom;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.instructor.classroom.Gradebook.Problem;
-import gossipkit.grading.instructor.classroom.handin.Caution;
+import gossipkit.grading.instructor.classroom.handin.Notice;
 import gossipkit.grading.instructor.classroom.marking.Mark;
 import gossipkit.grading.instructor.classroom.platform.MarkColumn;
 import gossipkit.grading.instructor.classroom.platform.Roster;
@@ -50,11 +50,11 @@ record MarksSummary(
                 "adjusted for ",
                 remarks(mark -> !mark.account().isEmpty() && mark.points().tenths() > 0),
                 lines);
-        for (Caution.Kind kind : Caution.Kind.values()) {
-            if (kind == Caution.Kind.CHANGE) {
-                cautions(kind).forEach(change -> lines.add("the upload changes " + change));
+        for (Notice.Kind kind : Notice.Kind.values()) {
+            if (kind == Notice.Kind.CHANGE) {
+                notices(kind).forEach(change -> lines.add("the upload changes " + change));
             } else {
-                list("check ", cautions(kind), lines);
+                list("check ", notices(kind), lines);
             }
         }
         if (!strangers.isEmpty()
@@ -109,11 +109,11 @@ record MarksSummary(
                 .toList();
     }
 
-    private List<Problem> cautions(Caution.Kind kind) {
+    private List<Problem> notices(Notice.Kind kind) {
         return results.stream()
-                .flatMap(result -> result.cautions().stream()
-                        .filter(caution -> caution.kind() == kind)
-                        .map(caution -> new Problem(roster.labelOf(result.learner()), caution.text())))
+                .flatMap(result -> result.notices().stream()
+                        .filter(notice -> notice.kind() == kind)
+                        .map(notice -> new Problem(roster.labelOf(result.learner()), notice.text())))
                 .toList();
     }
 

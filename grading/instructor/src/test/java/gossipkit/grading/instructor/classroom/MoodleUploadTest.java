@@ -154,11 +154,11 @@ class MoodleUploadTest {
 
     @ParameterizedTest
     @CsvSource({"Entwurf (nicht abgegeben) -  - ,draft", "No submission -  - ,another assignment's"})
-    void aDoubtfulStatusIsListed(String status, String caution) throws IOException {
+    void aDoubtfulStatusIsListed(String status, String notice) throws IOException {
         TestCourse course = emmy(status, "", "Yes", "").handIn(EMMY);
 
-        assertThat(course.summary()).containsPattern("check Emmy Noether: .*" + caution);
-        assertThat(course.graded().resolve(Gradebook.MARKS)).content().contains(caution);
+        assertThat(course.summary()).containsPattern("check Emmy Noether: .*" + notice);
+        assertThat(course.graded().resolve(Gradebook.MARKS)).content().contains(notice);
     }
 
     @Test

@@ -35,7 +35,7 @@ public final class HandIns {
     private final Adjustments adjustments;
     private final LatePolicy policy;
     private final Map<String, Receipt> receipts = new HashMap<>();
-    private final Map<Learner, List<Caution>> doubts = new HashMap<>();
+    private final Map<Learner, List<Notice>> doubts = new HashMap<>();
     private final Map<Learner, LocalDateTime> recordedTimes = new HashMap<>();
     private final Set<String> unusable = new HashSet<>();
     private Optional<HandInRecord> record = Optional.empty();
@@ -68,12 +68,16 @@ public final class HandIns {
     }
 
     /** Lists the authors of a submission whose code or time the instructor should check. */
-    public void addDoubt(String submission, String text) {
-        attribution.authorsOf(submission).forEach(author -> addDoubt(author, text));
+    public void addNotice(String submission, Notice notice) {
+        attribution.authorsOf(submission).forEach(author -> addNotice(author, notice));
+    }
+
+    private void addNotice(Learner learner, Notice notice) {
+        doubts.computeIfAbsent(learner, first -> new ArrayList<>()).add(notice);
     }
 
     private void addDoubt(Learner learner, String text) {
-        doubts.computeIfAbsent(learner, first -> new ArrayList<>()).add(new Caution(Caution.Kind.HAND_IN, text));
+        addNotice(learner, new Notice(Notice.Kind.HAND_IN, text));
     }
 
     /** Reads the hand-ins that a results folder has recorded. Only those with the same {@code graded} are compared. */
@@ -227,18 +231,18 @@ public final class HandIns {
         return roster.format().map(format -> format.statusOf(learner)).orElse(SubmissionStatus.UNKNOWN);
     }
 
-    public List<Caution> cautionsOf(Learner learner) {
+    public List<Notice> noticesOf(Learner learner) {
         Optional<String> counted = adjustments
                 .of(learner)
                 .lateDays
                 .map(days -> " on the platform, and counts as "
                         + (days.signum() == 0 ? "on time" : MarkingScheme.lateness(days)));
-        List<Caution> cautions = new ArrayList<>();
+        List<Notice> notices = new ArrayList<>();
         if (!attribution.submissionsOf(learner).isEmpty()) {
-            cautions.addAll(Caution.of(statusOf(learner), counted));
+            notices.addAll(Notice.of(statusOf(learner), counted));
         }
-        receiptOf(learner).ifPresent(receipt -> cautions.addAll(receipt.cautions(counted)));
-        cautions.addAll(doubts.getOrDefault(learner, List.of()));
-        return cautions;
+        receiptOf(learner).ifPresent(receipt -> notices.addAll(receipt.notices(counted)));
+        notices.addAll(doubts.getOrDefault(learner, List.of()));
+        return notices;
     }
 }

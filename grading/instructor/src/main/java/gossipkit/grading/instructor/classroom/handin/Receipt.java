@@ -40,13 +40,13 @@ public record Receipt(Optional<LocalDateTime> time, boolean late, Optional<Strin
         return new Receipt(Optional.of(first), late, note.map(graded -> graded + reason), doubtful);
     }
 
-    List<Caution> cautions(Optional<String> counted) {
-        List<Caution> all = new ArrayList<>();
+    List<Notice> notices(Optional<String> counted) {
+        List<Notice> all = new ArrayList<>();
         if (late) {
-            all.add(new Caution(
-                    Caution.Kind.LATE, "late" + counted.orElse(", which costs nothing without days in --adjust")));
+            all.add(new Notice(
+                    Notice.Kind.LATE, "late" + counted.orElse(", which costs nothing without days in --adjust")));
         }
-        note.filter(any -> doubtful).ifPresent(text -> all.add(new Caution(Caution.Kind.VERSION, text)));
+        note.filter(any -> doubtful).ifPresent(text -> all.add(new Notice(Notice.Kind.VERSION, text)));
         return all;
     }
 }
