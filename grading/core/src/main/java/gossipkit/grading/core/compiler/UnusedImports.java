@@ -91,10 +91,15 @@ public final class UnusedImports {
     public void correct(CompilerMessages first, CompilerMessages last) {
         boolean mayBeUsed = last.located().stream()
                 .flatMap(error -> error.unknownName().stream())
-                .anyMatch(name -> simpleNames.contains(name) || simpleNames.contains("*"));
+                .anyMatch(this::mayHaveImported);
         if (!remarks.isEmpty() && !mayBeUsed) {
             first.replaceWith(last);
         }
+    }
+
+    /** A misspelt import may have been meant for any class. */
+    private boolean mayHaveImported(String name) {
+        return Character.isUpperCase(name.charAt(0)) || simpleNames.contains(name) || simpleNames.contains("*");
     }
 
     /** A sentence for each of the first removed imports, safe to print. They are true once the files compile. */

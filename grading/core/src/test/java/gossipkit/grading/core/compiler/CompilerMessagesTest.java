@@ -165,6 +165,13 @@ class CompilerMessagesTest {
                 .doesNotContain("absent");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"java.util.scanner", "java.util.Scaner", "java.util"})
+    void aMisspeltImportIsShown(String imported) {
+        assertThat(errors(sources(PACKAGE + "import " + imported + ";\nclass Gate { Scanner in; }")))
+                .contains("Gate.java:2: ", "Gate.java:3: ");
+    }
+
     @Test
     void anImportWithoutItsSemicolonIsAnError() {
         assertThat(errors(sources(PACKAGE + "import absent.A\nimport absent.B; class Gate {}")))
