@@ -52,7 +52,7 @@ class ImportedEffectsTest {
 
     private static final String TESTS = """
             class WorkTest {
-                @Test void words() throws Exception {
+                @Test @org.junit.jupiter.api.Timeout(1) void words() throws Exception {
                     System.setIn(new ByteArrayInputStream("in".getBytes()));
                     assertThat(Work.words()).isEqualTo(new ArrayList<String>() {{ add("fig"); }});
                     assertThat(OnlyInTests.count()).isEqualTo(2);

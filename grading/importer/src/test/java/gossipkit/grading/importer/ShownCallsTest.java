@@ -85,7 +85,7 @@ class ShownCallsTest {
                         20,
                         shelf.same().put(20));
                 }
-                @ParameterizedTest @ValueSource(ints = {1, 30, 40, 2}) void rows(int grams) {
+                @Timeout(1) @ParameterizedTest @ValueSource(ints = {1, 30, 40, 2}) void rows(int grams) {
                     assertEquals(grams, shelf.put(grams));
                 }
                 @Test void many() {
@@ -233,7 +233,7 @@ class ShownCallsTest {
     @Tag("exhaustive")
     @Tag("weekly")
     void aCallThatUsesUpItsCpuTimeIsNamed() throws Ungradable {
-        String slow = "while (grams == 50) java.math.BigInteger.TEN.pow(99_999); return grams;";
+        String slow = "while (grams == 50) java.math.BigInteger.TEN.pow(999_999); return grams;";
         assertThat(find(grade(slow, true), "many").message().orElseThrow().found())
                 .endsWith("It spent the most time in put(...) at Shelf.java:8 (at ShelfTest.java:24)");
     }

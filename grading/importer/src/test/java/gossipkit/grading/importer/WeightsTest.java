@@ -47,11 +47,11 @@ class WeightsTest {
         new SampleExercise(folder)
                 .with("project/Coin.java", CORRECT)
                 .with("project/CoinTest.java", """
-                import org.junit.jupiter.api.Test;
+                import org.junit.jupiter.api.*;
                 import org.junit.jupiter.params.ParameterizedTest;
                 import org.junit.jupiter.params.provider.EnumSource;
                 class CoinTest {
-                    @ParameterizedTest @EnumSource void each(Coin coin) { assert coin.value() == 1; }
+                    @ParameterizedTest @EnumSource @Timeout(1) void each(Coin coin) { assert coin.value() == 1; }
                     @Test void most() { assert Coin.most() == 9; }
                 }
                 class PracticeTest { @Test void odd() { assert Coin.most() % 2 == 1; } }
@@ -106,7 +106,7 @@ class WeightsTest {
             A { int value() { return 2; } }, B, C, D | 80.0
             B, C, D                                  | 80.0
             A { int value() { return 2; } }, B, C, D, E, F | 20.0
-            A, B, C { int value() { while (true) {} } }, D | 60.0
+            A, B, C { int value() { while (true) {} } }, D | 80.0
             """)
     void rowsCountSinglyAndAnotherNumberOfThemGainsNothing(String constants, String score)
             throws IOException, Ungradable {
