@@ -47,7 +47,8 @@ class WeightsTest {
         new SampleExercise(folder)
                 .with("project/Coin.java", CORRECT)
                 .with("project/CoinTest.java", """
-                import org.junit.jupiter.api.*;
+                import org.junit.jupiter.api.Test;
+                import org.junit.jupiter.api.Timeout;
                 import org.junit.jupiter.params.ParameterizedTest;
                 import org.junit.jupiter.params.provider.EnumSource;
                 class CoinTest {
