@@ -75,7 +75,7 @@ class DebugPortTest {
         folder.edit(
                 RUMOUR,
                 "publish\\(Rumour rumour\\) \\{",
-                "$0\nreturn publish(rumour);\n}\nObject unused(Rumour rumour) {");
+                "$0\nreturn ++depth < 20 ? publish(rumour) : null;\n}\nint depth;\nObject unused(Rumour rumour) {");
         CompletableFuture<KitRun> replay =
                 CompletableFuture.supplyAsync(() -> folder.run(REPLAY + "--debug-port 0 --call 1", out));
         replay.whenComplete((run, fault) -> port.completeExceptionally(new AssertionError("ended: " + run, fault)));

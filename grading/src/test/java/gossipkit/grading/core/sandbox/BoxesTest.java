@@ -45,12 +45,14 @@ class BoxesTest {
     private static TemporaryFolder folder;
     private static Path jar;
     private static Boxes boxes;
+    private static List<Box> working;
 
     @BeforeAll
     static void prepare() {
         folder = HostFolder.with(files -> HostJar.write(files.resolve("host.jar")));
         jar = folder.path().resolve("host.jar");
         boxes = new Boxes(jar);
+        working = boxes.all().stream().filter(boxes::works).toList();
     }
 
     @AfterAll
@@ -76,9 +78,8 @@ class BoxesTest {
         if (level.equals("plain")) {
             return Boxes.plain();
         }
-        Optional<Box> box = boxes.all().stream()
-                .filter(one -> one.level().equals(level) && boxes.works(one))
-                .findFirst();
+        Optional<Box> box =
+                working.stream().filter(one -> one.level().equals(level)).findFirst();
         return box.orElseGet(() -> Programs.skipWithout(level));
     }
 

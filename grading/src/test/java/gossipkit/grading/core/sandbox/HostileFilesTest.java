@@ -15,11 +15,12 @@ import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,8 +29,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -282,7 +287,7 @@ class HostileFilesTest {
     @Test
     @Tag("exhaustive")
     void aZipThatUnfoldsToGigabytes() throws IOException {
-        Path zip = zip(StandardCharsets.UTF_8, PROTOCOL, 2_000);
+        Path zip = zipOfZeros(2_000);
         assertThat(Files.size(zip)).isLessThan(4 * MEGABYTE);
         assertRefused(zip, Verdict.NOT_FOUND, "larger than");
     }
@@ -335,7 +340,7 @@ class HostileFilesTest {
                 "..\\GossipProtocol.java"
             })
     void zipEntriesThatClimbOut(String entry) throws IOException {
-        assertRefused(zip(StandardCharsets.UTF_8, entry, 0), Verdict.NOT_FOUND, "no GossipProtocol.java");
+        assertRefused(zipOfEmptyFile(entry), Verdict.NOT_FOUND, "no GossipProtocol.java");
         try (Stream<Path> files = Files.walk(outside)) {
             assertThat(files.filter(file -> file.endsWith(PROTOCOL))).isEmpty();
         }
@@ -379,14 +384,39 @@ class HostileFilesTest {
         assertRefused(folder, Verdict.NOT_COMPILED, "illegal character");
     }
 
-    private Path zip(Charset names, String entry, int megabytes) throws IOException {
+    private Path zipOfEmptyFile(String entry) throws IOException {
         Path zip = outside.resolve("bomb.zip");
-        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(zip), names)) {
+        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(zip))) {
             out.putNextEntry(new ZipEntry(entry));
-            byte[] zeros = new byte[MEGABYTE];
-            for (int written = 0; written < megabytes; written++) {
-                out.write(zeros);
-            }
+        }
+        return zip;
+    }
+
+    /** Compresses one megabyte and repeats it, since compressing all of them is slow. */
+    private Path zipOfZeros(int megabytes) throws IOException {
+        byte[] zeros = new byte[MEGABYTE];
+        byte[] block = new byte[MEGABYTE];
+        Deflater deflater = new Deflater(Deflater.DEFAULT_COMPRESSION, true);
+        deflater.setInput(zeros);
+        int length = deflater.deflate(block, 0, block.length, Deflater.FULL_FLUSH);
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        CRC32 checksum = new CRC32();
+        for (int written = 0; written < megabytes; written++) {
+            packed.write(block, 0, length);
+            checksum.update(zeros);
+        }
+        deflater.finish();
+        packed.write(block, 0, deflater.deflate(block));
+        deflater.end();
+
+        ZipArchiveEntry entry = new ZipArchiveEntry(PROTOCOL);
+        entry.setMethod(ZipEntry.DEFLATED);
+        entry.setSize((long) megabytes * MEGABYTE);
+        entry.setCompressedSize(packed.size());
+        entry.setCrc(checksum.getValue());
+        Path zip = outside.resolve("bomb.zip");
+        try (ZipArchiveOutputStream out = new ZipArchiveOutputStream(zip)) {
+            out.addRawArchiveEntry(entry, new ByteArrayInputStream(packed.toByteArray()));
         }
         return zip;
     }

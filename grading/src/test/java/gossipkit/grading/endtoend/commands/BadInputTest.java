@@ -10,6 +10,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,9 +31,13 @@ class BadInputTest {
 
     private String working;
 
+    @BeforeAll
+    static void requireSandbox() {
+        Programs.requireSandbox();
+    }
+
     @BeforeEach
     void readASubjectThatCanBeGraded() throws IOException {
-        Programs.requireSandbox();
         working = Files.readString(DO_NOTHING);
     }
 
@@ -115,23 +120,25 @@ class BadInputTest {
     @Test
     void testsThatCannotBeGraded() throws IOException {
         assertTestsUngradable("NOT_FOUND", "not graded: no Java file in ");
-        write("ATest.java", "package gossipkit.exercise.swim; class ATest { int a = \"\"; }");
+        write("ATest.java", "package gossipkit.exercise.versions; class ATest { int a = \"\"; }");
         assertTestsUngradable("NOT_COMPILED", "ATest.java:1: does not compile: incompatible types");
-        write("ATest.java", "package gossipkit.exercise.swim; class ATest { void a() { System.exit(0); } }");
+        write("ATest.java", "package gossipkit.exercise.versions; class ATest { void a() { System.exit(0); } }");
         assertTestsUngradable("FORBIDDEN", "ATest.java:1: calls System.exit(...)");
-        write("ATest.java", "package gossipkit.exercise.swim; class ATest { void a() {} }");
+        write("ATest.java", "package gossipkit.exercise.versions; class ATest { void a() {} }");
         assertTestsUngradable("NOT_FOUND", "not graded: no test in ");
     }
 
     @Test
     void aTestGetsTheVerdictOfTheTrapThatItReaches() throws IOException {
-        String test = "package gossipkit.exercise.swim; class ATest { @org.junit.jupiter.api.Test void a() { %s } %s }";
+        String test =
+                "package gossipkit.exercise.versions; class ATest { @org.junit.jupiter.api.Test void a() { %s } %s }";
         write("ATest.java", test.formatted("b();", "\nvoid b() {\nint i = \"\";\n}"));
         assertTestsUngradable("NOT_COMPILED", "does not compile: incompatible types");
         write("ATest.java", test.formatted("System.exit(0);", "void b() { int i = \"\"; }"));
         assertTestsUngradable("FORBIDDEN", "calls System.exit(...)");
     }
 
+    /** The tests are for a small lab, since the kit compiles all mutants of their lab each time. */
     private void assertTestsUngradable(String verdict, String reason) {
         assertThat(kit("grade-tests", folder.toString(), "--json")).isEqualTo(3);
         assertThat(out.toString()).contains("\"verdict\": \"" + verdict + "\"", "\"score\": 0.0");

@@ -60,10 +60,15 @@ class CommandsTest {
     @Test
     @Tag("weekly")
     void gradeTestsGivesNothingForATestThatTheReferenceFails() throws IOException {
-        String template = Files.readString(Path.of("src/test/resources/own-tests/ATest.java"));
-        Files.writeString(
-                folder.resolve("ATest.java"),
-                template.replace("// HERE", "@Test void wrong() { assertThat(refuted()).isZero(); }"));
+        Files.writeString(folder.resolve("ATest.java"), """
+                package gossipkit.exercise.versions;
+
+                import org.junit.jupiter.api.*;
+
+                class ATest {
+                    @Test void wrong() { Assertions.assertFalse(new VersionedRegister("a").read().values().isEmpty()); }
+                }
+                """);
 
         assertThat(KitRun.of("grade-tests", folder, "--unsafe").ending(1)).contains("ATest.wrong", "0.0");
     }

@@ -9,6 +9,7 @@ import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.search.Subjects;
+import gossipkit.grading.endtoend.releases.WorkingFolder;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +64,7 @@ class CourseTest {
     private Process start(List<String> command) throws IOException {
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
-        builder.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
+        builder.environment().put("XDG_CACHE_HOME", WorkingFolder.CACHE.toString());
         return builder.start();
     }
 

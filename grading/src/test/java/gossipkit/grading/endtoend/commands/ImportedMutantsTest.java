@@ -9,6 +9,7 @@ import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.endtoend.install.Machine;
+import gossipkit.grading.endtoend.releases.WorkingFolder;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -119,7 +120,7 @@ class ImportedMutantsTest {
     private String kit(int exitCode, String line) throws Exception {
         ProcessBuilder builder =
                 new ProcessBuilder(KitProcess.command(List.of(), List.of((line + " --course course").split(" "))));
-        builder.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
+        builder.environment().put("XDG_CACHE_HOME", WorkingFolder.CACHE.toString());
         return Machine.outputOf(builder.directory(folder.toFile()), exitCode);
     }
 }

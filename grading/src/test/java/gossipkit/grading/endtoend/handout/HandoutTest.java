@@ -25,6 +25,7 @@ import java.util.TreeSet;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,8 +37,19 @@ class HandoutTest {
     private static final KitFolder KIT = KitFolder.find();
     private static final Secrets SECRETS = KitSecrets.of(KIT, new KnownMutants(KIT).list(), CheckCatalogue::of);
 
+    /** For the tests that only read a handout. */
+    private static Path handout;
+
+    private static Optional<String> commit;
+
     @TempDir
     private Path folder;
+
+    @BeforeAll
+    static void handOutOnce(@TempDir Path shared) {
+        handout = shared.resolve("a");
+        commit = handOut(handout);
+    }
 
     @Test
     void thereIsMuchToKeepSecret() {
@@ -67,8 +79,6 @@ class HandoutTest {
 
     @Test
     void noFileTellsASecret() throws IOException {
-        Path handout = handOut("a");
-
         Secrets.Search secrets = SECRETS.search();
         try (Stream<Path> files = Files.walk(handout).filter(HandoutTest::isOurs)) {
             for (Path file : files.toList()) {
@@ -92,8 +102,6 @@ class HandoutTest {
 
     @Test
     void gitHasNothingButThoseFiles() throws Exception {
-        Path handout = handOut("a");
-
         assertThat(git(handout, "fsck", "--unreachable", "--no-reflogs", "--no-progress"))
                 .isEmpty();
         assertThat(git(handout, "ls-files").lines()).contains("README.md").hasSizeLessThan(300);
@@ -101,8 +109,6 @@ class HandoutTest {
 
     @Test
     void theRunConfigurationsAreCommittedAndFitTheHandout() throws Exception {
-        Path handout = handOut("a");
-
         assertThat(git(handout, "ls-files", ".run", ".vscode").lines())
                 .hasSize(4)
                 .allSatisfy(file -> assertThat(handout.resolve(file)).content().contains("5005"));
@@ -120,7 +126,7 @@ class HandoutTest {
 
     @Test
     void theHandoutOfOneLabListsNoOther() throws IOException {
-        Path jars = handOut("a").resolve("grading/jars/gossipkit");
+        Path jars = handout.resolve("grading/jars/gossipkit");
 
         try (Stream<Path> files = Files.walk(jars)) {
             Path checks = files.filter(
@@ -136,7 +142,7 @@ class HandoutTest {
 
     @Test
     void theSourcesOfItsChecksLieBesideTheirClasses() throws IOException {
-        try (Stream<Path> files = Files.walk(handOut("a").resolve("grading/jars/gossipkit/gossipkit-tests"))) {
+        try (Stream<Path> files = Files.walk(handout.resolve("grading/jars/gossipkit/gossipkit-tests"))) {
             Path sources = files.filter(file -> file.toString().endsWith("-sources.jar"))
                     .findFirst()
                     .orElseThrow();
@@ -152,19 +158,14 @@ class HandoutTest {
 
     @Test
     void itIsOneCommitThatIsTheSameForTheSameKit() throws Exception {
-        Optional<String> one = new Handout(KIT.root(), List.of(Swim.LAB), SECRETS::search)
-                .write(folder.resolve("a"))
-                .commit();
-        Optional<String> other = new Handout(KIT.root(), List.of(Swim.LAB), SECRETS::search)
-                .write(folder.resolve("b/c"))
-                .commit();
+        Optional<String> other = handOut(folder.resolve("b/c"));
 
-        assertThat(one).isPresent().isEqualTo(other);
-        assertThat(git(folder.resolve("a"), "log", "--format=%H")).isEqualTo(one.get() + "\n");
-        assertThat(git(folder.resolve("a"), "status", "--porcelain")).isEmpty();
-        assertThat(git(folder.resolve("a"), "ls-files", "--stage", "grading/kit"))
+        assertThat(commit).isPresent().isEqualTo(other);
+        assertThat(git(handout, "log", "--format=%H")).isEqualTo(commit.get() + "\n");
+        assertThat(git(handout, "status", "--porcelain")).isEmpty();
+        assertThat(git(handout, "ls-files", "--stage", "grading/kit"))
                 .startsWith("100755");
-        assertThat(folder.resolve("a/grading/kit")).isExecutable();
+        assertThat(handout.resolve("grading/kit")).isExecutable();
     }
 
     @Test
@@ -172,7 +173,7 @@ class HandoutTest {
         Path mine = Files.createDirectory(folder.resolve("mine"));
         Files.writeString(mine.resolve("essay.txt"), "mine");
 
-        assertThatThrownBy(() -> handOut("mine")).isInstanceOf(UsageError.class).hasMessageContaining("is not empty");
+        assertThatThrownBy(() -> handOut(mine)).isInstanceOf(UsageError.class).hasMessageContaining("is not empty");
         assertThat(mine).isDirectoryContaining("glob:**essay.txt");
     }
 
@@ -190,10 +191,10 @@ class HandoutTest {
         assertThat(folder).isEmptyDirectory();
     }
 
-    private Path handOut(String name) {
-        Path handout = folder.resolve(name);
-        new Handout(KIT.root(), List.of(Swim.LAB), SECRETS::search).write(handout);
-        return handout;
+    private static Optional<String> handOut(Path place) {
+        return new Handout(KIT.root(), List.of(Swim.LAB), SECRETS::search)
+                .write(place)
+                .commit();
     }
 
     private static String git(Path folder, String... arguments) throws IOException, InterruptedException {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReplayPageTest {
 
     private static final String MUTANT = "mutant:unbounded-piggyback";
+    private static final String SHORT_CHECK = "merge.replicas-agree-on-a-conflict-and-on-its-end";
 
     @TempDir
     static Path folder;
@@ -86,13 +87,12 @@ class ReplayPageTest {
 
     @Test
     void theRunOfACheckIsDrawnByItsNameAlone() {
-        String check = "merge.replicas-agree-on-a-conflict-and-on-its-end";
 
-        assertThat(kit("replay", check, "solution:versions")).isZero();
-        assertThat(out.toString()).contains(check + "  PASSED", "|--merge--->o");
+        assertThat(kit("replay", SHORT_CHECK, "solution:versions")).isZero();
+        assertThat(out.toString()).contains(SHORT_CHECK + "  PASSED", "|--merge--->o");
 
         Path page = folder.resolve("calls.html");
-        assertThat(kit("replay", check, "mutant:merge-keeps-everything", "--html", page.toString()))
+        assertThat(kit("replay", SHORT_CHECK, "mutant:merge-keeps-everything", "--html", page.toString()))
                 .isOne();
         assertThat(page).content().containsSubsequence("rule V1", "receives merge from ", "the check fails here");
         assertThat(out.toString()).contains("rule V1");
@@ -109,7 +109,8 @@ class ReplayPageTest {
 
     @Test
     void aPathThatIsNoFileIsOneLine() {
-        assertThat(kit("replay", token, MUTANT, "--html", folder.toString())).isEqualTo(2);
+        assertThat(kit("replay", SHORT_CHECK, "mutant:merge-keeps-everything", "--html", folder.toString()))
+                .isEqualTo(2);
         assertThat(err.toString()).isEqualTo("kit: this names no file: " + folder + "\n");
     }
 

@@ -85,8 +85,8 @@ class BatchFolderTest {
         Path submissions = folder.resolve("submissions");
         Map.of("ada", source, "ben", source, "cy", source.replace("seen", "known"))
                 .forEach((name, text) -> OutputFolder.writeFile(submissions.resolve(name + ".java"), text));
-        Stream<Object> usual =
-                Stream.of("batch", submissions, "--out", folder.resolve("out"), "--no-mutants", "--isolation", "none");
+        Stream<Object> usual = Stream.of(
+                "batch", submissions, "--out", folder.resolve("out"), "--no-mutants", "--isolation=none", "--jobs=1");
         return KitRun.of(Stream.concat(usual, Stream.of(more)).toArray());
     }
 

@@ -47,7 +47,7 @@ class OldLabsTest {
         Path grades = folder.resolve("results/grades.csv");
         List<String> before = Files.readAllLines(grades);
 
-        assertThat(kit(0, "batch submissions --lab shelf --course course --out results --no-mutants"))
+        assertThat(kit(0, "batch submissions --lab shelf --course course --out results --no-mutants --jobs 1"))
                 .contains("come from another version");
 
         assertThat(Files.readAllLines(grades))

@@ -1,5 +1,6 @@
 package gossipkit.grading.endtoend.releases;
 
+import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.endtoend.install.Machine;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import java.io.File;
@@ -9,6 +10,9 @@ import java.util.List;
 
 /** Runs command lines in a folder, and returns their output. A course changes the class path, so each is a process. */
 public record WorkingFolder(Path path) {
+
+    /** One for all tests of this JVM, since the class archive of a sandbox takes seconds to write. */
+    public static final Path CACHE = TemporaryFolder.untilExit("cache");
 
     /** The cards in the folder {@code cards} take the place of the kit's own. */
     public String kit(int exitCode, String line) throws Exception {
@@ -28,7 +32,7 @@ public record WorkingFolder(Path path) {
         ProcessBuilder builder = new ProcessBuilder(command).directory(path.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
         builder.environment().put("GIT_CONFIG_GLOBAL", "/dev/null");
-        builder.environment().put("XDG_CACHE_HOME", path.resolve("cache").toString());
+        builder.environment().put("XDG_CACHE_HOME", CACHE.toString());
         return Machine.outputOf(builder, exitCode);
     }
 }

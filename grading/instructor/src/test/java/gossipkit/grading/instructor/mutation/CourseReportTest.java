@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.KitRun;
 import gossipkit.grading.core.base.InheritedSettings;
-import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
 import java.io.IOException;
@@ -82,9 +81,11 @@ class CourseReportTest {
     void staleResultsHaveNoScoreAndReachNoMinimum() throws IOException {
         Path old = Files.copy(copy.mavenHasMutated(), out.resolve("old.xml"));
         Files.setLastModifiedTime(old, FileTime.fromMillis(0));
+        Path record = copyRecord("versions");
 
         String screen =
                 report("--lab", "versions", "--pit", old, "--min-score", "1").ending(1);
+        Files.delete(record);
 
         assertThat(screen).contains("versions: PIT on the reference: stale. Add --with-pit");
         assertThat(out.resolve("report.html")).content().contains("PIT: stale").doesNotContain("PIT in total");
@@ -93,11 +94,10 @@ class CourseReportTest {
 
     @Test
     void theCommittedRecordGivesTheSameResultsAsGrading(@TempDir Path other) throws IOException {
-        Lab lab = Labs.of("versions");
         Path cache = ResultStore.cache(copy.kit()).resolve("versions/mutants-1.txt");
         report("--lab", "versions").ending(0);
         Files.delete(cache);
-        Path record = copy.write("mutants/failures/versions.txt", Files.readString(real.failures(lab)), KitCopy.SAVED);
+        Path record = copyRecord("versions");
         // The kit's record may be stale.
         KitRun.of("mutants", "--record", "--lab", "versions").ending(0);
 
@@ -153,7 +153,7 @@ class CourseReportTest {
 
     @Test
     void aRefutedExclusionFailsTheReportEvenWithoutAMinimum() throws IOException {
-        copy.write("mutants/failures/seal.txt", Files.readString(real.failures(Labs.of("seal"))), KitCopy.SAVED);
+        copyRecord("seal");
         Path instructions = root.resolve("exercise/seal/README.md");
         String text = Files.readString(instructions);
         Files.writeString(instructions, "Nothing is free.");
@@ -171,6 +171,12 @@ class CourseReportTest {
         assertThat(report("--lab", "swam").ending(2)).contains("no lab \"swam\"");
         assertThat(report("--pit", out.resolve("none.xml")).ending(2)).contains("cannot read", "none.xml");
         assertThat(out).isEmptyDirectory();
+    }
+
+    /** With the kit's record of failures, a report grades only the mutants whose lines are stale. */
+    private static Path copyRecord(String lab) throws IOException {
+        String record = Files.readString(real.failures(Labs.of(lab)));
+        return copy.write("mutants/failures/" + lab + ".txt", record, KitCopy.SAVED);
     }
 
     private KitRun report(Object... options) {
