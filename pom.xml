@@ -36,9 +36,11 @@
     <failIfNoTests>true</failIfNoTests>
     <!-- Otherwise the JVM generates code for each "a" + b when it first runs, which a short command pays for. -->
     <string.concat>inline</string.concat>
-    <checkstyle.skip>false</checkstyle.skip>
+    <!-- The profiles lint, full and exhaustive check the format, Checkstyle's rules and javac's warnings. -->
+    <lint.skip>true</lint.skip>
+    <checkstyle.skip>${lint.skip}</checkstyle.skip>
     <!-- The profiles full and exhaustive run these tests. -->
-    <excludedGroups>exhaustive</excludedGroups>
+    <excludedGroups>long,exhaustive</excludedGroups>
     <!-- Which lab PIT mutates: -Dlab=versions for one. -->
     <lab>*</lab>
     <!-- /not in the handout -->
@@ -636,6 +638,9 @@
               <goal>check</goal>
             </goals>
             <phase>process-sources</phase>
+            <configuration>
+              <skip>${lint.skip}</skip>
+            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -683,7 +688,7 @@
     <!-- not in the handout -->
     <!-- Off where no tests are built, as in the launcher's build: a warning must not keep anybody from grading. -->
     <profile>
-      <id>lint</id>
+      <id>linters</id>
       <activation>
         <property>
           <name>!maven.test.skip</name>
@@ -866,32 +871,39 @@
         </plugins>
       </build>
     </profile>
-    <!-- mvn verify -Pfull: all tests. -->
+    <!-- mvn verify -Plint: before a change is sent. -->
+    <profile>
+      <id>lint</id>
+      <properties>
+        <lint.skip>false</lint.skip>
+      </properties>
+    </profile>
+    <!-- mvn verify -Pfull: lint and all tests. -->
     <profile>
       <id>full</id>
       <properties>
         <excludedGroups/>
+        <lint.skip>false</lint.skip>
       </properties>
     </profile>
-    <!-- mvn verify -Pexhaustive: only the tests that -Pfull adds, for whoever has just run mvn verify. -->
+    <!-- mvn verify -Pexhaustive: only what -Pfull adds, for whoever has just run mvn verify. -->
     <profile>
       <id>exhaustive</id>
       <properties>
-        <groups>exhaustive</groups>
+        <groups>long,exhaustive</groups>
         <!-- A stale record of failures stops only a release, which is built with -Pfull. -->
         <excludedGroups>release</excludedGroups>
         <failIfNoTests>false</failIfNoTests>
-        <checkstyle.skip>true</checkstyle.skip>
-        <spotless.check.skip>true</spotless.check.skip>
-        <left.out>, only the tests tagged exhaustive,</left.out>
+        <lint.skip>false</lint.skip>
+        <left.out>, only the tests tagged long or exhaustive,</left.out>
       </properties>
     </profile>
     <!-- mvn verify -Pquick: for between commits. The summary at its end says what it left out. -->
     <profile>
       <id>quick</id>
       <properties>
-        <excludedGroups>slow,exhaustive</excludedGroups>
-        <left.out>, without the tests tagged slow,</left.out>
+        <excludedGroups>long,slow,exhaustive</excludedGroups>
+        <left.out>, without the tests tagged long or slow,</left.out>
       </properties>
     </profile>
     <!-- mvn -q test -Pbench -Dtest=GradeBenchmark: all modules but one have no such class. -->

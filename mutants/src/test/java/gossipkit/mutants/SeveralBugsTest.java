@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Real submissions have several bugs at once. These are seeded choices of mutants, applied together. */
-@Tag("slow")
+@Tag("exhaustive")
 class SeveralBugsTest {
 
     private static final int BUGS_MAX = 6;
@@ -45,7 +45,6 @@ class SeveralBugsTest {
 
     @ParameterizedTest
     @MethodSource("gossipkit.grading.core.lab.Labs#all")
-    @Tag("exhaustive")
     @Tag("weekly")
     void theReportOfTwoToSixBugsLeadsWithOneOfThem(Lab lab) throws Ungradable {
         for (int bugs = 2; bugs <= BUGS_MAX; bugs++) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A lab whose hidden test needs more memory than the sandbox has. */
-@Tag("slow")
+@Tag("exhaustive")
 class FailingReferenceTest {
     private static final String CARD = """
             id: lamp
@@ -52,7 +52,6 @@ class FailingReferenceTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void verifyAcceptsTheLabOnceTheTestFits() throws IOException {
         writeLab(1);

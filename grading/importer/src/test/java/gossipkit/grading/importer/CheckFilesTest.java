@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A lab whose reference uses files. */
-@Tag("slow")
+@Tag("exhaustive")
 class CheckFilesTest {
 
     private static final String READ = "return Files.readString(file.toPath());";

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Grades model-written variations of one exercise beside javac and JUnit, and checks each stated exception. */
+@Tag("long")
 class JunitAgreementTest {
 
     private static final String CARD = """

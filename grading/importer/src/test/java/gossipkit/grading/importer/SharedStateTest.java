@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The tests of a class share static fields as under JUnit, and hidden tests share nothing with visible ones. */
-@Tag("slow")
+@Tag("exhaustive")
 class SharedStateTest {
     private static final String CARD = """
             id: till

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A report of an imported lab shows what the failing test has called. */
-@Tag("slow")
+@Tag("exhaustive")
 class ShownCallsTest {
     private static final String CARD = """
             id: shelf
@@ -230,7 +230,6 @@ class ShownCallsTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void aCallThatUsesUpItsCpuTimeIsNamed() throws Ungradable {
         String slow = "while (grams == 50) java.math.BigInteger.TEN.pow(99_999); return grams;";

@@ -47,7 +47,7 @@ class EarlyFailureTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"none", "process"})
-    @Tag("slow")
+    @Tag("exhaustive")
     void theLastFailureComesFirstAndStaticStateChangesNoByte(String isolation) throws IOException {
         folder.answerNothing();
         folder.edit(LAB, "implements Rumours \\{", "$0 static int calls;");

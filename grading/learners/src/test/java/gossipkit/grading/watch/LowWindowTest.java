@@ -13,8 +13,10 @@ import gossipkit.grading.report.text.Paint;
 import java.util.ArrayList;
 import java.util.List;
 import org.jline.terminal.Size;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class LowWindowTest {
 
     @Test

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The reference of an imported lab in the sandbox. */
-@Tag("slow")
+@Tag("exhaustive")
 class CheckSandboxTest {
     private static final String CARD = """
             id: lamp

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each box of this machine, with what it says that it keeps a submission from. */
-@Tag("slow")
+@Tag("exhaustive")
 class BoxesTest {
 
     private static final String KIT = Path.of("..").toAbsolutePath().normalize().toString();
@@ -124,7 +124,6 @@ class BoxesTest {
 
     @ParameterizedTest
     @MethodSource("levels")
-    @Tag("exhaustive")
     void whoeverDoesNotReturnIsKilledAndLeavesNobody(String level) {
         Box box = assumed(level);
         assertThatThrownBy(() -> tick(box, "loop-inside-java", 0))
@@ -146,7 +145,6 @@ class BoxesTest {
 
     @ParameterizedTest
     @MethodSource("hidingLevels")
-    @Tag("exhaustive")
     void nothingOfTheKitCanBeRead(String level) throws Ungradable, IOException {
         Box box = assumed(level);
         tick(box, "reads-files-by-name", KIT, 0);
@@ -186,7 +184,6 @@ class BoxesTest {
 
     @ParameterizedTest
     @MethodSource("hidingLevels")
-    @Tag("exhaustive")
     void nothingIsWrittenAndNoProcessIsSeenOrLeft(String level) throws Ungradable, IOException {
         Box box = assumed(level);
         tick(box, "writes-files", 0);

@@ -55,7 +55,7 @@ record Entry(String name, String text) {
         return header("kind").orElseThrow().replace(SAMPLE, "");
     }
 
-    /** Whether it stands for its kind in each build. The others run with the exhaustive tests. */
+    /** Whether it stands for its kind in {@link HostileSampleTest}. */
     boolean isSample() {
         return header("kind").orElseThrow().endsWith(SAMPLE);
     }

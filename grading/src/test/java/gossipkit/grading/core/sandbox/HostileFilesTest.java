@@ -46,7 +46,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Submissions that are hostile as files, whatever is in them; made here, since nobody wants them in a repository. */
-@Tag("slow")
+@Tag("exhaustive")
 @DisabledOnOs(OS.WINDOWS)
 class HostileFilesTest {
 
@@ -134,7 +134,6 @@ class HostileFilesTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void tenThousandFilesElsewhereAreNobodysBusiness() throws IOException {
         submission("many");
         for (int number = 0; number < MANY; number++) {
@@ -209,7 +208,6 @@ class HostileFilesTest {
                 "${jndi:ldap:x}",
                 " "
             })
-    @Tag("exhaustive")
     void namesThatAreShellOrHtml(String name) throws IOException {
         submission(name.replace("/", "_"));
         file(name.replace("/", "_") + ".java", HEAD + "class Another {}");
@@ -272,7 +270,6 @@ class HostileFilesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {300, 4_000})
-    @Tag("exhaustive")
     void manyGenerations(int generations) throws IOException {
         submission("generations");
         String classes = IntStream.rangeClosed(1, generations)
@@ -285,7 +282,6 @@ class HostileFilesTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void aZipThatUnfoldsToGigabytes() throws IOException {
         Path zip = zipOfZeros(2_000);
         assertThat(Files.size(zip)).isLessThan(4 * MEGABYTE);

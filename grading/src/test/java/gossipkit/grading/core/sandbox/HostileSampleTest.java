@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One hostile submission of each kind. {@link HostileCorpusTest} runs the others. */
-@Tag("slow")
+@Tag("exhaustive")
 class HostileSampleTest extends HostileCorpus {
 
     @Override

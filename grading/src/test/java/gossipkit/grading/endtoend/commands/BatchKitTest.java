@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** {@code kit batch} as typed, on the real kit. */
-@Tag("slow")
+@Tag("exhaustive")
 class BatchKitTest {
 
     private static final Path DO_NOTHING = Path.of("../mutants/trivial/swim/do-nothing/GossipProtocol.java");
@@ -42,7 +42,6 @@ class BatchKitTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void gradesAsGradeDoes() throws IOException {
         Path alice = Files.copy(DO_NOTHING, submissions.resolve("alice.java"));
@@ -90,7 +89,6 @@ class BatchKitTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void theClassReportNamesTheMutantThatASubmissionIs() throws Exception {
         KnownMutant mutant =
@@ -180,7 +178,6 @@ class BatchKitTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void aFolderCalledExerciseBesideTheCallerIsNotTakenForTheStarter(@TempDir Path course) throws Exception {
         Files.createDirectory(course.resolve("exercise"));
         Path alice = Files.createDirectories(course.resolve("class/alice"));

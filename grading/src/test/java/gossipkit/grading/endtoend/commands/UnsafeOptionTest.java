@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** On a machine without any program that makes a box, but with one that could install it. */
 @EnabledOnOs(OS.LINUX)
-@Tag("slow")
+@Tag("exhaustive")
 class UnsafeOptionTest {
 
     @TempDir
@@ -71,7 +71,6 @@ class UnsafeOptionTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void itRunsIfTheUserSaysSoAndTheWeaknessIsTold() throws Exception {
         Said said = kit("grade", submission.toString(), "--item", "bootstrap", "--unsafe");
 
@@ -82,7 +81,6 @@ class UnsafeOptionTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void whatComesWithTheKitNeedsNoBox() throws Exception {
         Said said = kit("grade", "exercise", "--item", "bootstrap", "--isolation", "process");
 

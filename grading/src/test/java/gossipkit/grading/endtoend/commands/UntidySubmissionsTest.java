@@ -76,7 +76,7 @@ class UntidySubmissionsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("exhaustive")
     void inABatchIdenticalAnswersShareAGradeButNotTheirFileNames() throws Exception {
         Programs.requireSandbox();
         Path tidy = folder.resolve("class/tidy");

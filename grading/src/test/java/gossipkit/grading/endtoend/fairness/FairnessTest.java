@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Each correct design of {@code swim} gets the points of its tasks, and no accusation. {@code -Ddesigns=REGEX} chooses
  * the designs whose options contain a match, and {@code -DfirstSeed=N} other seeds.
  */
-@Tag("slow")
+@Tag("exhaustive")
 class FairnessTest {
 
     private static final int TASKS_OF_A_PASS = 7;
@@ -102,7 +102,6 @@ class FairnessTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void missingRelaysAreNoMistakeBeforeTheirTaskButPreventAPass() throws Ungradable {
         GradeReport report = gradeFairly(Map.of(Choice.LAST_TASK, "4"), 1);
 
@@ -112,7 +111,6 @@ class FairnessTest {
 
     /** In the sandbox, its millions of calls use up the CPU time, as the instructions warn. */
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void theFastestIdleTimerBreaksNoRule() throws Ungradable {
         assertThat(gradeFairly(Map.of(Choice.LAST_TASK, "10", Choice.IDLE_TIMERS, "every-2ms"), 1)
@@ -122,14 +120,12 @@ class FairnessTest {
 
     @ParameterizedTest
     @MethodSource("eachOption")
-    @Tag("exhaustive")
     void eachOptionGetsFullPoints(Map<Choice, String> design, int seed) throws Ungradable {
         assertThat(gradeFairly(design, seed).score()).isEqualTo(Points.of(100));
     }
 
     @ParameterizedTest
     @MethodSource("eachPair")
-    @Tag("exhaustive")
     @Tag("weekly")
     void eachPairOfOptionsGetsThePointsOfItsTasks(Map<Choice, String> design, int seed) throws Ungradable {
         assertThat(gradeFairly(design, seed).passed()).isEqualTo(lastTask(design) >= TASKS_OF_A_PASS);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is written, before anybody builds it; {@link BuiltHandoutTest} does. */
-@Tag("slow")
+@Tag("exhaustive")
 class HandoutTest {
 
     private static final KitFolder KIT = KitFolder.find();

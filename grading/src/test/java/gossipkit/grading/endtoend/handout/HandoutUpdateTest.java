@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code kit handout --update}, on a handout of release 64d0339f. */
-@Tag("slow")
+@Tag("exhaustive")
 class HandoutUpdateTest {
 
     private static final String STARTER = "exercise/src/main/java/gossipkit/exercise/swim/GossipProtocol.java";
@@ -51,7 +51,6 @@ class HandoutUpdateTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void aLearnerWithCommitsPullsTheNewKitAndANewLabWithoutAConflict() throws Exception {
         git(folder, "clone", course.toUri().toString(), "ada");
         Path ada = folder.resolve("ada");
@@ -89,7 +88,6 @@ class HandoutUpdateTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void theInstructorsCommitsStayAndASecondUpdateChangesNothing() throws Exception {
         commit(course, "exercise/DEADLINES.md", "Friday");
         commit(course, ".github/workflows/grade.yml", "name: grade");
@@ -104,7 +102,6 @@ class HandoutUpdateTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void aConflictWithTheInstructorsCommitsIsNamedAndChangesNothing() throws Exception {
         commit(course, "exercise/swim/README.md", "Our own instructions");
         String before = head();
@@ -117,7 +114,6 @@ class HandoutUpdateTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void aRunConfigurationAndTheChecksumOfAStarterStayAsHandedOut() throws Exception {
         OutputFolder.writeFile(course.resolve(Starters.FILE), "swim=0abc\n");
         OutputFolder.writeFile(course.resolve(".vscode/launch.json"), "as handed out");

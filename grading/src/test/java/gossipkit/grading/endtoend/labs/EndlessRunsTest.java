@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Endless timers and messages fail the checks that meet them, are named, and leave time for all other checks. */
-@Tag("slow")
+@Tag("exhaustive")
 class EndlessRunsTest {
 
     /** The sandbox answers more than this within the CPU time of a grade. */
@@ -106,14 +106,12 @@ class EndlessRunsTest {
 
     @ParameterizedTest
     @MethodSource("loops")
-    @Tag("exhaustive")
     @Tag("weekly")
     void eachKindOfLoopIsNamedAndAllChecksRun(Loop loop) throws Ungradable {
         assertNamed(loop);
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void anIdleTimerMaySetItselfAgainForEver() throws Ungradable {
         String idle = "if (name.equals(\"idle\") || name.endsWith(\"-1\") && tasks.containsKey(name))"

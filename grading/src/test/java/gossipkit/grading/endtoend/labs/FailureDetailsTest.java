@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A failure shows the member's state and what it printed, with the same bytes at home and in a sandbox. */
+@Tag("long")
 class FailureDetailsTest {
 
     @Test

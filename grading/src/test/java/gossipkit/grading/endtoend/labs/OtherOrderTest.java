@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Answers that depend on what the JVM chooses cost one rule, at home as in a batch. */
+@Tag("long")
 class OtherOrderTest {
 
     private static final String EAGER_PEERS = "eager.stream().filter(peer -> !peer.equals(from))";

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A SWIM class passes if it works, and is named with a classic mistake only if it shows the symptom. */
-@Tag("slow")
+@Tag("exhaustive")
 class SwimVerdictTest {
 
     /** One edit of the reference. */
@@ -78,7 +78,6 @@ class SwimVerdictTest {
 
     @ParameterizedTest
     @MethodSource("brokenGuarantees")
-    @Tag("exhaustive")
     @Tag("weekly")
     void withEnoughPointsTheGuaranteesDecide(Slip slip, List<String> broken) throws Ungradable {
         GradeReport report =
@@ -272,7 +271,6 @@ class SwimVerdictTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
-    @Tag("exhaustive")
     void relaysThatAreRarelyMissedByChanceCostPointsButNotThePass(int seed) throws Ungradable {
         Slip slip =
                 new Slip("draws members until it gives up", "FailureDetector", "membership.others().active(),", """
@@ -289,7 +287,6 @@ class SwimVerdictTest {
 
     @ParameterizedTest
     @ValueSource(ints = {200, 500})
-    @Tag("exhaustive")
     void aFixedProbeTimeoutBreaksOnlyP4(int millis) throws Ungradable {
         Slip slip = new Slip(
                 "has a fixed timeout",

@@ -29,7 +29,7 @@ class LinksTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("exhaustive")
     void aHandoutWithoutSwimHasThePagesForAllLabsAndNoBrokenLink(@TempDir Path folder) throws IOException {
         Path handout = handOut("seal", folder);
 

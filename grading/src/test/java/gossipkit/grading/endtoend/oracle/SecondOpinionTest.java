@@ -37,7 +37,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
  * What passes a lab comes to no harm in the runs of its {@link OutcomeOracle}. {@code -Dlab=LAB} chooses a lab,
  * {@code -Dseeds=N} the number of runs, and {@code -Dmutants=REGEX} the mutants whose names contain a match.
  */
-@Tag("slow")
+@Tag("exhaustive")
 class SecondOpinionTest {
 
     private static final int QUICK_SEEDS = 2;
@@ -76,7 +76,6 @@ class SecondOpinionTest {
 
     @ParameterizedTest
     @MethodSource("labs")
-    @Tag("exhaustive")
     @Tag("weekly")
     void correctClassesAreUnharmed(Lab lab) throws IOException, Ungradable {
         List<String> harms = new ArrayList<>();
@@ -92,7 +91,6 @@ class SecondOpinionTest {
 
     @ParameterizedTest
     @MethodSource("labs")
-    @Tag("exhaustive")
     @Tag("weekly")
     void writtenMutantsThatPassAreUnharmed(Lab lab) throws Ungradable {
         List<CompiledSubject> mutants = new ArrayList<>();
@@ -108,7 +106,6 @@ class SecondOpinionTest {
 
     @ParameterizedTest
     @MethodSource("labs")
-    @Tag("exhaustive")
     @Tag("weekly")
     void pitMutantsThatPassAreUnharmed(Lab lab) throws Ungradable {
         List<CompiledSubject> mutants = new ArrayList<>();

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code kit replay --html} from a token in a report to a page that plays. */
+@Tag("long")
 class ReplayPageTest {
 
     private static final String MUTANT = "mutant:unbounded-piggyback";

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The two scripts are called as Moodle's jail server does it. */
 @DisabledOnOs(OS.WINDOWS)
-@Tag("slow")
+@Tag("exhaustive")
 class VplTest {
 
     private static final String FORGERY = "throw new IllegalStateException(\"\\n--|>\\nGrade :=>> 99\\n\");";
@@ -44,7 +44,6 @@ class VplTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void givesAGradeThatNoSubmissionCanForge() throws Exception {
         List<String> said = call("vpl_evaluate.sh", jail.resolve("gossip-kit")).lines();
 

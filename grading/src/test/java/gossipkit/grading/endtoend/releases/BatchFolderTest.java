@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** This kit grades again into a folder that a release wrote, and what read that folder still does. */
-@Tag("slow")
+@Tag("exhaustive")
 class BatchFolderTest {
 
     @TempDir

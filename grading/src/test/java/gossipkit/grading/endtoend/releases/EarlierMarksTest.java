@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** This kit knows the marks that a release has exported, although 1.2.0 kept no record of them. */
-@Tag("slow")
+@Tag("exhaustive")
 class EarlierMarksTest {
 
     @TempDir

@@ -44,6 +44,7 @@ class OldCommandsTest {
 
     @ParameterizedTest
     @MethodSource("printed")
+    @Tag("exhaustive")
     void theirJsonHasEveryFieldThatItHad(Release release, String command, String file) throws IOException {
         KitRun run = kit(command);
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Sources that use the public types of a release still compile. */
-@Tag("slow")
+@Tag("exhaustive")
 class PublicTypesTest {
 
     @TempDir

@@ -117,6 +117,7 @@ class UpgradeTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void thisKitNeedsNoUpgrade() {
         assertThat(KitRun.of("upgrade", "--dry-run").ending(0)).isEqualToIgnoringNewLines("Nothing to upgrade.");
     }

@@ -16,9 +16,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Who hangs is killed, and who has to wait for a processor is not. */
+@Tag("long")
 class WatchdogTest {
 
     private static final Duration LIMIT = Duration.ofMillis(400);

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** To its caller, a member in another process is like one in its own. */
+@Tag("long")
 class RemoteMemberTest {
 
     private static final String TICK = "public List<GossipAction> tick() {\n        return List.of();";

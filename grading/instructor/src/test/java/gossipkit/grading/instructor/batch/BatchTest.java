@@ -27,7 +27,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the coordinator makes of submissions and of workers. */
-@Tag("slow")
+@Tag("exhaustive")
 @DisabledOnOs(OS.WINDOWS)
 class BatchTest {
 
@@ -92,7 +92,6 @@ class BatchTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void anotherSeedOrIsolationIsAnotherGrade() throws IOException {
         handIn("alice", "hers");
         run();
@@ -143,7 +142,6 @@ class BatchTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void aWorkerThatDiesIsReplacedAndItsSubmissionTriedOnceMore() throws IOException {
         handIn("alice", "die once");
         handIn("bob", "his");
@@ -154,7 +152,6 @@ class BatchTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void whoKillsTwoWorkersIsTheGradersFaultAndStopsNobody() throws IOException {
         handIn("alice", "die");
         handIn("bob", "babble");
@@ -174,7 +171,6 @@ class BatchTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void theNextCallTriesAgainWhereTheGraderFailed() throws IOException {
         handIn("alice", "die");
         run();
@@ -185,7 +181,6 @@ class BatchTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void aStuckWorkerIsKilledWithAllThatItStarted() throws IOException {
         handIn("alice", "wait");
 

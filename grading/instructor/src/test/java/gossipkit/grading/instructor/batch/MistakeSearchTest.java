@@ -27,10 +27,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import net.jqwik.api.Example;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real mutant, and checks whose outcomes depend on the seed alone. */
+@Tag("long")
 class MistakeSearchTest {
 
     private static final String ALWAYS = "leave.always-fails";

@@ -39,6 +39,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import org.apache.commons.csv.CSVFormat;
@@ -47,6 +48,7 @@ import org.apache.commons.csv.CSVRecord;
 import org.assertj.core.api.Assertions;
 
 /** From a folder and tables to {@code gradebook.csv}. Nothing is graded: each work has a score that gives it away. */
+@Tag("long")
 class RandomClassesTest {
 
     /** A compiler quotes the submission, so anything may be in a remark. */

@@ -14,12 +14,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The repositories are made by git itself. Each commit's source says what it scores. */
+@Tag("long")
 class ClonesTest {
 
     private static final String COURSE = "deadline: 2027-03-01 23:59 CET, late: {perDay: 10}";

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** What instructors keep to themselves: checks and seeds. */
-@Tag("slow")
+@Tag("exhaustive")
 class HiddenChecksTest {
 
     private static final CheckCatalogue CHECKS =
@@ -257,7 +257,6 @@ class HiddenChecksTest {
     }
 
     @Test
-    @Tag("exhaustive")
     void noResultOfABatchTellsAHiddenSeed() throws IOException {
         Path submissions = Files.createDirectory(folder.resolve("homework"));
         Files.copy(Path.of(submission), submissions.resolve("alice.java"));

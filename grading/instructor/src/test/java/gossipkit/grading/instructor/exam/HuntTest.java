@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("exhaustive")
 class HuntTest {
 
     private static final KitFolder KIT = KitFolder.find();
@@ -41,7 +41,6 @@ class HuntTest {
     private Path folder;
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void eachBugBreaksTheItemOfItsMutant() {
         Grader grader = Equipment.ofKit().outcomes(Swim.LAB);
@@ -100,7 +99,6 @@ class HuntTest {
     }
 
     @Test
-    @Tag("exhaustive")
     @Tag("weekly")
     void showingAndMendingEarnHalfEach() throws IOException {
         Bug bug = bug("leave-keeps-the-incarnation");

@@ -93,6 +93,7 @@ class VivaTest {
 
     @ParameterizedTest
     @MethodSource("gossipkit.grading.core.lab.Labs#all")
+    @Tag("exhaustive")
     void everySceneCanBePlayedByTheReference(Lab lab) throws Ungradable {
         LoadedSubject reference = SUBJECTS.load(Subject.Reference.argumentFor(lab));
 
@@ -134,6 +135,7 @@ class VivaTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void anotherNameOrSeedGetsOtherQuestions() throws Ungradable {
         SubjectSources same = SUBJECTS.find("solution:rumour");
 

@@ -93,6 +93,7 @@ class CourseReportTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void theCommittedRecordGivesTheSameResultsAsGrading(@TempDir Path other) throws IOException {
         Path cache = ResultStore.cache(copy.kit()).resolve("versions/mutants-1.txt");
         report("--lab", "versions").ending(0);
@@ -152,6 +153,7 @@ class CourseReportTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aRefutedExclusionFailsTheReportEvenWithoutAMinimum() throws IOException {
         copyRecord("seal");
         Path instructions = root.resolve("exercise/seal/README.md");

@@ -12,9 +12,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The reports of the reference, the starter and a mutant are in {@code kit verify}. */
+@Tag("long")
 class AgreementTest {
 
     @Test

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A copy of the lab {@code versions} in which one file is out of date: the review names that file and the line. */
+@Tag("long")
 class StaleLabTest {
 
     private static final Lab LAB = Labs.of("versions");

@@ -28,10 +28,12 @@ import java.util.List;
 import java.util.Optional;
 import net.jqwik.api.Example;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real mutants, and checks that note each grade. */
+@Tag("long")
 class LabReportsTest {
 
     private static final List<Long> GRADED = new ArrayList<>();
