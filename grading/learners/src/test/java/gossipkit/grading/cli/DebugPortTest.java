@@ -21,10 +21,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 class DebugPortTest {
 
     private static final String REPLAY = "replay hear.own-news-is-delivered-too ";
@@ -75,7 +77,7 @@ class DebugPortTest {
         folder.edit(
                 RUMOUR,
                 "publish\\(Rumour rumour\\) \\{",
-                "$0\nreturn publish(rumour);\n}\nObject unused(Rumour rumour) {");
+                "$0\nreturn ++depth < 20 ? publish(rumour) : null;\n}\nint depth;\nObject unused(Rumour rumour) {");
         CompletableFuture<KitRun> replay =
                 CompletableFuture.supplyAsync(() -> folder.run(REPLAY + "--debug-port 0 --call 1", out));
         replay.whenComplete((run, fault) -> port.completeExceptionally(new AssertionError("ended: " + run, fault)));

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each box of this machine, with what it says that it keeps a submission from. */
-@Tag("slow")
+@Tag("exhaustive")
 class BoxesTest {
 
     private static final String KIT = Path.of("..").toAbsolutePath().normalize().toString();
@@ -45,12 +45,14 @@ class BoxesTest {
     private static TemporaryFolder folder;
     private static Path jar;
     private static Boxes boxes;
+    private static List<Box> working;
 
     @BeforeAll
     static void prepare() {
         folder = HostFolder.with(files -> HostJar.write(files.resolve("host.jar")));
         jar = folder.path().resolve("host.jar");
         boxes = new Boxes(jar);
+        working = boxes.all().stream().filter(boxes::works).toList();
     }
 
     @AfterAll
@@ -76,9 +78,8 @@ class BoxesTest {
         if (level.equals("plain")) {
             return Boxes.plain();
         }
-        Optional<Box> box = boxes.all().stream()
-                .filter(one -> one.level().equals(level) && boxes.works(one))
-                .findFirst();
+        Optional<Box> box =
+                working.stream().filter(one -> one.level().equals(level)).findFirst();
         return box.orElseGet(() -> Programs.skipWithout(level));
     }
 
@@ -123,7 +124,6 @@ class BoxesTest {
 
     @ParameterizedTest
     @MethodSource("levels")
-    @Tag("exhaustive")
     void whoeverDoesNotReturnIsKilledAndLeavesNobody(String level) {
         Box box = assumed(level);
         assertThatThrownBy(() -> tick(box, "loop-inside-java", 0))
@@ -145,7 +145,6 @@ class BoxesTest {
 
     @ParameterizedTest
     @MethodSource("hidingLevels")
-    @Tag("exhaustive")
     void nothingOfTheKitCanBeRead(String level) throws Ungradable, IOException {
         Box box = assumed(level);
         tick(box, "reads-files-by-name", KIT, 0);
@@ -185,7 +184,6 @@ class BoxesTest {
 
     @ParameterizedTest
     @MethodSource("hidingLevels")
-    @Tag("exhaustive")
     void nothingIsWrittenAndNoProcessIsSeenOrLeft(String level) throws Ungradable, IOException {
         Box box = assumed(level);
         tick(box, "writes-files", 0);

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** This kit grades again into a folder that a release wrote, and what read that folder still does. */
-@Tag("slow")
+@Tag("exhaustive")
 class BatchFolderTest {
 
     @TempDir
@@ -85,8 +85,8 @@ class BatchFolderTest {
         Path submissions = folder.resolve("submissions");
         Map.of("ada", source, "ben", source, "cy", source.replace("seen", "known"))
                 .forEach((name, text) -> OutputFolder.writeFile(submissions.resolve(name + ".java"), text));
-        Stream<Object> usual =
-                Stream.of("batch", submissions, "--out", folder.resolve("out"), "--no-mutants", "--isolation", "none");
+        Stream<Object> usual = Stream.of(
+                "batch", submissions, "--out", folder.resolve("out"), "--no-mutants", "--isolation=none", "--jobs=1");
         return KitRun.of(Stream.concat(usual, Stream.of(more)).toArray());
     }
 
