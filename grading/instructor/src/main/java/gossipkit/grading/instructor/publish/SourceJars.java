@@ -30,12 +30,13 @@ final class SourceJars {
                 .filter(root -> Files.isDirectory(root.resolve("exercise")))
                 .distinct()
                 .toList();
-        for (String module : MODULES) {
+        List<Lab> others = Labs.all().stream().filter(lab -> !labs.contains(lab)).toList();
+for (String module : MODULES) {
             SortedMap<String, byte[]> sources = new TreeMap<>();
             for (Path root : roots) {
                 for (Map.Entry<String, Path> file : PortableFiles.in(root.resolve(module + "/src/main/java"))
                         .entrySet()) {
-                    if (belongs(file.getKey(), labs)) {
+                    if (belongs(file.getKey(), others)) {
                         sources.put(file.getKey(), PortableFiles.read(file.getValue()));
                     }
                 }
@@ -44,11 +45,10 @@ final class SourceJars {
         }
     }
 
-    private static boolean belongs(String path, Collection<Lab> labs) {
+    private static boolean belongs(String path, List<Lab> others) {
         return !path.startsWith("gossipkit/exercise/")
                 && !Contents.isHidden(path)
-                && Labs.all().stream()
-                        .filter(lab -> !labs.contains(lab))
+                && others.stream()
                         .noneMatch(other -> path.matches("gossipkit/(tests/)?" + other + "/.*"));
     }
 
