@@ -2,17 +2,19 @@ package gossipkit.grading.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.process.Program;
 import gossipkit.grading.instructor.authoring.KitProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A lab whose hidden test needs more memory than the sandbox has. */
+/** Courses whose checks the reference fails, such as a hidden test that needs more memory than the sandbox has. */
 @Tag("slow")
 class FailingReferenceTest {
     private static final String CARD = """
@@ -60,6 +62,57 @@ class FailingReferenceTest {
         Program.Result verify = kit("verify", "--seeds", "1", "--lab", "lamp");
 
         assertThat(verify.status()).as(verify.output()).isZero();
+    }
+
+    @Test
+    void aWrongCountOfRowsStopsTheBatchBeforeAMarkChanges(@TempDir Path work) throws IOException {
+        Path lab = writeLab(1);
+        OutputFolder.writeFile(work.resolve("in/ada/Lamp.java"), "class Lamp { static int watts = 9; }");
+        String[] batch = {"batch", work.resolve("in").toString(), "--isolation=none", "--no-mutants", "--jobs=1"};
+        assertThat(kit(batch).output()).contains("graded now: 1;");
+        Map<String, byte[]> before = CodeSources.contents(work, name -> true);
+
+        OutputFolder.writeFile(lab.resolve("lab.yaml"), CARD.replace("100", "100, byRow: {floods: 2}"));
+        Program.Result refused = kit(batch);
+
+        assertThat(refused.output()).contains("light.floods fails", "byRow in lab.yaml expects 2");
+        assertThat(refused.status()).isEqualTo(2);
+        assertThat(CodeSources.contents(work, name -> true)).hasSameSizeAs(before).containsAllEntriesOf(before);
+    }
+
+    @Test
+    void aPackageIsCheckedInTheSandboxWithItsHiddenSeed(@TempDir Path out) throws IOException {
+        writeLab(25);
+
+        Program.Result refused = kit("package", "shell", "--lab=lamp", "--hidden-seed=918273645", "--out=" + out);
+
+        assertThat(refused.output())
+                .contains("with this course and the hidden seed", "light.floods fails", "out of memory")
+                .doesNotContain("918273645");
+        assertThat(refused.status()).isEqualTo(2);
+        assertThat(out).isEmptyDirectory();
+    }
+
+    @Test
+    @Tag("exhaustive")
+    @Tag("weekly")
+    void aWrongCheckOfABuiltInLabStopsTheBatch(@TempDir Path work) throws IOException {
+        OutputFolder.writeFile(course.resolve("course.yaml"), "");
+        OutputFolder.writeFile(course.resolve("checks/versions/Sums.java"), """
+                package gossipkit.tests.versions.hidden;
+                import gossipkit.tests.*;
+                @Checks("merge") class Sums {
+                    @net.jqwik.api.Example @Check(rules = "V1")
+                    void addsUp() { Demands.demandEqual("V1", "the sum", 5, 2 + 2); }
+                }
+                """);
+        OutputFolder.writeFile(work.resolve("in/ada/VersionedRegister.java"), "class VersionedRegister {}");
+
+        Program.Result refused = kit("batch", work.resolve("in").toString(), "--unsafe", "--seed=7");
+
+        assertThat(refused.output()).contains("seed 7", "merge.adds-up fails", "checks/versions");
+        assertThat(refused.status()).isEqualTo(2);
+        assertThat(work.resolve("in-grades")).doesNotExist();
     }
 
     @Test

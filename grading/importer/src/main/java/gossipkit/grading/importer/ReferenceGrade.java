@@ -3,6 +3,7 @@ package gossipkit.grading.importer;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.engine.ReferenceCheck.Loss;
 import gossipkit.grading.core.imported.CheckSandbox;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
@@ -31,8 +32,7 @@ final class ReferenceGrade {
             }
             CompiledSubject compiled = new Subjects().compile(LabTrial.handedIn(NAME, lab, upload.path()));
             Optional<String> cause = sandbox.failures(compiled, checks).stream()
-                    .map(failed -> failed.check().id() + " fails: "
-                            + failed.failure().orElseThrow().found())
+                    .map(Loss::text)
                     .findFirst();
             if (cause.isPresent()) {
                 throw refusal(cause.get());

@@ -64,11 +64,10 @@ class CheckSandboxTest {
     }
 
     @Test
-    void theReferenceRunsOnceAndADamagedCacheCostsNoCheck() throws Ungradable, IOException {
+    void theArchiveIsWrittenOnceAndADamagedCacheCostsNoCheck() throws Ungradable, IOException {
         build("assert new Lamp().watts() == 9;");
         try (CheckSandbox first = sandbox()) {
             first.speedUp(() -> reference, checks);
-            assertThat(first.passes(() -> reference, checks, "lamp")).isTrue();
         }
         for (Path file : CourseFolder.files(folder.resolve("cache"))) {
             byte[] bytes = Files.readAllBytes(file);
@@ -79,8 +78,6 @@ class CheckSandboxTest {
 
         try (CheckSandbox second = sandbox()) {
             second.speedUp(() -> fail("a second training"), checks);
-            assertThat(second.passes(() -> fail("a second run"), checks, "lamp"))
-                    .isTrue();
             assertThat(second.failures(reference, checks)).isEmpty();
         }
     }
@@ -90,7 +87,7 @@ class CheckSandboxTest {
         build(CARD.replace("points: 100", "points: 100, byRow: {shines: 2}"), "assert new Lamp().watts() == 9;");
 
         try (CheckSandbox sandbox = sandbox()) {
-            assertThat(sandbox.passes(() -> reference, checks, "lamp")).isFalse();
+            assertThat(sandbox.failures(reference, checks)).hasSize(1);
         }
     }
 

@@ -3,20 +3,17 @@ package gossipkit.grading.core.imported;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Isolation;
-import gossipkit.grading.core.base.KitVersion;
-import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.UserCache;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.engine.Progress;
-import gossipkit.grading.core.engine.Suite;
-import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.engine.ReferenceCheck;
+import gossipkit.grading.core.engine.ReferenceCheck.Loss;
 import gossipkit.grading.core.lab.CheckCatalogue;
-import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.linking.Simulated;
-import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.sandbox.Box;
 import gossipkit.grading.core.sandbox.Boxes;
 import gossipkit.grading.core.sandbox.HostFolder;
@@ -26,13 +23,15 @@ import gossipkit.grading.core.sandbox.Jvm;
 import gossipkit.grading.core.sandbox.SpareHost;
 import gossipkit.grading.core.sandbox.TestHostJars;
 import gossipkit.grading.core.sandbox.TestProcess;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.Bonus;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.Limits;
-import java.io.File;
 import java.io.IOException;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
@@ -42,12 +41,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.jar.JarOutputStream;
-import java.util.stream.Stream;
 
 /** Starts the processes in which the checks of one imported lab run together with a submission. */
 public final class CheckSandbox implements Hosting {
     private static final String JARS = "jars";
 
+    private static final Seed SEED = Seed.of(1);
     private static final int TIME_FACTOR_MAX = 6;
 
     /** A test for races may start a thousand, and on a loaded machine all are alive at once. */
@@ -57,7 +56,6 @@ public final class CheckSandbox implements Hosting {
     private final TemporaryFolder folder;
 
     private final Path jars;
-    private final Path cache;
     private final Box box;
     private final TestHostArchive archive;
     private final SpareHost hosts;
@@ -69,12 +67,11 @@ public final class CheckSandbox implements Hosting {
 
     CheckSandbox(Lab lab, Path cache) {
         this.lab = lab;
-        this.cache = UserCache.writable(cache);
         this.folder = HostFolder.with(parent -> TestHostJars.write(Files.createDirectory(parent.resolve(JARS)), lab));
         this.jars = folder.path().resolve(JARS);
         this.box = new Boxes(jars).best().withThreads(THREADS_MAX);
         try {
-            this.archive = new TestHostArchive(jars, this.cache);
+            this.archive = new TestHostArchive(jars, UserCache.writable(cache));
         } catch (IOException e) {
             folder.close();
             throw new GraderFault("the host of submissions cannot be prepared: " + e.getMessage(), e);
@@ -108,7 +105,7 @@ public final class CheckSandbox implements Hosting {
         return new LinkedSubject(compiled, Optional.of(open(budget)));
     }
 
-    /** Only a course has the reference of an imported lab. */
+    /** Only a course has the reference of an imported lab. A pass with any seed shows that this machine fits. */
     @Override
     public boolean isFair(Supplier<CompiledSubject> reference, boolean manyGrades) {
         if (!ActiveCourse.owns(lab.id())) {
@@ -118,10 +115,10 @@ public final class CheckSandbox implements Hosting {
         if (manyGrades) {
             speedUp(reference, checks);
         }
-        return passes(
-                reference,
-                checks,
-                ActiveCourse.sourceHash(lab.id(), true).orElseThrow() + lab.java() + lab.locale() + lab.limitFactor());
+        SubjectSources sources = Ungradable.orFault(new Subjects().reference(lab)::sources);
+        ReferenceCheck check = ReferenceCheck.of(sources, checks, Optional.of(box.level()));
+        return check.hasPassed()
+                || check.losses(SEED, () -> failures(reference.get(), checks)).isEmpty();
     }
 
     @Override
@@ -140,40 +137,19 @@ public final class CheckSandbox implements Hosting {
         }
     }
 
-    /** Whether the reference passes all checks here. Only a pass is cached, under that hash of the lab. */
-    boolean passes(Supplier<CompiledSubject> reference, CheckCatalogue checks, String hashOfLab) {
-        Sha256 hash = new Sha256()
-                .addPart(hashOfLab)
-                .addPart(KitVersion.text())
-                .addPart(archive.name())
-                .addPart(box.level());
-        checks.checks().forEach(check -> hash.addPart(check.id()));
-        File passed = cache.resolve(hash.hex() + ".passed").toFile();
-        boolean passes = passed.exists() || failures(reference.get(), checks).isEmpty();
-        if (passes) {
-            // On a full disk this does nothing, and the next command runs the reference again.
-            passed.mkdir();
-        }
-        return passes;
-    }
-
-    /** The checks that the reference does not pass here, within the limits of a grade. */
-    public List<CheckResult> failures(CompiledSubject reference, CheckCatalogue checks) {
+    /** What the reference loses here. */
+    public List<Loss> failures(CompiledSubject reference, CheckCatalogue checks) {
         return failures(reference, checks, hosts);
     }
 
-    private List<CheckResult> failures(CompiledSubject reference, CheckCatalogue checks, Hosts from) {
+    private List<Loss> failures(CompiledSubject reference, CheckCatalogue checks, Hosts from) {
         Budget budget = new Budget();
         LinkedSubject linked = new LinkedSubject(reference, Optional.of(open(from, budget)));
-        try (LoadedSubject subject =
-                new LoadedSubject(reference.name(), lab, Isolation.NONE, linked, Bonus.none(), budget)) {
-            List<CheckInfo> all = Stream.concat(checks.checks().stream(), checks.guarantees().stream())
-                    .toList();
-            return new Suite(checks, SuiteSettings.outcomesOnly())
-                    .run(subject, 1, all, Progress.NONE).checks().stream()
-                            .filter(result -> !result.passed())
-                            .toList();
-        }
+        return ReferenceCheck.grade(
+                () -> new LoadedSubject(reference.name(), lab, Isolation.NONE, linked, Bonus.none(), budget),
+                checks,
+                SEED,
+                Progress.NONE);
     }
 
     @Override

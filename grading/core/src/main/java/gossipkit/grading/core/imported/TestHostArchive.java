@@ -65,11 +65,6 @@ final class TestHostArchive {
         return Files.exists(file);
     }
 
-    /** Another name for each Java and each set of jars. */
-    String name() {
-        return cached.getFileName().toString();
-    }
-
     /**
      * Writes it if it is missing and the box can show it.
      *

@@ -70,6 +70,11 @@ public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
     @Override
     public LoadedSubject load(SubjectSources sources) throws Ungradable {
         requireFairSandbox(sources, true);
+        return loadUnguarded(sources);
+    }
+
+    /** As {@link #load(SubjectSources)}, without first asking whether the reference passes here. */
+    public LoadedSubject loadUnguarded(SubjectSources sources) throws Ungradable {
         return LoadedSubject.from(new Origin(sources, compile(sources), this::load));
     }
 

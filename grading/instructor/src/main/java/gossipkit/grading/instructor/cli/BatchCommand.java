@@ -28,6 +28,7 @@ import gossipkit.grading.instructor.compat.EarlierQueue;
 import gossipkit.grading.instructor.exam.OwnTestsGrader;
 import gossipkit.grading.instructor.exam.TestsReports;
 import gossipkit.grading.instructor.guard.CourseGuard;
+import gossipkit.grading.instructor.guard.ReferenceGuard;
 import gossipkit.grading.instructor.mutation.GradedMutants;
 import java.nio.file.Path;
 import java.util.List;
@@ -133,6 +134,9 @@ final class BatchCommand extends Subcommand {
                 order, tests ? MarkingScheme.Work.TESTS : MarkingScheme.Work.CODE, kept, handedIn, unpacked);
         Function<Graders, ExitStatus> checked = batch(order, opened);
         Function<Graders, ExitStatus> batch = graders -> {
+            if (!tests) {
+                new ReferenceGuard(equipment, terminal, graded, order.seed()).require(isolation.insideGrader());
+            }
             opened.keep();
             opened.gradebook().inputs().gradedBy(graded, order.seed(), order.isolation());
             ExitStatus status = checked.apply(graders);

@@ -4,11 +4,14 @@ import gossipkit.grading.cli.ExitStatus;
 import gossipkit.grading.cli.HiddenSeedOption;
 import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.Subcommand;
+import gossipkit.grading.compat.NumberSeed;
+import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.instructor.guard.CourseGuard;
+import gossipkit.grading.instructor.guard.ReferenceGuard;
 import gossipkit.grading.instructor.publish.GradedLabs;
 import gossipkit.grading.instructor.publish.Platform;
 import gossipkit.grading.report.platform.MarkCoverage;
@@ -53,14 +56,16 @@ final class PackageCommand extends Subcommand {
         handout.ifPresent(this::requireNamedLab);
         // A handout may have labs of a course that this command has not loaded.
         Lab graded = handout.isPresent() ? Labs.flagship() : lab.one();
+        Optional<String> secret = hiddenSeed.secret();
+        Seed seed = secret.map(NumberSeed::seedOf).orElse(Seed.of(new Options.OpenSeed().value()));
         handout
                 .filter(any -> !lab.isGiven())
                 .map(GradedLabs::names)
                 .orElse(List.of(lab.name().orElse(graded.id())))
                 .stream()
                 .filter(Labs::has)
-                .forEach(name -> CourseGuard.require(equipment.kit(), Labs.of(name)));
-        chosen.write(equipment.kit(), out, graded, lab.name(), hiddenSeed.secret())
+                .forEach(name -> requireMarkable(Labs.of(name), seed));
+        chosen.write(equipment.kit(), out, graded, lab.name(), secret)
                 .forEach(file -> terminal.println(out.resolve(file)));
         if (chosen.isWorkflow()) {
             int java = handout.map(GradedLabs::java).orElse(graded.java().number());
@@ -83,6 +88,11 @@ final class PackageCommand extends Subcommand {
             explainGradescope(chosen.coverage(graded));
         }
         return ExitStatus.OK;
+    }
+
+    private void requireMarkable(Lab graded, Seed seed) {
+        CourseGuard.require(equipment.kit(), graded);
+        new ReferenceGuard(equipment, terminal, graded, seed).require(false);
     }
 
     private void requireNamedLab(GradedLabs handout) {

@@ -3,12 +3,12 @@ package gossipkit.grading.instructor.review;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.engine.ReferenceCheck.Loss;
 import gossipkit.grading.core.engine.TestFailure;
 import gossipkit.grading.core.imported.CheckSandbox;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.search.Subjects;
@@ -81,8 +81,7 @@ record ImportedStandard(Lab lab) implements LabStandard {
         try (CheckSandbox sandbox = new CheckSandbox(lab)) {
             sandbox.speedUp(() -> reference, checks);
             List<Flaw> flaws = sandbox.failures(reference, checks).stream()
-                    .map(failed ->
-                            CheckClasses.flawIn(equipment.kit(), failed.check().method(), cause(failed)))
+                    .map(loss -> flaw(equipment.kit(), checks, loss))
                     .toList();
             return Optional.of(Finding.of(
                     "the reference passes in the sandbox", checks.checks().size() + " checks", flaws));
@@ -119,8 +118,15 @@ record ImportedStandard(Lab lab) implements LabStandard {
         }
     }
 
-    private static String cause(CheckResult failed) {
-        Failure failure = failed.failure().orElseThrow();
+    private Flaw flaw(KitFolder kit, CheckCatalogue checks, Loss loss) {
+        String cause = cause(loss.failure());
+        return loss.check()
+                .flatMap(checks::check)
+                .map(check -> CheckClasses.flawIn(kit, check.method(), cause))
+                .orElseGet(() -> new Flaw(kit.card(lab), cause));
+    }
+
+    private static String cause(Failure failure) {
         return failure.equals(TestFailure.SKIPPED.failure())
                 ? "this test is skipped: list it under leftOut in lab.yaml"
                 : Harmless.line(failure.found(), Harmless.CHARS_MAX);

@@ -1,0 +1,117 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.base.ThisJava;
+import gossipkit.grading.core.base.UserCache;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.Message;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Grades the reference of a lab as a submission. What it loses, every learner would lose. */
+public final class ReferenceCheck {
+    private final Path passes;
+
+    /** @param check the id of the check that failed; empty if no single check is the cause */
+    public record Loss(Optional<String> check, Failure failure) {
+        private static Loss of(String cause) {
+            return new Loss(Optional.empty(), Failure.of(cause));
+        }
+
+        private static Loss of(CheckReport failed) {
+            return new Loss(
+                    Optional.of(failed.id()),
+                    failed.message().map(Message::failure).orElse(Failure.of("it did not run")));
+        }
+
+        public String text() {
+            return check.map(id -> id + " fails: ").orElse("")
+                    + failure.expected().map(text -> "expected " + text + ", found ").orElse("")
+                    + failure.found();
+        }
+    }
+
+    /** @param passes a folder with an entry for each seed with which the reference has lost nothing */
+    ReferenceCheck(Path passes) {
+        this.passes = passes;
+    }
+
+    /**
+     * The check of a course's lab on this machine, with its passes in the user's cache.
+     *
+     * @param box the name of the sandbox, unless the reference runs inside the grader
+     */
+    public static ReferenceCheck of(SubjectSources reference, CheckCatalogue checks, Optional<String> box) {
+        Lab lab = checks.lab();
+        Sha256 hash = new Sha256()
+                .addPart(Fingerprint.ofSuite(lab.id(), true))
+                .addPart(reference.codeHash())
+                .addPart(lab.java() + " " + lab.terms().dropped())
+                .addPart(ThisJava.home() + " " + Runtime.version() + " " + box);
+        checks.guarantees().stream().map(CheckInfo::id).filter(lab::decidesPass).forEach(hash::addPart);
+        return new ReferenceCheck(
+                UserCache.writable(UserCache.folder().resolve("references")).resolve(hash.hex()));
+    }
+
+    /** Whether a pass with any seed is cached. */
+    public boolean hasPassed() {
+        return Files.exists(passes);
+    }
+
+    /** What that grade loses, unless a pass is cached. A loss is never cached, since the machine may be its cause. */
+    public List<Loss> losses(Seed seed, Supplier<List<Loss>> grade) {
+        File passed = passes.resolve(new Sha256().add(seed.toString()).hex()).toFile();
+        List<Loss> losses = passed.exists() ? List.of() : grade.get();
+        if (losses.isEmpty()) {
+            // On a full disk this does nothing, and the next command grades the reference again.
+            passed.mkdirs();
+        }
+        return losses;
+    }
+
+    /**
+     * What the reference loses in the tasks, the bonus and the guarantees.
+     *
+     * @throws GraderFault if the grader or the machine has failed
+     */
+    public static List<Loss> grade(
+            Ungradable.Attempt<LoadedSubject> reference, CheckCatalogue checks, Seed seed, Progress progress) {
+        try (LoadedSubject subject = reference.run()) {
+            return lossesIn(new Grader(checks, SuiteSettings.outcomesOnly())
+                    .grade(subject, seed.value(), Optional.empty(), progress));
+        } catch (Ungradable why) {
+            why.requireSubjectAtFault();
+            return List.of(Loss.of(why.reason()));
+        }
+    }
+
+    private static List<Loss> lossesIn(GradeReport report) throws Ungradable {
+        if (report.verdict() != Verdict.GRADED) {
+            throw new Ungradable(report.verdict(), "the reference", report.reason().orElseThrow());
+        }
+        List<Loss> losses = new ArrayList<>();
+        report.allFailures().forEach(check -> losses.add(Loss.of(check)));
+        report.unmetGuarantees().forEach(check -> losses.add(Loss.of(check)));
+        report.bonusProblem().ifPresent(problem -> losses.add(Loss.of("the bonus cannot be graded: " + problem)));
+        report.items().stream()
+                .filter(task -> task.checks().isEmpty() && task.item().points() > 0)
+                .forEach(task -> losses.add(Loss.of("the task " + task.item().id() + " has points, but no check")));
+        return losses;
+    }
+}
