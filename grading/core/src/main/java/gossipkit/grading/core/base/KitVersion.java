@@ -3,6 +3,9 @@ package gossipkit.grading.core.base;
 /** Which version of the kit this is. */
 public final class KitVersion {
 
+    /** The author and committer of the kit's commits in a handout, in every release. */
+    public static final String COMMIT_MAIL = "gossip-kit@example.invalid";
+
     private static final String RESOURCE = "/gossipkit/grading/kit.properties";
 
     private KitVersion() {}

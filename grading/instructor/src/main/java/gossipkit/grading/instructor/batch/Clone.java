@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.batch;
 
-import gossipkit.grading.instructor.classroom.handin.Notice;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.CourseTerms;
@@ -12,56 +11,31 @@ import gossipkit.grading.instructor.batch.GitHistory.Commit;
 import gossipkit.grading.instructor.batch.GitHistory.UnusableException;
 import gossipkit.grading.instructor.classroom.handin.HandIns;
 import gossipkit.grading.instructor.classroom.handin.Receipt;
-import gossipkit.grading.instructor.classroom.platform.PlatformDate;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDateTime;
-import java.time.ZoneId;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Predicate;
 
 /** A submission that is a git clone. Chooses the version to grade, and gives the gradebook its receipt. */
 record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns handIns, Unpacked unpacked) {
 
     private static final int LATER_COMMITS_MAX = 20_000;
-    private static final String SHALLOW = "is a shallow clone, without its history: run git fetch --unshallow in it";
-
-    static boolean isClone(Submission one) {
-        return isFolder(one) && Files.exists(one.path().resolve(".git"), LinkOption.NOFOLLOW_LINKS) || isBare(one);
-    }
-
-    /** Whether it is a repository without a working tree, as after {@code --bare} or {@code --no-checkout}. */
-    static boolean isBare(Submission one) {
-        Path git = gitFolderOf(one);
-        return isFolder(one)
-                && Files.isRegularFile(git.resolve("HEAD"))
-                && Files.isDirectory(git.resolve("objects"))
-                && (git.equals(one.path()) || Arrays.equals(one.path().toFile().list(), new String[] {".git"}));
-    }
-
-    private static boolean isFolder(Submission one) {
-        return one.uploads().size() == 1 && Files.isDirectory(one.path(), LinkOption.NOFOLLOW_LINKS);
-    }
-
-    private static Path gitFolderOf(Submission one) {
-        Path inside = one.path().resolve(".git");
-        return Files.exists(inside, LinkOption.NOFOLLOW_LINKS) ? inside : one.path();
-    }
 
     /** Returns what is to be graded. To date commits, the deadline must have a time zone. */
     Submission read(boolean atDeadline) {
-        try (GitHistory git = new GitHistory(gitFolderOf(submission))) {
-            return atDeadline ? atDueTime(git) : latest(git);
+        try (GitHistory git = new GitHistory(CloneFolder.gitFolderOf(submission))) {
+            if (atDeadline && git.isShallow()) {
+                throw new UnusableException("is a shallow clone, without its history: run git fetch --unshallow in it");
+            }
+            Choice choice = new Choice(git, atDeadline);
+            return atDeadline && !handIns.hasTypedDays(submission.name()) ? choice.atDueTime() : choice.latest();
         } catch (UnusableException e) {
-            if (atDeadline || isBare(submission)) {
+            if (atDeadline || CloneFolder.isBare(submission)) {
                 return submission.withDefect(e.getMessage());
             }
             handIns.add(submission.name(), Receipt.undated(e.getMessage()));
@@ -73,135 +47,144 @@ record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns
         }
     }
 
-    private Submission latest(GitHistory git) throws IOException {
-        Commit head = git.head();
-        Submission graded = isBare(submission) ? snapshot(git, head) : submission;
-        if (course.late().isEmpty()) {
-            return graded;
-        }
-        CodeHistory history = new CodeHistory(git, code);
-        String hash = code.hashOf(graded);
-        Optional<Commit> committed = history.handInOf(hash, end());
-        if (committed.isEmpty()) {
-            doubt("no commit has the code that is in the folder, so the time of the last commit's code counts");
-            committed = history.handInOf(history.codeOf(head), end());
-        }
-        Commit commit = committed.orElseThrow();
-        if (lateDays(commit.written()) < lateDays(commit.time())) {
-            doubtRebased(commit);
-        }
-        if (commit.parents().size() > 1 && lateDays(commit.time()) > 0) {
-            doubt("the code first appears in a merge, " + text(commit)
-                    + ". If the merged work was on time, set until in --adjust");
-        }
-        if (git.isShallow() && lateDays(commit.time()) > 0) {
-            doubt("the code may be older than its hand-in time, since this " + SHALLOW);
-        }
-        handIns.add(submission.name(), new Receipt(Optional.of(local(commit.time())), false, Optional.empty(), false));
-        return graded;
-    }
 
-    private Submission atDueTime(GitHistory git) throws IOException {
-        if (git.isShallow()) {
-            throw new UnusableException(SHALLOW);
-        }
-        Instant end = end();
-        Predicate<Commit> isOnTime = commit -> commit.time().isBefore(end);
-        Set<Commit> recent = git.walk(git.head(), isOnTime);
-        List<Commit> tips = recent.stream().filter(isOnTime).toList();
-        List<Commit> later = recent.stream().filter(isOnTime.negate()).toList();
-        if (later.size() > LATER_COMMITS_MAX) {
-            throw new UnusableException("has more than " + LATER_COMMITS_MAX + " commits after the deadline");
-        }
-        List<Commit> latest = tips;
-        boolean changedLater = !later.isEmpty();
-        // A second reader has its own limits, so that a later commit cannot use up those of the graded one.
-        try (GitHistory second = new GitHistory(gitFolderOf(submission))) {
-            CodeHistory history = new CodeHistory(second, code);
-            latest = tips.size() > 1 ? history.latestOf(tips) : tips;
-            changedLater = changedLater
-                    && (tips.isEmpty() || !history.codeOf(git.head()).equals(history.codeOf(latest.get(0))));
-            if (changedLater) {
-                findRebased(history, later, end).ifPresent(this::doubtRebased);
-            }
-        } catch (UnusableException e) {
-            doubt("merged or rebased work may have been missed, since " + e.getMessage());
-        }
-        Commit commit = latest.stream()
-                .findFirst()
-                .orElseThrow(
-                        () -> new UnusableException("has no commit before the deadline, " + text(end.minusSeconds(1))));
-        latest.stream()
-                .skip(1)
-                .findFirst()
-                .ifPresent(
-                        other -> doubt(
-                                text(other)
-                                        + " is also on time, but is not graded: its branch was merged after the deadline. Compare the two"));
-        Submission graded = snapshot(git, commit);
-        String note = "graded " + text(commit)
-                + (commit.equals(tips.get(0)) ? "" : ", from a branch that was merged after the deadline")
-                + (later.isEmpty() ? "" : "; later commits, which are not graded: " + later.size());
-        boolean listed = changedLater || !commit.equals(tips.get(0));
-        handIns.add(
-                submission.name(), new Receipt(Optional.of(local(commit.time())), false, Optional.of(note), listed));
-        return graded;
-    }
-
-    private static Optional<Commit> findRebased(CodeHistory history, List<Commit> later, Instant end)
-            throws IOException {
-        for (Commit commit : later) {
-            if (commit.written().isBefore(end) && history.changesCode(commit)) {
-                return Optional.of(commit);
-            }
-        }
-        return Optional.empty();
-    }
-
-    private Submission snapshot(GitHistory git, Commit commit) throws IOException {
+    /** A second reader has its own limits, so that other commits cannot use up those of the graded one. */
+    private Submission snapshot(Commit commit) throws IOException {
         Path zip = unpacked.newFolder().resolve("commit.zip");
         zip.toFile().deleteOnExit();
-        try (OutputStream out = Files.newOutputStream(zip)) {
-            git.archive(commit, out);
+        try (GitHistory second = new GitHistory(CloneFolder.gitFolderOf(submission));
+                OutputStream out = Files.newOutputStream(zip)) {
+            second.archive(commit, out);
         }
         return submission.withUploads(Map.of("commit.zip", zip));
     }
 
-    private void doubtRebased(Commit commit) {
-        doubt(text(commit) + " was first written on " + text(commit.written())
-                + ", and probably rebased or amended. The later date counts: to accept it, set until in --adjust");
-    }
+    /** The choice among the commits of what is checked out. */
+    private final class Choice {
+        private final GitHistory git;
+        private final boolean atDeadline;
+        private final Commit head;
+        private final CodeHistory history;
+        private final HandoutCommits handout;
 
-    private void doubt(String text) {
-        handIns.addNotice(submission.name(), new Notice(Notice.Kind.HAND_IN, text));
-    }
+        Choice(GitHistory git, boolean atDeadline) throws IOException {
+            this.git = git;
+            this.atDeadline = atDeadline;
+            head = git.head();
+            history = new CodeHistory(git, code);
+            handout = new HandoutCommits(git, history, List.of(head));
+        }
 
-    private long lateDays(Instant time) {
-        return course.late().orElseThrow().daysOf(HandIns.delay(dueTime(), local(time)));
-    }
+        Submission latest() throws IOException {
+            Commit last = lastBefore(Instant.MAX).get(0);
+            boolean isCommit = atDeadline
+                    || CloneFolder.isBare(submission)
+                    || !last.equals(head) && code.hashOf(submission).equals(history.codeOf(head));
+            Submission graded = isCommit ? snapshot(last) : submission;
+            boolean skipsHead = isCommit && !last.equals(head);
+            if (skipsHead) {
+                notices().published(head);
+            }
+            Commit handIn = course.late().isPresent() ? handInOf(code.hashOf(graded), last) : last;
+            DueTime due = due();
+            Optional<String> note = Optional.of("graded " + due.text(last)).filter(any -> atDeadline || skipsHead);
+            Optional<LocalDateTime> time = due.lastMinute().map(any -> due.local(handIn.time()));
+            handIns.add(submission.name(), new Receipt(time, false, note, Optional.empty()));
+            compareWithOtherClones(handIn);
+            notices().checkLatest(handIn);
+            return graded;
+        }
 
-    private LocalDateTime dueTime() {
-        return handIns.dueTimeOf(submission.name(), course.due()).orElseThrow();
-    }
+        private Commit handInOf(String hash, Commit last) throws IOException {
+            Optional<Commit> committed = history.handInOf(hash, due().end(), handout::mayBeGraded);
+            if (committed.isEmpty()) {
+                notices().uncommitted();
+                committed = history.handInOf(history.codeOf(last), due().end(), handout::mayBeGraded);
+            }
+            return committed.orElseThrow();
+        }
 
-    /** The first moment that is late. */
-    private Instant end() {
-        return dueTime().plusMinutes(1).atZone(zone()).toInstant();
-    }
+        Submission atDueTime() throws IOException {
+            DueTime due = due();
+            Instant end = due.end();
+            List<Commit> tips = git.lastWhere(List.of(head), commit -> commit.time().isBefore(end));
+            List<Commit> later = git.ancestorsOf(List.of(head)).stream()
+                    .filter(commit -> !commit.time().isBefore(end))
+                    .toList();
+            if (later.size() > LATER_COMMITS_MAX) {
+                throw new UnusableException("has more than " + LATER_COMMITS_MAX + " commits after the deadline");
+            }
+            List<Commit> latest = tips;
+            boolean changedLater = !later.isEmpty();
+            boolean mergedLater = false;
+            try {
+                latest = lastBefore(end);
+                if (!latest.isEmpty()) {
+                    Commit chosen = latest.get(0);
+                    if (handout.mayBeGraded(tips.get(0))) {
+                        mergedLater = !chosen.equals(tips.get(0)) && !handout.gave(chosen);
+                    } else {
+                        notices().published(tips.get(0));
+                    }
+                    changedLater = isChangedAfter(chosen);
+                    compareWithOtherClones(chosen);
+                }
+                if (changedLater) {
+                    notices().checkRebased(later);
+                }
+                notices().checkAtDueTime(latest);
+            } catch (UnusableException e) {
+                notices().incomplete(e);
+            }
+            Commit commit = latest.stream()
+                    .findFirst()
+                    .orElseThrow(() -> new UnusableException("has no commit before the deadline, "
+                            + due.text(end.minusSeconds(1))));
+            Submission graded = snapshot(commit);
+            addReceipt(commit, later.size(), changedLater, mergedLater);
+            return graded;
+        }
 
-    private String text(Commit commit) {
-        return "commit " + commit.id().name() + " of " + text(commit.time());
-    }
+        private boolean isChangedAfter(Commit commit) throws IOException {
+            return !history.codeOf(lastBefore(Instant.MAX).get(0)).equals(history.codeOf(commit));
+        }
 
-    private String text(Instant time) {
-        return PlatformDate.text(local(time)) + " " + course.due().orElseThrow().zone();
-    }
+        private void addReceipt(Commit commit, int laterCommits, boolean changedLater, boolean mergedLater) {
+            String note = "graded " + due().text(commit)
+                    + (mergedLater ? ", from a branch that was merged after the deadline" : "")
+                    + (laterCommits == 0 ? "" : "; later commits, which are not graded: " + laterCommits);
+            Optional<String> remedy = Optional.of(
+                            "to accept the late " + (changedLater ? "work" : "merge") + ", set days or until in --adjust")
+                    .filter(any -> changedLater || mergedLater);
+            handIns.add(submission.name(), new Receipt(Optional.of(due().local(commit.time())), false, Optional.of(note), remedy));
+        }
 
-    private LocalDateTime local(Instant time) {
-        return LocalDateTime.ofInstant(time, zone());
-    }
+        /** The last commits before the end that may be graded, one for each code. The first counts. */
+        private List<Commit> lastBefore(Instant end) throws IOException {
+            List<Commit> tips =
+                    git.lastWhere(List.of(head), commit -> commit.time().isBefore(end) && handout.mayBeGraded(commit));
+            return tips.size() > 1 ? history.latestOf(tips) : tips;
+        }
 
-    private ZoneId zone() {
-        return course.due().flatMap(Deadline::zoneId).orElseThrow();
+        /** An answer that no update of the handout follows looks like a learner's commit, but others have pulled it too. */
+        private void compareWithOtherClones(Commit graded) throws IOException {
+            Instant end = new DueTime(course, course.due().map(Deadline::lastMinute)).end();
+            if (!handout.isEmpty() && !graded.time().isBefore(end)) {
+                history.handInOf(history.codeOf(graded), end, handout::mayBeGraded)
+                        .filter(first -> !first.time().isBefore(end))
+                        .ifPresent(first -> handIns.addSource(submission.name(), due().text(first)));
+            }
+        }
+
+        private DueTime due() {
+            return new DueTime(
+                    course,
+                    handIns.dueTimeOf(submission.name(), course.due())
+                            .filter(any -> atDeadline || course.late().isPresent()));
+        }
+
+        private CloneNotices notices() {
+            return new CloneNotices(submission, handIns, due(), git, history);
+        }
     }
 }

@@ -31,6 +31,7 @@ final class CodeHistory {
     private final GitHistory git;
     private final GradedCode code;
     private final Map<ObjectId, String> hashByTree = new HashMap<>();
+    private final Map<Commit, Commit> origins = new HashMap<>();
     private final Set<ObjectId> parsed = new HashSet<>();
 
     CodeHistory(GitHistory git, GradedCode code) {
@@ -49,12 +50,12 @@ final class CodeHistory {
      * The earliest commit with that code, or any such commit before the end. All of those are on time, and the newest is
      * usually the only one that has to be read.
      */
-    Optional<Commit> handInOf(String hash, Instant end) throws IOException {
+    Optional<Commit> handInOf(String hash, Instant end, GitHistory.Condition counts) throws IOException {
         List<Commit> all = new ArrayList<>(ancestorsOf(git.head()));
         all.sort(Comparator.comparing((Commit commit) -> !commit.time().isBefore(end))
                 .thenComparing(commit -> Duration.between(end, commit.time()).abs()));
         for (Commit commit : all) {
-            if (codeOf(commit).equals(hash)) {
+            if (codeOf(commit).equals(hash) && counts.test(commit)) {
                 return Optional.of(commit);
             }
         }
@@ -100,16 +101,37 @@ final class CodeHistory {
 
     /** Whether the commit has code that none of its parents has. */
     boolean changesCode(Commit commit) throws IOException {
+        return parentWithCodeOf(commit).isEmpty() && !codeOf(commit).equals(GradedCode.NONE);
+    }
+
+    /** The commit from which that one has inherited its code, or itself. */
+    Commit originOf(Commit commit) throws IOException {
+        List<Commit> heirs = new ArrayList<>();
+        Commit oldest = commit;
+        while (!origins.containsKey(oldest)) {
+            heirs.add(oldest);
+            Optional<Commit> parent = parentWithCodeOf(oldest);
+            if (parent.isEmpty()) {
+                origins.put(oldest, oldest);
+            }
+            oldest = parent.orElse(oldest);
+        }
+        Commit origin = origins.get(oldest);
+        heirs.forEach(heir -> origins.put(heir, origin));
+        return origin;
+    }
+
+    private Optional<Commit> parentWithCodeOf(Commit commit) throws IOException {
         for (Commit parent : git.parentsOf(commit)) {
             if (codeOf(parent).equals(codeOf(commit))) {
-                return false;
+                return Optional.of(parent);
             }
         }
-        return !codeOf(commit).equals(GradedCode.NONE);
+        return Optional.empty();
     }
 
     private Set<Commit> ancestorsOf(Commit commit) throws IOException {
-        return git.walk(commit, any -> false);
+        return git.ancestorsOf(List.of(commit));
     }
 
     /** The files of a commit, without links and libraries. */

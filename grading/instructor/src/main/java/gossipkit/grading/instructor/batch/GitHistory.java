@@ -1,20 +1,22 @@
 package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.archive.FileKinds;
+import gossipkit.grading.core.base.KitVersion;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -42,7 +42,7 @@ import org.eclipse.jgit.util.FS;
 import org.eclipse.jgit.util.SystemReader;
 
 /**
- * The checked-out branch of an untrusted clone. Only its objects and its head are read. JGit's {@code Repository} is not
+ * The commits of an untrusted clone. Only its objects and its refs are read. JGit's {@code Repository} is not
  * used, since it loads the clone's configuration and follows it to other files.
  */
 final class GitHistory implements AutoCloseable {
@@ -57,7 +57,9 @@ final class GitHistory implements AutoCloseable {
 
     private static final int WORK_PER_COMMIT = 2_000;
     private static final int WORK_PER_FILE = 500;
-    private static final Pattern BRANCH = Pattern.compile("ref: (refs(?:/[^./\\\\][^/\\\\]*+)++)");
+
+    /** The subjects that git and GitHub propose for a squash merge. */
+    private static final Pattern SQUASH = Pattern.compile("^Squashed commit |\\(#\\d{1,9}\\)$");
 
     static {
         SystemReader.setInstance(new NoGitConfig());
@@ -78,8 +80,42 @@ final class GitHistory implements AutoCloseable {
         }
     }
 
-    /** @param written the author date, which a rebase keeps while it renews {@code time} */
-    record Commit(ObjectId id, ObjectId tree, Instant time, Instant written, List<ObjectId> parents) {}
+    /**
+     * @param time the latest committer date of this commit and its ancestors, since it cannot be older than they are
+     * @param written the author date, which a rebase keeps while it renews {@code time}
+     */
+    record Commit(ObjectId id, ObjectId tree, Instant time, Instant written, List<ObjectId> parents, Kind kind) {
+
+        enum Kind {
+            PLAIN,
+            SQUASH,
+            BY_KIT,
+            /** Its own date is before a parent's. */
+            MISDATED
+        }
+
+        private Commit notBefore(Commit parent) {
+            return time.isBefore(parent.time)
+                    ? new Commit(id, tree, parent.time, written, parents, kind == Kind.BY_KIT ? kind : Kind.MISDATED)
+                    : this;
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Commit commit && id.equals(commit.id);
+        }
+
+        /** Does not visit the parents, of which there may be very many. */
+        @Override
+        public int hashCode() {
+            return id.hashCode();
+        }
+    }
+
+    /** A question about a commit, whose answer may have to be read. */
+    interface Condition {
+        boolean test(Commit commit) throws IOException;
+    }
 
     GitHistory(Path git) throws IOException {
         try (Stream<Path> odd =
@@ -102,31 +138,60 @@ final class GitHistory implements AutoCloseable {
 
     Commit head() throws IOException {
         try {
-            return commit(headId());
+            return commit(new GitRefs(git).head());
         } catch (IOException | RuntimeException e) {
             throw damaged(e);
         }
+    }
+
+    boolean isDetached() throws IOException {
+        return new GitRefs(git).isDetached();
+    }
+
+    /** The commits of {@link GitRefs#places}, without tags and what git has pruned. */
+    Map<Commit, String> places() throws IOException {
+        Map<Commit, String> places = new LinkedHashMap<>();
+        try {
+            for (Map.Entry<ObjectId, String> place : new GitRefs(git).places().entrySet()) {
+                ObjectId id = place.getKey();
+                if (reader.has(id)) {
+                    count(id, METADATA_BYTES_MAX);
+                    if (reader.open(id).getType() == Constants.OBJ_COMMIT) {
+                        places.put(commit(id), place.getValue());
+                    }
+                }
+            }
+        } catch (IOException | RuntimeException e) {
+            throw damaged(e);
+        }
+        return places;
     }
 
     /** The first parent comes first. The oldest commits of a shallow clone have none. */
     List<Commit> parentsOf(Commit child) throws IOException {
         List<Commit> parents = new ArrayList<>();
         for (ObjectId id : child.parents) {
-            try {
-                if (commits.containsKey(id) || reader.has(id) || !isShallow()) {
-                    parents.add(commit(id));
-                }
-            } catch (IOException | RuntimeException e) {
-                throw damaged(e);
-            }
+            parents.add(commit(id));
         }
         return parents;
     }
 
-    /** That commit and its ancestors, depth first and first parents first. The walk does not go past a last one. */
-    Set<Commit> walk(Commit from, Predicate<Commit> isLast) throws IOException {
+    /** Those commits and all before them. */
+    Set<Commit> ancestorsOf(Collection<Commit> from) throws IOException {
+        return walk(from, any -> false);
+    }
+
+    /** The first commit that meets the condition on each way back from those commits, first parents first. */
+    List<Commit> lastWhere(Collection<Commit> from, Condition condition) throws IOException {
+        List<Commit> found = new ArrayList<>();
+        walk(from, commit -> condition.test(commit) && found.add(commit));
+        return found;
+    }
+
+    /** Those commits and their ancestors, depth first and first parents first. The walk does not go past a last one. */
+    Set<Commit> walk(Collection<Commit> from, Condition isLast) throws IOException {
         Set<Commit> seen = new LinkedHashSet<>();
-        Deque<Commit> open = new ArrayDeque<>(List.of(from));
+        Deque<Commit> open = new ArrayDeque<>(from);
         while (!open.isEmpty()) {
             Commit next = open.pop();
             if (seen.add(next) && !isLast.test(next)) {
@@ -138,42 +203,50 @@ final class GitHistory implements AutoCloseable {
         return seen;
     }
 
+    /** Dates the ancestors first. A history can be deeper than the stack. */
     private Commit commit(ObjectId id) throws IOException {
-        charge(WORK_PER_COMMIT);
-        if (!commits.containsKey(id)) {
-            count(id, METADATA_BYTES_MAX);
-            RevCommit read =
-                    RevCommit.parse(reader.open(id, Constants.OBJ_COMMIT).getBytes());
-            charge((long) WORK_PER_COMMIT * read.getParentCount());
-            Instant time = read.getCommitterIdent().getWhenAsInstant();
-            Instant written = read.getAuthorIdent().getWhenAsInstant();
-            List<ObjectId> parents =
-                    Stream.of(read.getParents()).map(RevCommit::copy).toList();
-            commits.put(id, new Commit(id, read.getTree().copy(), time, written, parents));
+        Map<ObjectId, Commit> undated = new HashMap<>();
+        Deque<ObjectId> open = new ArrayDeque<>(List.of(id));
+        while (!open.isEmpty()) {
+            ObjectId next = open.peek();
+            if (commits.containsKey(next)) {
+                charge(WORK_PER_COMMIT);
+                open.pop();
+            } else if (undated.containsKey(next)) {
+                Commit read = undated.remove(next);
+                if (!commits.keySet().containsAll(read.parents)) {
+                    throw new UnusableException("has a commit that is its own ancestor: clone it again");
+                }
+                commits.put(next, read.parents.stream().map(commits::get).reduce(read, Commit::notBefore));
+            } else {
+                undated.put(next, parse(next));
+                undated.get(next).parents.forEach(open::push);
+            }
         }
         return commits.get(id);
     }
 
-    private ObjectId headId() throws IOException {
-        Matcher branch = BRANCH.matcher(text("HEAD"));
-        if (!branch.matches()) {
-            return ObjectId.fromString(text("HEAD"));
+    private Commit parse(ObjectId id) throws IOException {
+        count(id, METADATA_BYTES_MAX);
+        RevCommit read = RevCommit.parse(reader.open(id, Constants.OBJ_COMMIT).getBytes());
+        charge(2L * WORK_PER_COMMIT * read.getParentCount());
+        List<ObjectId> parents = new ArrayList<>();
+        for (RevCommit parent : read.getParents()) {
+            if (!isShallow() || reader.has(parent)) {
+                parents.add(parent.copy());
+            }
         }
-        String ref = branch.group(1);
-        Stream<String> packed = text("packed-refs").lines().filter(line -> line.endsWith(" " + ref));
-        return Stream.concat(text(ref).lines(), packed)
-                .findFirst()
-                .map(line -> ObjectId.fromString(line.split(" ")[0]))
-                .orElseThrow(() -> new UnusableException("is empty: its branch has no commit"));
+        Instant time = read.getCommitterIdent().getWhenAsInstant();
+        Instant written = read.getAuthorIdent().getWhenAsInstant();
+        return new Commit(id, read.getTree().copy(), time, written, parents, kindOf(read));
     }
 
-    private String text(String file) throws IOException {
-        if (Files.notExists(git.resolve(file))) {
-            return "";
+    /** The committer tells the kit's commits: one that a learner has amended keeps its author. */
+    private static Commit.Kind kindOf(RevCommit commit) {
+        if (commit.getCommitterIdent().getEmailAddress().equals(KitVersion.COMMIT_MAIL)) {
+            return Commit.Kind.BY_KIT;
         }
-        try (InputStream in = Files.newInputStream(git.resolve(file))) {
-            return new String(in.readNBytes(METADATA_BYTES_MAX), StandardCharsets.UTF_8).strip();
-        }
+        return SQUASH.matcher(commit.getShortMessage()).find() ? Commit.Kind.SQUASH : Commit.Kind.PLAIN;
     }
 
     /** Writes a commit as a zip, which is then read like any other. No path of the commit reaches the disk. */

@@ -32,15 +32,20 @@ public record HandInReader(BatchOrder order, boolean atDeadline, Unpacked unpack
      * @throws UsageError if a deadline with a time zone is needed and missing
      */
     public Submissions read(Submissions found, Gradebook gradebook) {
-        if (atDeadline && found.all().stream().noneMatch(Clone::isClone)) {
-            throw new UsageError("--at-deadline needs git clones, but no submission is a folder with .git in it");
-        }
         HandIns handIns = gradebook.handIns();
         boolean classes = gradebook.scheme().work() != MarkingScheme.Work.TESTS;
         boolean tests = !classes || gradebook.scheme().hasTestsPart();
+        List<Submission> all = found.all().stream()
+                .map(one -> (atDeadline || !lacksZone()) && found.download().latestOf(one.name()).isEmpty() && unpacked.damageIn(one).isEmpty()
+                        ? CloneFolder.inside(one, order.lab().id(), new GradedCode(order.lab(), classes, tests)).orElse(one)
+                        : one)
+                .toList();
+        if (atDeadline && all.stream().noneMatch(CloneFolder::isClone)) {
+            throw new UsageError("--at-deadline needs git clones, but no submission is a folder with .git in it");
+        }
         handIns.openRecord(order.out(), order.lab().id() + (classes ? " code" : "") + (tests ? " tests" : ""));
         List<Submission> graded = new ArrayList<>();
-        for (Submission one : found.all()) {
+        for (Submission one : all) {
             GradedCode code = new GradedCode(order.lab(), classes, tests);
             Submission chosen = unpacked.damageIn(one)
                     .map(one::withDefect)
@@ -56,7 +61,7 @@ public record HandInReader(BatchOrder order, boolean atDeadline, Unpacked unpack
                 download.attempts().getOrDefault(one.name(), new TreeMap<>());
         // An upload may hold a repository, but it was handed in when the platform got it.
         boolean isUpload = !attempts.isEmpty() || one.learnerId().isPresent();
-        if (Clone.isClone(one) && !isUpload) {
+        if (CloneFolder.isClone(one) && !isUpload) {
             requireZone();
             return new Clone(one, order.lab().terms(), code, handIns, unpacked).read(atDeadline);
         }
@@ -67,24 +72,34 @@ public record HandInReader(BatchOrder order, boolean atDeadline, Unpacked unpack
             handIns.compareWithRecord(one.name(), () -> code.hashOf(one));
         } else if (attempts.size() > 1 && order.lab().terms().late().isPresent()) {
             String hash = code.hashOf(one);
-            attempts.headMap(attempts.lastKey()).keySet().stream()
-                    .filter(time -> !hash.equals(GradedCode.NONE)
-                            && hash.equals(code.hashOf(one.withUploads(attempts.get(time)))))
-                    .findFirst()
-                    .ifPresent(time -> handIns.backdate(one.name(), time));
+            for (LocalDateTime time : attempts.headMap(attempts.lastKey()).keySet()) {
+                String earlier = code.hashOf(one.withUploads(attempts.get(time)));
+                if (earlier.equals(GradedCode.NONE)) {
+                    continue;
+                }
+                if (earlier.equals(hash)) {
+                    handIns.backdate(one.name(), time);
+                    break;
+                }
+                handIns.addReplacedAttempt(one.name(), time);
+            }
         }
         return one;
     }
 
     /** Only commits need a real time zone, and the machine's is never taken. */
-    private void requireZone() {
+    private boolean lacksZone() {
         CourseTerms course = order.lab().terms();
-        if ((atDeadline || course.late().isPresent())
-                && course.due().flatMap(Deadline::zoneId).isEmpty()) {
+        return (atDeadline || course.late().isPresent())
+                && course.due().flatMap(Deadline::zoneId).isEmpty();
+    }
+
+    private void requireZone() {
+        if (lacksZone()) {
             throw new UsageError(
                     "to date commits, the lab needs a deadline with a time zone in the course.yaml of --course, such as"
                             + " 2027-03-01 23:59 Europe/Paris, or +01:00 in its place. It has "
-                            + course.deadline().orElse("no deadline"));
+                            + order.lab().terms().deadline().orElse("no deadline"));
         }
     }
 }

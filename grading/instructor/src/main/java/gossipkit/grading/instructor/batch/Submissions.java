@@ -77,7 +77,7 @@ public record Submissions(List<Submission> all, Download download) {
             Optional<String> id = download.latestOf(name).flatMap(DownloadName::id);
             Submission one = new Submission(name, id, folders.add(name), uploads);
             all.add(
-                    Clone.isBare(one)
+                    CloneFolder.isBare(one)
                             ? one.withDefect("the repository has no working tree: clone it with git's default options")
                             : one);
         });

@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.publish;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.SearchPath;
 import gossipkit.grading.core.process.Program;
 import gossipkit.grading.core.process.Program.Result;
@@ -19,9 +20,6 @@ import java.util.stream.Stream;
  * @param variables more of git's environment
  */
 record Git(Path folder, Map<String, String> variables) {
-
-    /** The author of the kit's commits, in every release. */
-    static final String MAIL = "gossip-kit@example.invalid";
 
     private static final String NAME = "Gossip Kit";
     private static final String DATE = "2026-01-01T00:00:00Z";
@@ -84,7 +82,7 @@ record Git(Path folder, Map<String, String> variables) {
         Map<String, String> environment = new TreeMap<>(variables);
         for (String who : List.of("AUTHOR", "COMMITTER")) {
             environment.put("GIT_" + who + "_NAME", NAME);
-            environment.put("GIT_" + who + "_EMAIL", MAIL);
+            environment.put("GIT_" + who + "_EMAIL", KitVersion.COMMIT_MAIL);
             environment.put("GIT_" + who + "_DATE", DATE);
         }
         environment.put("GIT_CONFIG_GLOBAL", "/dev/null");

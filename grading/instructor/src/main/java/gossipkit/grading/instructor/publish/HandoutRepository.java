@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.publish;
 
 import gossipkit.grading.cli.Starters;
 import gossipkit.grading.core.base.KitCommand;
+import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -131,7 +132,7 @@ public final class HandoutRepository {
 
     /** A repository that was made from a template has the handout in a first commit by somebody else. */
     private String findBase() {
-        String ofKit = git.run("rev-list", "-1", "--topo-order", "--no-merges", "--author=<" + Git.MAIL + ">", "HEAD");
+        String ofKit = git.run("rev-list", "-1", "--topo-order", "--no-merges", "--author=<" + KitVersion.COMMIT_MAIL + ">", "HEAD");
         if (ofKit.isEmpty() && git.run("rev-parse", "--is-shallow-repository").equals("true")) {
             throw refusal("it is a shallow clone. Run git fetch --unshallow there first");
         }

@@ -42,7 +42,7 @@ class CloneTest {
         Ungradable why = refusal(atDeadline);
 
         assertThat(why.verdict()).isEqualTo(Verdict.GRADER_ERROR);
-        assertThat(why.reason()).contains("this.handIns").doesNotContain("clone it again");
+        assertThat(why.reason()).contains(".handIns").doesNotContain("clone it again");
     }
 
     @ParameterizedTest
@@ -54,6 +54,18 @@ class CloneTest {
 
         assertThat(why.verdict()).isEqualTo(Verdict.UNREADABLE);
         assertThat(why.reason()).contains("the repository cannot be read", "clone it again");
+    }
+
+    @Test
+    void aCommitThatIsItsOwnAncestorIsTheSubmissionsDefect() throws IOException {
+        String forged = "a".repeat(40);
+        String id = store(Constants.OBJ_COMMIT, "tree " + store(Constants.OBJ_TREE, "") + "\nparent " + forged + SIGNED);
+        Files.move(
+                git.resolve("objects").resolve(id.substring(0, 2)).resolve(id.substring(2)),
+                Files.createDirectories(git.resolve("objects/aa")).resolve(forged.substring(2)));
+        Files.writeString(git.resolve("HEAD"), forged);
+
+        assertThat(refusal(false).reason()).contains("its own ancestor");
     }
 
     @Test

@@ -255,6 +255,174 @@ class ClonesTest {
         assertThat(marks()).containsExactly("60.0", "");
     }
 
+    @Test
+    void aCommitIsNeverOlderThanItsParent() throws Exception {
+        commit("ann", 60, LATE);
+        commit("ann", 90, EARLY);
+
+        assertThat(mark(COURSE)).contains("follows a commit with a later date");
+        assertThat(marks()).containsExactly("80.0");
+    }
+
+    @Test
+    void aPublishedAnswerIsNobodysHandIn() throws Exception {
+        handOut("ann", "bob", "cy");
+        commit("bob", 60, IN_TIME);
+        commit("cy", 100, IN_TIME);
+        commit("../handout", 100, LATE);
+        commitAsKit();
+        for (String name : List.of("ann", "bob", "cy")) {
+            git(name, LATER, "pull", "--no-rebase", "--no-edit", "-Xtheirs");
+        }
+
+        assertThat(mark(COURSE)).contains("came with the handout").doesNotContain("cy:");
+        assertThat(marks()).containsExactly("10.0", "60.0", "100.0");
+        assertThat(mark(COURSE, "--at-deadline")).doesNotContain("not graded");
+        assertThat(marks()).containsExactly("10.0", "60.0", "100.0");
+        mark(COURSE, adjust("name,until,days\nann,2027-03-09,\nbob,,0\n"));
+        assertThat(marks()).containsExactly("10.0", "60.0", "100.0");
+    }
+
+    @Test
+    void anAnswerThatNoUpdateFollowsIsListedIfSeveralHavePulledIt() throws Exception {
+        handOut("ann", "bob");
+        commit("../handout", 100, LATE);
+        git("ann", LATER, "pull");
+        git("bob", LATER, "pull");
+
+        assertThat(mark(COURSE)).contains("ann", "bob", "which another clone has too");
+    }
+
+    @Test
+    void enteredDaysAcceptLateWorkAtTheDeadline() throws Exception {
+        for (String name : List.of("ann", "bob")) {
+            commit(name, 60, IN_TIME);
+            commit(name, 90, LATER);
+            edit(name, 95);
+        }
+
+        assertThat(mark(COURSE, "--at-deadline", adjust("name,days\nann,0\nbob,1\n"))).doesNotContain("commit ");
+        assertThat(marks()).containsExactly("90.0", "80.0");
+    }
+
+    @Test
+    void newerWorkOnAnotherBranchIsListedUntilItIsCheckedOut() throws Exception {
+        String work = workOnABranch("ann");
+        git("ann", LATE, "pack-refs", "--all");
+
+        assertThat(mark("hints: 1")).contains(work, "is on the branch work");
+        assertThat(mark(COURSE, "--at-deadline")).contains(work, "is on the branch work");
+        git("ann", LATER, "checkout", work);
+        assertThat(mark(COURSE)).doesNotContain("not graded");
+        assertThat(marks()).containsExactly("90.0");
+    }
+
+    @Test
+    void aStaleBranchIsNotListedEvenIfOtherFilesChangeThere() throws Exception {
+        commit("ann", 10, EARLY);
+        git("ann", EARLY, "checkout", "-b", "stale");
+        commit("ann", 30, EARLY);
+        write("ann/NextLab.java", "class NextLab {}");
+        commitAll("ann", IN_TIME);
+        git("ann", EARLY, "checkout", "-");
+        commit("ann", 60, "2027-02-25T10:00:00Z");
+
+        assertThat(mark(COURSE) + mark(COURSE, "--at-deadline")).doesNotContain("commit ");
+    }
+
+    @Test
+    void aForcedPushIsListedBeforeAndAfterItIsCheckedOut() throws Exception {
+        commit("../server", 60, IN_TIME);
+        git("ann", IN_TIME, "init");
+        git("ann", IN_TIME, "pull", "../../server");
+        String punctual = git("ann", LATE, "rev-parse", "HEAD");
+        edit("../server", 65);
+        git("../server", LATE, "commit", "-a", "--amend", "--no-edit", "--reset-author");
+        git("ann", LATE, "fetch", "../../server");
+
+        assertThat(mark(COURSE)).contains("is fetched, but not checked out");
+        git("ann", LATE, "reset", "--hard", "FETCH_HEAD");
+        assertThat(mark(COURSE)).contains("late code replaces commit " + punctual);
+        git("ann", LATE, "checkout", punctual);
+        assertThat(mark(COURSE)).doesNotContain("commit ");
+        assertThat(marks()).containsExactly("60.0");
+    }
+
+    @Test
+    void aLateSquashMergeIsListedWithOrWithoutItsBranch() throws Exception {
+        workOnABranch("ann");
+        git("ann", LATE, "merge", "--squash", "work");
+        git("ann", LATE, "commit", "--no-edit");
+
+        assertThat(mark(COURSE)).contains("had it on time");
+        git("ann", LATE, "branch", "-D", "work");
+        assertThat(mark(COURSE)).contains("first appears in a squash merge");
+        assertThat(mark(COURSE, adjust("name,until\nann,2027-03-02 00:00\n"))).doesNotContain("commit ");
+        assertThat(marks()).containsExactly("90.0");
+    }
+
+    @Test
+    void workWithinTheGraceIsListedOnlyWhereItIsLeftOut() throws Exception {
+        String course = COURSE.replace("{", "{grace: 15m, ");
+        commit("ann", 60, IN_TIME);
+        commit("ann", 90, LATE);
+
+        assertThat(mark(course)).doesNotContain("commit ");
+        assertThat(mark(course, "--at-deadline")).contains("is within the grace");
+    }
+
+    @Test
+    void tooManyBranchesCostNoMark() throws Exception {
+        commit("ann", 60, IN_TIME);
+        StringBuilder fetched = new StringBuilder();
+        for (int id = 0; id <= 20_000; id++) {
+            fetched.append("%040x\n".formatted(id));
+        }
+        write("ann/.git/FETCH_HEAD", fetched.toString());
+
+        assertThat(mark(COURSE, "--at-deadline")).contains("too many branches");
+        assertThat(marks()).containsExactly("60.0");
+    }
+
+    @Test
+    void aCloneInAFolderOfItsTeamKeepsItsDates() throws Exception {
+        commit("ann/ann-task1", 60, LATE);
+        commit("bob/bob-sets", 10, EARLY);
+        commit("bob/bob-versions", 90, LATE);
+        mark(COURSE);
+
+        assertThat(marks()).containsExactly("50.0", "80.0");
+    }
+
+    @Test
+    void aLateDayEndsByTheClockWhenTheClocksChange() throws Exception {
+        commit("ann", 90, "2027-03-28T23:59:00+02:00");
+        commit("bob", 90, "2027-03-29T00:00:00+02:00");
+        mark(COURSE.replace("03-01", "03-27"));
+
+        assertThat(marks()).containsExactly("80.0", "70.0");
+    }
+
+    private String adjust(String table) throws IOException {
+        return "--adjust=" + Files.writeString(folder.resolve("adjust.csv"), table);
+    }
+
+    private void handOut(String... clones) throws Exception {
+        git("../handout", EARLY, "init");
+        edit("../handout", 10);
+        commitAsKit();
+        for (String clone : clones) {
+            git(clone, EARLY, "clone", "../../handout", ".");
+        }
+    }
+
+    /** With the address and the date that all releases have used. */
+    private void commitAsKit() throws Exception {
+        String kit = "user.email=gossip-kit@example.invalid";
+        git("../handout", EARLY, "add", ".");
+        git("../handout", "2026-01-01T00:00:00Z", "-c", kit, "commit", "--allow-empty", "-m", "Hand out");
+    }
+
     /** Leaves the starter checked out, and returns the punctual commit of the branch {@code work}. */
     private String workOnABranch(String clone) throws Exception {
         commit(clone, 10, EARLY);
@@ -274,7 +442,7 @@ class ClonesTest {
     }
 
     private void write(String file, String text) {
-        OutputFolder.writeFile(folder.resolve("in").resolve(file), text);
+        OutputFolder.writeFile(folder.resolve("in").resolve(file).normalize(), text);
     }
 
     private void edit(String clone, int score) {
@@ -310,7 +478,7 @@ class ClonesTest {
     private ProcessBuilder gitCommand(String clone, String time, String... arguments) throws IOException {
         ProcessBuilder git = new ProcessBuilder(
                         "git", "-c", "user.name=A", "-c", "user.email=a@uni.example", "-c", "maintenance.auto=false")
-                .directory(Files.createDirectories(folder.resolve("in").resolve(clone))
+                .directory(Files.createDirectories(folder.resolve("in").resolve(clone).normalize())
                         .toFile())
                 .redirectErrorStream(true);
         git.command().addAll(List.of(arguments));

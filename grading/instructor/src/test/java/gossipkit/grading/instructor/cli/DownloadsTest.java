@@ -209,6 +209,17 @@ class DownloadsTest {
     }
 
     @Test
+    void aLateAttemptThatReplacesAPunctualOneIsListedUntilItsDaysAreEntered() throws IOException {
+        handIn("V_ann_attempt_2027-03-03-10-00-00_");
+        files.put("V_ann_attempt_2027-03-01-10-00-00_" + FILE, source("VersionedRegister", "int score = 75;"));
+        Path table = Files.writeString(folder.resolve("late.csv"), "name,days\nann,2\n");
+
+        assertThat(mark("Name,Username\nAnn Berg,ann\n".getBytes(StandardCharsets.UTF_8)))
+                .contains("a late hand-in replaces that of 2027-03-01 10:00");
+        assertThat(mark(LAB, zip(), "--late=" + table)).doesNotContain("hand-in replaces");
+    }
+
+    @Test
     void inBrightspaceAnotherLearnersLoginOrNumberPreventsAMatch() throws IOException {
         handIn("61-8 - wli Ann Berg - Mar 1, 2027 900 AM/", "62-8 - Wei Li 70011 - Mar 1, 2027 900 AM/");
         String roster = "Name,Username,Student ID\nAnn Berg,ab,70011\nWei Li,wli,70012\n";

@@ -57,7 +57,7 @@ class WorksheetTimesTest {
         }
         upload("Ann", 90);
 
-        assertThat(mark("Group", LATE)).doesNotContain("has changed");
+        assertThat(mark("Group", LATE)).doesNotContain("has changed").contains("a late hand-in replaces that of");
         assertThat(marks()).containsExactly("80.0");
     }
 

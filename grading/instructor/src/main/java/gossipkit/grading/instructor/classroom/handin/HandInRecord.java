@@ -28,7 +28,7 @@ final class HandInRecord {
     private record HandIn(String learner, String graded, LocalDateTime time, String hash) {}
 
     /** The time that counts, and what the instructor should check. */
-    record Doubt(LocalDateTime time, String text) {}
+    record Doubt(LocalDateTime time, String text, String remedy) {}
 
     private final String graded;
     private final List<HandIn> all = new ArrayList<>();
@@ -55,24 +55,33 @@ final class HandInRecord {
         if (hash.equals(GradedCode.NONE) || all.contains(now)) {
             return Optional.empty();
         }
-        List<HandIn> own = all.stream()
-                .filter(one -> one.learner.equals(now.learner) && one.graded.equals(graded))
-                .toList();
+        List<HandIn> own = handInsOf(learner);
         String advice =
-                ": download the submissions and the worksheet again. To accept both as they are, delete the lines of learner "
+                "download the submissions and the worksheet again. To accept both as they are, delete the lines of learner "
                         + now.learner + " in " + FILE;
         for (HandIn before : own) {
             if (before.hash.equals(hash)) {
                 String text = "the hand-in time has changed from " + PlatformDate.text(before.time) + " to "
                         + PlatformDate.text(time) + ", but the code has not, so the earlier time counts";
-                return Optional.of(new Doubt(time.isBefore(before.time) ? time : before.time, text + advice));
+                return Optional.of(new Doubt(time.isBefore(before.time) ? time : before.time, text, advice));
             }
         }
         if (own.stream().anyMatch(before -> before.time.equals(time))) {
-            return Optional.of(new Doubt(time, "the code has changed, but its hand-in time has not" + advice));
+            return Optional.of(new Doubt(time, "the code has changed, but its hand-in time has not", advice));
         }
         all.add(now);
         return Optional.empty();
+    }
+
+    List<LocalDateTime> timesOf(Learner learner) {
+        return handInsOf(learner).stream().map(HandIn::time).toList();
+    }
+
+    private List<HandIn> handInsOf(Learner learner) {
+        String key = Words.key(learner.key());
+        return all.stream()
+                .filter(one -> one.learner.equals(key) && one.graded.equals(graded))
+                .toList();
     }
 
     void write(OutputFolder out) {

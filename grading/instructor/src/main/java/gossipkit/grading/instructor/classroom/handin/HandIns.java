@@ -8,6 +8,7 @@ import gossipkit.grading.instructor.classroom.marking.Adjustments;
 import gossipkit.grading.instructor.classroom.marking.LearnerTerms;
 import gossipkit.grading.instructor.classroom.marking.MarkingScheme;
 import gossipkit.grading.instructor.classroom.platform.Learner;
+import gossipkit.grading.instructor.classroom.platform.PlatformDate;
 import gossipkit.grading.instructor.classroom.platform.Roster;
 import gossipkit.grading.instructor.classroom.platform.RosterFormat;
 import gossipkit.grading.instructor.classroom.platform.SubmissionStatus;
@@ -30,6 +31,12 @@ import java.util.stream.Stream;
 /** When and how each learner has handed in, by the roster and the receipts. */
 public final class HandIns {
 
+    /** The remedy for a hand-in time that is unknown or doubtful. */
+    public static final String ENTER_DAYS = "enter any late days with --adjust";
+
+    /** Ends the remedy for punctual work that a later hand-in replaces. */
+    public static final String OR_CONFIRM_DAYS = ". To keep the graded code, set days in --adjust";
+
     private final Roster roster;
     private final Attribution attribution;
     private final Adjustments adjustments;
@@ -37,6 +44,9 @@ public final class HandIns {
     private final Map<String, Receipt> receipts = new HashMap<>();
     private final Map<Learner, List<Notice>> doubts = new HashMap<>();
     private final Map<Learner, LocalDateTime> recordedTimes = new HashMap<>();
+    private final Map<String, List<LocalDateTime>> replacedAttempts = new HashMap<>();
+    private final Map<String, List<String>> clonesBySource = new HashMap<>();
+    private final Set<Learner> withCountedDays = new HashSet<>();
     private final Set<String> unusable = new HashSet<>();
     private Optional<HandInRecord> record = Optional.empty();
 
@@ -76,8 +86,41 @@ public final class HandIns {
         doubts.computeIfAbsent(learner, first -> new ArrayList<>()).add(notice);
     }
 
-    private void addDoubt(Learner learner, String text) {
-        addNotice(learner, new Notice(Notice.Kind.HAND_IN, text));
+    /** Lists those authors of a submission for whom the instructor has entered no late days. */
+    public void addUnlessDaysAreTyped(String submission, Notice notice) {
+        attribution.authorsOf(submission).stream()
+                .filter(author -> !hasTypedDays(author))
+                .forEach(author -> addNotice(author, notice));
+    }
+
+    /** Whether the instructor has entered late days, even 0, for an author of the submission. */
+    public boolean hasTypedDays(String submission) {
+        return attribution.authorsOf(submission).stream().anyMatch(this::hasTypedDays);
+    }
+
+    private boolean hasTypedDays(Learner learner) {
+        return adjustments.of(learner).lateDays.isPresent() && !withCountedDays.contains(learner);
+    }
+
+    /** Notes an earlier attempt with other code than the graded one. */
+    public void addReplacedAttempt(String submission, LocalDateTime time) {
+        replacedAttempts.computeIfAbsent(submission, first -> new ArrayList<>()).add(time);
+    }
+
+    /** Notes the commit that a clone has its code from, and lists all clones that share it. */
+    public void addSource(String submission, String commit) {
+        List<String> clones = clonesBySource.computeIfAbsent(commit, first -> new ArrayList<>());
+        clones.add(submission);
+        Notice shared = new Notice(
+                Notice.Kind.VERSION,
+                "the graded code is from " + commit + ", which another clone has too",
+                "if that is your published answer, check out the learner's last commit, or set mark in --adjust");
+        if (clones.size() == 2) {
+            addNotice(clones.get(0), shared);
+        }
+        if (clones.size() > 1) {
+            addNotice(submission, shared);
+        }
     }
 
     /** Reads the hand-ins that a results folder has recorded. Only those with the same {@code graded} are compared. */
@@ -93,7 +136,7 @@ public final class HandIns {
                     .flatMap(time -> record.orElseThrow().add(author, time, hash.get()))
                     .ifPresent(doubt -> {
                         recordedTimes.put(author, doubt.time());
-                        addDoubt(author, doubt.text());
+                        addNotice(author, new Notice(Notice.Kind.HAND_IN, doubt.text(), doubt.remedy()));
                     });
         }
     }
@@ -140,16 +183,17 @@ public final class HandIns {
                         .filter(one -> !unusable.contains(one.name()))
                         .findFirst()
                         .flatMap(one -> count(learner, one.name(), deadline))
-                        .ifPresent(doubt -> addDoubt(learner, doubt));
+                        .ifPresent(doubt -> addNotice(learner, doubt));
             }
         }
     }
 
     /** Sets the learner's late days, and returns what the instructor should check. */
-    private Optional<String> count(Learner learner, String submission, Optional<Deadline> deadline) {
+    private Optional<Notice> count(Learner learner, String submission, Optional<Deadline> deadline) {
         LearnerTerms terms = adjustments.of(learner);
         List<Learner> team = attribution.authorsOf(submission);
         Optional<LocalDateTime> due = dueTimeOf(submission, deadline);
+        withCountedDays.add(learner);
         terms.handInTime = due.flatMap(any -> timeOf(learner));
         terms.lateDays = Optional.of(BigDecimal.ZERO);
         Optional<Long> reported = team.stream()
@@ -164,21 +208,54 @@ public final class HandIns {
                 .map(measured -> deadline.isEmpty() ? Math.min(measured, reported.orElse(measured)) : measured)
                 .or(() -> comparable);
         if (counted.isEmpty()) {
-            return Optional.of(
-                            "counts as on time, since the hand-in time is unknown: enter any late days with --adjust")
+            return Optional.of(onTimeSince("the hand-in time is unknown"))
                     .filter(any -> !isOnTimeByPlatform(learner));
         }
         long days = counted.get();
         Optional<String> unread =
                 due.filter(any -> days > reported.orElse(0L)).flatMap(time -> unreadDueDateOf(submission, time));
         if (unread.isPresent()) {
-            return Optional.of("counts as on time, since " + unread.get() + ": enter any late days with --adjust");
+            return unread.map(HandIns::onTimeSince);
         }
         terms.lateDays = Optional.of(BigDecimal.valueOf(days));
+        if (days > 0) {
+            Stream.of(due, platformDueTimeOf(learner).filter(any -> deadline.isEmpty()))
+                    .flatMap(Optional::stream)
+                    .max(Comparator.naturalOrder())
+                    .flatMap(time -> replacedWorkOf(learner, submission, time))
+                    .ifPresent(notice -> addNotice(learner, notice));
+        }
         return comparable
                 .filter(other -> other != days)
-                .map(other -> "late days: " + days + " by the course's deadline, which counts, but " + other
-                        + " by the roster's status: compare the due dates and the time zones");
+                .map(other -> new Notice(
+                        Notice.Kind.HAND_IN,
+                        "late days: " + days + " by the course's deadline, which counts, but " + other
+                                + " by the roster's status",
+                        "compare the due dates and the time zones, or set days in --adjust"));
+    }
+
+    private static Notice onTimeSince(String cause) {
+        return new Notice(Notice.Kind.HAND_IN, "counts as on time, since " + cause, ENTER_DAYS);
+    }
+
+    /** As exact as the delay that the roster's status gives. */
+    private Optional<LocalDateTime> platformDueTimeOf(Learner learner) {
+        return rosterTimeOf(learner).flatMap(time -> statusOf(learner).delay().map(time::minus));
+    }
+
+    /** The notice for a late learner's last punctual hand-in, in the download or in the record. */
+    private Optional<Notice> replacedWorkOf(Learner learner, String submission, LocalDateTime due) {
+        List<LocalDateTime> recorded = record.map(open -> open.timesOf(learner)).orElse(List.of());
+        String remedy = replacedAttempts.containsKey(submission)
+                ? Receipt.REMOVE_ATTEMPTS
+                : "to count that one, grade the earlier download with another --out, and set mark in --adjust";
+        return replacedAttempts.getOrDefault(submission, recorded).stream()
+                .filter(time -> policy.daysOf(delay(due, time)) == 0)
+                .max(Comparator.naturalOrder())
+                .map(time -> new Notice(
+                        Notice.Kind.OTHER_WORK,
+                        "a late hand-in replaces that of " + PlatformDate.text(time) + ", which was on time",
+                        remedy + OR_CONFIRM_DAYS));
     }
 
     private Optional<String> unreadDueDateOf(String submission, LocalDateTime due) {
@@ -241,7 +318,11 @@ public final class HandIns {
         if (!attribution.submissionsOf(learner).isEmpty()) {
             notices.addAll(Notice.of(statusOf(learner), counted));
         }
-        receiptOf(learner).ifPresent(receipt -> notices.addAll(receipt.notices(counted)));
+        receiptOf(learner).ifPresent(receipt -> notices.addAll(receipt.notices(counted, hasTypedDays(learner))));
+        LearnerTerms terms = adjustments.of(learner);
+        if (hasTypedDays(learner) || terms.extension.isPresent() && terms.handInTime.isPresent() && !terms.isLate()) {
+            notices.removeIf(notice -> notice.kind() == Notice.Kind.LATE);
+        }
         notices.addAll(doubts.getOrDefault(learner, List.of()));
         return notices;
     }

@@ -13,9 +13,11 @@ import java.util.Optional;
  * @param time by the clock of the deadline's time zone
  * @param late whether the platform says so
  * @param note which version was graded, for the learner's report
- * @param doubtful whether the instructor should read the note too
+ * @param remedy what the instructor can do about the note; empty if only the learner need read it
  */
-public record Receipt(Optional<LocalDateTime> time, boolean late, Optional<String> note, boolean doubtful) {
+public record Receipt(Optional<LocalDateTime> time, boolean late, Optional<String> note, Optional<String> remedy) {
+
+    static final String REMOVE_ATTEMPTS = "to grade an earlier attempt, remove the later ones from the download";
 
     /** @param names of one submission's files, the latest first */
     public static Receipt of(List<DownloadName> names) {
@@ -27,26 +29,31 @@ public record Receipt(Optional<LocalDateTime> time, boolean late, Optional<Strin
         Optional<String> note = last.filter(any -> times.size() > 1)
                 .map(time ->
                         "only the last of " + times.size() + " attempts is graded, that of " + PlatformDate.text(time));
-        return new Receipt(last, names.stream().anyMatch(name -> name.attempt().late()), note, true);
+        return new Receipt(last, names.stream().anyMatch(name -> name.attempt().late()), note, Optional.of(REMOVE_ATTEMPTS));
     }
 
     /** For a submission whose time is unknown, with the reason. */
     public static Receipt undated(String note) {
-        return new Receipt(Optional.empty(), false, Optional.of(note), true);
+        return new Receipt(Optional.empty(), false, Optional.of(note), Optional.of(HandIns.ENTER_DAYS));
     }
 
     Receipt backdated(LocalDateTime first) {
         String reason = "; the attempt of " + PlatformDate.text(first) + " has the same code, so that time counts";
-        return new Receipt(Optional.of(first), late, note.map(graded -> graded + reason), doubtful);
+        return new Receipt(Optional.of(first), late, note.map(graded -> graded + reason), remedy);
     }
 
-    List<Notice> notices(Optional<String> counted) {
+    /** @param hasTypedDays whether the instructor has said how late the submission is */
+    List<Notice> notices(Optional<String> counted, boolean hasTypedDays) {
         List<Notice> all = new ArrayList<>();
         if (late) {
             all.add(new Notice(
-                    Notice.Kind.LATE, "late" + counted.orElse(", which costs nothing without days in --adjust")));
+                    Notice.Kind.LATE,
+                    "late" + counted.orElse(", which costs nothing without days in --adjust"),
+                    HandIns.ENTER_DAYS));
         }
-        note.filter(any -> doubtful).ifPresent(text -> all.add(new Notice(Notice.Kind.VERSION, text)));
+        if (note.isPresent() && remedy.isPresent() && (time.isPresent() || !hasTypedDays)) {
+            all.add(new Notice(Notice.Kind.VERSION, note.get(), remedy.get()));
+        }
         return all;
     }
 }

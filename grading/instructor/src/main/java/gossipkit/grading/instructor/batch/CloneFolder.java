@@ -1,0 +1,71 @@
+package gossipkit.grading.instructor.batch;
+
+import gossipkit.grading.core.base.PathOrder;
+import gossipkit.grading.core.search.GradedCode;
+import gossipkit.grading.core.search.Submission;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Where a submission has its git repository. */
+final class CloneFolder {
+
+    private CloneFolder() {}
+
+    /**
+     * The lab's clone in a folder that holds only clones, as RepoBee's {@code TEAM/TEAM-ASSIGNMENT}. Of several, it is the
+     * only one that is named after the lab, or else the only one with its code.
+     */
+    static Optional<Submission> inside(Submission one, String lab, GradedCode code) {
+        if (!isFolder(one) || isClone(one)) {
+            return Optional.empty();
+        }
+        List<Submission> clones;
+        try {
+            clones = PathOrder.list(one.path(), entry -> !entry.getFileName().toString().startsWith(".")).stream()
+                    .map(entry -> one.withUploads(Map.of(entry.getFileName().toString(), entry)))
+                    .toList();
+        } catch (IOException reportedWhenItIsGraded) {
+            return Optional.empty();
+        }
+        if (!clones.stream().allMatch(CloneFolder::isClone)) {
+            return Optional.empty();
+        }
+        return only(clones, any -> true)
+                .or(() -> only(clones, clone -> clone.uploads().firstKey().endsWith("-" + lab)))
+                .or(() -> only(clones, clone -> !code.hashOf(clone).equals(GradedCode.NONE)));
+    }
+
+    private static Optional<Submission> only(List<Submission> clones, Predicate<Submission> fits) {
+        List<Submission> found = clones.stream().filter(fits).limit(2).toList();
+        return found.stream().findFirst().filter(any -> found.size() == 1);
+    }
+
+    static boolean isClone(Submission one) {
+        return isFolder(one) && Files.exists(one.path().resolve(".git"), LinkOption.NOFOLLOW_LINKS) || isBare(one);
+    }
+
+    /** Whether it is a repository without a working tree, as after {@code --bare} or {@code --no-checkout}. */
+    static boolean isBare(Submission one) {
+        Path git = gitFolderOf(one);
+        return isFolder(one)
+                && Files.isRegularFile(git.resolve("HEAD"))
+                && Files.isDirectory(git.resolve("objects"))
+                && (git.equals(one.path()) || Arrays.equals(one.path().toFile().list(), new String[] {".git"}));
+    }
+
+    private static boolean isFolder(Submission one) {
+        return one.uploads().size() == 1 && Files.isDirectory(one.path(), LinkOption.NOFOLLOW_LINKS);
+    }
+
+    static Path gitFolderOf(Submission one) {
+        Path inside = one.path().resolve(".git");
+        return Files.exists(inside, LinkOption.NOFOLLOW_LINKS) ? inside : one.path();
+    }
+}

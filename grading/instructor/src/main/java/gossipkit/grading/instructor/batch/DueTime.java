@@ -1,0 +1,70 @@
+package gossipkit.grading.instructor.batch;
+
+import gossipkit.grading.core.lab.CourseTerms;
+import gossipkit.grading.core.lab.Deadline;
+import gossipkit.grading.core.lab.LatePolicy;
+import gossipkit.grading.instructor.batch.GitHistory.Commit;
+import gossipkit.grading.instructor.classroom.handin.HandIns;
+import gossipkit.grading.instructor.classroom.platform.PlatformDate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Optional;
+
+/**
+ * Measures commits against a due time, by the clock of the deadline's time zone.
+ *
+ * @param lastMinute empty if nothing is late
+ */
+record DueTime(CourseTerms course, Optional<LocalDateTime> lastMinute) {
+
+    /** The first moment after the due time. */
+    Instant end() {
+        return after(Duration.ZERO);
+    }
+
+    Instant endOfGrace() {
+        return after(policy().grace());
+    }
+
+    /** The first moment at which work gets no mark. */
+    Instant endOfLateDays() {
+        return policy().maxDays().map(days -> after(Duration.ofDays(days))).orElse(Instant.MAX);
+    }
+
+    long lateDays(Instant time) {
+        return lastMinute.map(due -> policy().daysOf(HandIns.delay(due, local(time)))).orElse(0L);
+    }
+
+    String text(Commit commit) {
+        return "commit " + commit.id().name() + " of " + text(commit.time());
+    }
+
+    String text(Instant time) {
+        return PlatformDate.text(local(time)) + " " + zoned().map(Deadline::zone).orElse("UTC");
+    }
+
+    LocalDateTime local(Instant time) {
+        return LocalDateTime.ofInstant(time, zone());
+    }
+
+    private Instant after(Duration delay) {
+        return lastMinute
+                .map(due -> due.plus(delay).plusMinutes(1).atZone(zone()).toInstant())
+                .orElse(Instant.MAX);
+    }
+
+    private LatePolicy policy() {
+        return course.late().orElse(LatePolicy.DEFAULT);
+    }
+
+    private ZoneId zone() {
+        return zoned().flatMap(Deadline::zoneId).orElse(ZoneOffset.UTC);
+    }
+
+    private Optional<Deadline> zoned() {
+        return course.due().filter(due -> due.zoneId().isPresent());
+    }
+}

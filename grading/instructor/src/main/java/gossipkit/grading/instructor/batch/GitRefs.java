@@ -1,0 +1,121 @@
+package gossipkit.grading.instructor.batch;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.instructor.batch.GitHistory.UnusableException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.eclipse.jgit.lib.ObjectId;
+
+/** The names that an untrusted clone has for its commits. The folder must be free of links. */
+final class GitRefs {
+
+    private static final int FILES_MAX = 2_000;
+    private static final int IDS_MAX = 20_000;
+    private static final int FILE_BYTES_MAX = 5_000_000;
+    private static final int BYTES_MAX = 50_000_000;
+    private static final Pattern BRANCH = Pattern.compile("ref: (refs(?:/[^./\\\\][^/\\\\]*+)++)");
+    private static final Pattern PACKED = Pattern.compile("(?m)^(\\p{XDigit}{40}) refs/(?:heads|remotes)/(.+)");
+
+    /** A line of a reflog begins with two ids. The rest may be a URL with a token in it, and is never shown. */
+    private static final Pattern IDS = Pattern.compile("(?m)^\\p{XDigit}{40}(?: \\p{XDigit}{40})?");
+
+    private final Path git;
+    private long bytesRead;
+
+    GitRefs(Path git) {
+        this.git = git;
+    }
+
+    boolean isDetached() throws IOException {
+        return !BRANCH.matcher(text(git.resolve("HEAD"))).matches();
+    }
+
+    ObjectId head() throws IOException {
+        String head = text(git.resolve("HEAD"));
+        Matcher branch = BRANCH.matcher(head);
+        if (!branch.matches()) {
+            return ObjectId.fromString(head);
+        }
+        String ref = branch.group(1);
+        Stream<String> packed = text(git.resolve("packed-refs")).lines().filter(line -> line.endsWith(" " + ref));
+        return Stream.concat(text(git.resolve(ref)).lines(), packed)
+                .findFirst()
+                .map(line -> ObjectId.fromString(line.split(" ")[0]))
+                .orElseThrow(() -> new UnusableException("is empty: its branch has no commit"));
+    }
+
+    /** What branches point to, what was last fetched, and what branches once pointed to, each with its place in words. */
+    Map<ObjectId, String> places() throws IOException {
+        Map<String, String> branches = new TreeMap<>();
+        PACKED.matcher(text(git.resolve("packed-refs")))
+                .results()
+                .forEach(line -> branches.put(line.group(2), line.group(1)));
+        for (Path folder : List.of(git.resolve("refs/heads"), git.resolve("refs/remotes"))) {
+            for (Path file : filesIn(folder)) {
+                branches.put(folder.relativize(file).toString().replace('\\', '/'), text(file));
+            }
+        }
+        Map<ObjectId, String> places = new LinkedHashMap<>();
+        branches.forEach((name, id) -> add(id, "on the branch " + Harmless.name(name), places));
+        // A pull from a URL, which is how RepoBee clones, leaves no remote branch.
+        add(text(git.resolve("FETCH_HEAD")), "fetched, but not checked out", places);
+        for (String logs : List.of("logs/refs/heads", "logs/refs/remotes")) {
+            for (Path log : filesIn(git.resolve(logs))) {
+                add(text(log), "no longer on a branch, as after a forced push", places);
+            }
+        }
+        requireAtMost(places.size(), IDS_MAX);
+        return places;
+    }
+
+    private static void add(String lines, String place, Map<ObjectId, String> places) {
+        IDS.matcher(lines)
+                .results()
+                .flatMap(line -> Stream.of(line.group().split(" ")))
+                .takeWhile(any -> places.size() <= IDS_MAX)
+                .forEach(id -> places.putIfAbsent(ObjectId.fromString(id), place));
+    }
+
+    private static List<Path> filesIn(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> all = Files.walk(folder)) {
+            List<Path> files = all.filter(Files::isRegularFile)
+                    .limit(FILES_MAX + 1)
+                    .sorted(Comparator.comparing(file -> file.toString().replace('\\', '/')))
+                    .toList();
+            requireAtMost(files.size(), FILES_MAX);
+            return files;
+        }
+    }
+
+    private String text(Path file) throws IOException {
+        if (Files.notExists(file)) {
+            return "";
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(FILE_BYTES_MAX);
+            bytesRead += bytes.length;
+            requireAtMost(bytesRead, BYTES_MAX);
+            return new String(bytes, StandardCharsets.UTF_8).strip();
+        }
+    }
+
+    private static void requireAtMost(long count, int most) throws UnusableException {
+        if (count > most) {
+            throw new UnusableException("has too many branches to compare");
+        }
+    }
+}

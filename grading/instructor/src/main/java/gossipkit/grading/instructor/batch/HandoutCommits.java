@@ -1,0 +1,52 @@
+package gossipkit.grading.instructor.batch;
+
+import gossipkit.grading.instructor.batch.GitHistory.Commit;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The part of a clone's history that is the handout: the kit's commits, and the instructor's that an update follows. */
+final class HandoutCommits {
+
+    private final CodeHistory history;
+    private final Set<Commit> commits;
+    private final List<Commit> pulled;
+    private final boolean hasOnlyStarters;
+    private final Set<String> pulledCode = new HashSet<>();
+
+    HandoutCommits(GitHistory git, CodeHistory history, Collection<Commit> tips) throws IOException {
+        this.history = history;
+        commits = git.ancestorsOf(git.lastWhere(tips, commit -> commit.kind() == Commit.Kind.BY_KIT));
+        pulled = git.lastWhere(tips, commits::contains);
+        hasOnlyStarters = commits.stream().allMatch(HandoutCommits::isStarter);
+    }
+
+    boolean isEmpty() {
+        return commits.isEmpty();
+    }
+
+    /** Whether the commit's code comes from the handout. A learner who wrote the same code first keeps it. */
+    boolean gave(Commit commit) throws IOException {
+        if (pulledCode.isEmpty()) {
+            for (Commit one : pulled) {
+                pulledCode.add(history.codeOf(one));
+            }
+        }
+        // Comparing the code first spares most clones the search through their commits.
+        return commits.contains(commit)
+                || pulledCode.contains(history.codeOf(commit)) && commits.contains(history.originOf(commit));
+    }
+
+    /** Whether the commit has the learner's code or the starter, and not what the instructor has published since. */
+    boolean mayBeGraded(Commit commit) throws IOException {
+        return hasOnlyStarters || !gave(commit) || isStarter(history.originOf(commit));
+    }
+
+    /** A repository that was made from a template has the starter in a first commit by somebody else. */
+    private static boolean isStarter(Commit commit) {
+        return commit.parents().isEmpty()
+                || commit.kind() == Commit.Kind.BY_KIT && commit.parents().size() == 1;
+    }
+}
