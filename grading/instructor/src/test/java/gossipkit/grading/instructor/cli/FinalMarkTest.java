@@ -218,7 +218,8 @@ class FinalMarkTest {
 
         assertThat(desk.run(80, roster)).contains("8 hours late on the platform, and counts as 1 day late");
         assertThat(desk.run(80, roster, desk.table("adjust", "name,until~Emmy,2027-03-04")))
-                .contains("8 hours late on the platform, and counts as on time");
+                .contains("extension until 2027-03-04")
+                .doesNotContain("late on the platform");
     }
 
     @Test

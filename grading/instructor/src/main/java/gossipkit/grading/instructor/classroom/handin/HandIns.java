@@ -240,7 +240,7 @@ public final class HandIns {
 
     /** As exact as the delay that the roster's status gives. */
     private Optional<LocalDateTime> platformDueTimeOf(Learner learner) {
-        return rosterTimeOf(learner).flatMap(time -> statusOf(learner).delay().map(time::minus));
+        return rosterTimeOf(learner).flatMap(time -> statusOf(learner).delay().map(delay -> time.minusMinutes(delay.toMinutes())));
     }
 
     /** The notice for a late learner's last punctual hand-in, in the download or in the record. */
