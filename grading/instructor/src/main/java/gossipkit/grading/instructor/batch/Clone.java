@@ -153,9 +153,8 @@ record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns
             String note = "graded " + due().text(commit)
                     + (mergedLater ? ", from a branch that was merged after the deadline" : "")
                     + (laterCommits == 0 ? "" : "; later commits, which are not graded: " + laterCommits);
-            Optional<String> remedy = Optional.of(
-                            "to accept the late " + (changedLater ? "work" : "merge") + ", set days or until in --adjust")
-                    .filter(any -> changedLater || mergedLater);
+            Optional<String> remedy = Optional.of("to accept the late work, set days or until in --adjust")
+                    .filter(any -> changedLater);
             handIns.add(submission.name(), new Receipt(Optional.of(due().local(commit.time())), false, Optional.of(note), remedy));
         }
 

@@ -160,6 +160,8 @@ class ClonesTest {
         mark(COURSE);
         assertThat(marks()).containsExactly("90.0");
 
+        assertThat(mark(COURSE, "--at-deadline")).doesNotContain("commit ");
+        commit("ann", 95, LATER);
         assertThat(mark(COURSE, "--at-deadline")).contains("graded commit " + work, "from a branch that was merged");
         assertThat(marks()).containsExactly("90.0");
     }
