@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.batch;
 
+import java.util.function.Predicate;
 import gossipkit.grading.core.search.GradedCode;
 import gossipkit.grading.instructor.batch.GitHistory.Commit;
 import java.io.IOException;
@@ -20,14 +21,14 @@ final class Branches {
     private final Map<Commit, Optional<String>> places = new HashMap<>();
     private final HandoutCommits handout;
 
-    Branches(GitHistory git, CodeHistory history) throws IOException {
+    Branches(GitHistory git, CodeHistory history, Predicate<Commit> mayBeLearners) throws IOException {
         this.git = git;
         this.history = history;
         add(git.head(), Optional.empty());
         for (Map.Entry<Commit, String> tip : git.places().entrySet()) {
             add(tip.getKey(), Optional.of(tip.getValue()));
         }
-        handout = new HandoutCommits(git, history, tips);
+        handout = new HandoutCommits(git, history, tips, mayBeLearners);
     }
 
     private void add(Commit tip, Optional<String> place) throws IOException {

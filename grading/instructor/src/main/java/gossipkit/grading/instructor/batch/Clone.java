@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A submission that is a git clone. Chooses the version to grade, and gives the gradebook its receipt. */
-record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns handIns, Unpacked unpacked) {
+record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns handIns, Unpacked unpacked, SharedCommits shared) {
 
     private static final int LATER_COMMITS_MAX = 20_000;
 
@@ -72,7 +72,7 @@ record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns
             this.atDeadline = atDeadline;
             head = git.head();
             history = new CodeHistory(git, code);
-            handout = new HandoutCommits(git, history, List.of(head));
+            handout = new HandoutCommits(git, history, List.of(head), this::mayBeLearners);
         }
 
         Submission latest() throws IOException {
@@ -167,7 +167,10 @@ record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns
 
         /** An answer that no update of the handout follows looks like a learner's commit, but others have pulled it too. */
         private void compareWithOtherClones(Commit graded) throws IOException {
-            Instant end = new DueTime(course, course.due().map(Deadline::lastMinute)).end();
+            if (handout.isLearnersDespiteUpdate(graded)) {
+notices().precedesUpdate(graded);
+}
+Instant end = deadline();
             if (!handout.isEmpty() && !graded.time().isBefore(end)) {
                 history.handInOf(history.codeOf(graded), end, handout::mayBeGraded)
                         .filter(first -> !first.time().isBefore(end))
@@ -175,7 +178,16 @@ record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns
             }
         }
 
-        private DueTime due() {
+        /** An instructor publishes an answer after the deadline, and to everybody. */
+private boolean mayBeLearners(Commit commit) {
+return commit.time().isBefore(deadline()) && !shared.contains(commit);
+}
+
+private Instant deadline() {
+return new DueTime(course, course.due().map(Deadline::lastMinute)).end();
+}
+
+private DueTime due() {
             return new DueTime(
                     course,
                     handIns.dueTimeOf(submission.name(), course.due())
@@ -183,7 +195,7 @@ record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns
         }
 
         private CloneNotices notices() {
-            return new CloneNotices(submission, handIns, due(), git, history);
+            return new CloneNotices(submission, handIns, due(), git, history, this::mayBeLearners);
         }
     }
 }

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.batch;
 
+import java.util.function.Predicate;
 import gossipkit.grading.core.search.GradedCode;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.instructor.batch.GitHistory.Commit;
@@ -14,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Lists a clone in which another commit, or another date, could count. */
-record CloneNotices(Submission submission, HandIns handIns, DueTime due, GitHistory git, CodeHistory history) {
+record CloneNotices(Submission submission, HandIns handIns, DueTime due, GitHistory git, CodeHistory history, Predicate<Commit> mayBeLearners) {
 
     private static final String UNSHALLOW = "run git fetch --unshallow in it";
 
@@ -26,7 +27,7 @@ record CloneNotices(Submission submission, HandIns handIns, DueTime due, GitHist
             if (git.isShallow() && graded.kind() == Commit.Kind.BY_KIT) {
                 otherWork("the graded code came with the handout, and a shallow clone does not show when", UNSHALLOW);
             }
-            Branches branches = new Branches(git, history);
+            Branches branches = new Branches(git, history, mayBeLearners);
             String hash = history.codeOf(graded);
             if (isLate && !isExplained) {
                 checkSquash(graded, branches.find(hash, due.endOfGrace()));
@@ -59,7 +60,7 @@ record CloneNotices(Submission submission, HandIns handIns, DueTime due, GitHist
                             + " is also on time, but is not graded: its branch was merged after the deadline",
                     "to grade it, " + checkOut(punctual.get(1)));
         }
-        Branches branches = new Branches(git, history);
+        Branches branches = new Branches(git, history, mayBeLearners);
         branches.newestOtherThan(hash, due.end())
                 .filter(work -> punctual.size() < 2 || branches.placeOf(work).isPresent())
                 .ifPresent(work -> leftOut(work, branches));
@@ -87,7 +88,13 @@ record CloneNotices(Submission submission, HandIns handIns, DueTime due, GitHist
                 "if it is the learner's own, grade it with kit grade, and set mark in --adjust");
     }
 
-    void uncommitted() {
+    void precedesUpdate(Commit graded) throws IOException {
+handIns.addNotice(submission.name(), new Notice(Notice.Kind.VERSION,
+"the graded code is from " + due.text(history.originOf(graded)) + ", which an update of the handout follows. No other clone has it, so it counts as the learner's",
+"if that commit is yours, set mark in --adjust"));
+}
+
+void uncommitted() {
         date("no commit has the code that is in the folder, so the time of the last commit's code counts", HandIns.ENTER_DAYS);
     }
 

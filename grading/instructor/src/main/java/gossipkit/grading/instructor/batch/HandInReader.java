@@ -44,26 +44,27 @@ public record HandInReader(BatchOrder order, boolean atDeadline, Unpacked unpack
             throw new UsageError("--at-deadline needs git clones, but no submission is a folder with .git in it");
         }
         handIns.openRecord(order.out(), order.lab().id() + (classes ? " code" : "") + (tests ? " tests" : ""));
-        List<Submission> graded = new ArrayList<>();
+        SharedCommits shared = new SharedCommits(all);
+List<Submission> graded = new ArrayList<>();
         for (Submission one : all) {
             GradedCode code = new GradedCode(order.lab(), classes, tests);
             Submission chosen = unpacked.damageIn(one)
                     .map(one::withDefect)
-                    .orElseGet(() -> read(one, found.download(), code, handIns));
+                    .orElseGet(() -> read(one, found.download(), code, handIns, shared));
             chosen.defect().ifPresent(any -> handIns.addUnusable(one.name()));
             graded.add(chosen);
         }
         return new Submissions(graded, found.download());
     }
 
-    private Submission read(Submission one, Download download, GradedCode code, HandIns handIns) {
+    private Submission read(Submission one, Download download, GradedCode code, HandIns handIns, SharedCommits shared) {
         SortedMap<LocalDateTime, Map<String, Path>> attempts =
                 download.attempts().getOrDefault(one.name(), new TreeMap<>());
         // An upload may hold a repository, but it was handed in when the platform got it.
         boolean isUpload = !attempts.isEmpty() || one.learnerId().isPresent();
         if (CloneFolder.isClone(one) && !isUpload) {
             requireZone();
-            return new Clone(one, order.lab().terms(), code, handIns, unpacked).read(atDeadline);
+            return new Clone(one, order.lab().terms(), code, handIns, unpacked, shared).read(atDeadline);
         }
         if (atDeadline && !isUpload) {
             handIns.add(one.name(), Receipt.undated("this is no git clone, so it is graded as it is"));

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.batch;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -86,7 +87,7 @@ class CloneTest {
         Submission bare = new Submission("ann", Optional.empty(), "ann", new TreeMap<>(Map.of("ann", git)));
         try (Unpacked unpacked = new Unpacked()) {
             Submission read =
-                    new Clone(bare, lab.terms(), new GradedCode(lab, true, false), null, unpacked).read(atDeadline);
+                    new Clone(bare, lab.terms(), new GradedCode(lab, true, false), null, unpacked, new SharedCommits(List.of())).read(atDeadline);
             return assertThrows(Ungradable.class, () -> read.read(lab));
         }
     }

@@ -274,7 +274,7 @@ class ClonesTest {
         commit("bob", 60, IN_TIME);
         commit("cy", 100, IN_TIME);
         commit("../handout", 100, LATE);
-        commitAsKit();
+        commitAsKit("../handout");
         for (String name : List.of("ann", "bob", "cy")) {
             git(name, LATER, "pull", "--no-rebase", "--no-edit", "-Xtheirs");
         }
@@ -288,6 +288,22 @@ class ClonesTest {
     }
 
     @Test
+void punctualWorkBeforeAnUpdateIsTheLearnersUnlessOthersHaveItToo() throws Exception {
+handOut("ann", "bob", "cy");
+commit("ann", 90, IN_TIME);
+commitAsKit("ann");
+commit("../handout", 100, IN_TIME);
+commitAsKit("../handout");
+git("bob", LATER, "pull");
+git("cy", LATER, "pull");
+
+assertThat(mark(COURSE)).contains("so it counts as the learner's");
+assertThat(marks()).containsExactly("90.0", "10.0", "10.0");
+mark(COURSE, "--at-deadline");
+assertThat(marks()).containsExactly("90.0", "10.0", "10.0");
+}
+
+@Test
     void anAnswerThatNoUpdateFollowsIsListedIfSeveralHavePulledIt() throws Exception {
         handOut("ann", "bob");
         commit("../handout", 100, LATE);
@@ -414,17 +430,17 @@ class ClonesTest {
     private void handOut(String... clones) throws Exception {
         git("../handout", EARLY, "init");
         edit("../handout", 10);
-        commitAsKit();
+        commitAsKit("../handout");
         for (String clone : clones) {
             git(clone, EARLY, "clone", "../../handout", ".");
         }
     }
 
     /** With the address and the date that all releases have used. */
-    private void commitAsKit() throws Exception {
+    private void commitAsKit(String repository) throws Exception {
         String kit = "user.email=gossip-kit@example.invalid";
-        git("../handout", EARLY, "add", ".");
-        git("../handout", "2026-01-01T00:00:00Z", "-c", kit, "commit", "--allow-empty", "-m", "Hand out");
+        git(repository, EARLY, "add", ".");
+        git(repository, "2026-01-01T00:00:00Z", "-c", kit, "commit", "--allow-empty", "-m", "Hand out");
     }
 
     /** Leaves the starter checked out, and returns the punctual commit of the branch {@code work}. */
