@@ -10,9 +10,7 @@
 @template.piece.course(terms = page.report().setting().lab().terms())
 </header>
 <main class="stack">
-@template.classreport.attention(id = "attention", title = "Look at these first: no mark is written", all = page.report().marks().problems())
-@template.classreport.attention(id = "zeros", title = "The mark is 0", all = page.report().marks().zeros())
-@template.classreport.attention(id = "not-passed", title = "Enough points, but not passed", all = page.report().marks().failed())
+@template.classreport.notices(marks = page.report().marks())
 @template.classreport.scores(page = page)
 @template.classreport.shared(page = page)
 @template.classreport.items(page = page)
@@ -23,9 +21,10 @@
 @template.classreport.mutants(page = page)
 @template.classreport.alike(page = page)
 @template.classreport.submissions(page = page)
+@template.classreport.files(upload = page.report().marks().upload(), ofCode = true)
 </main>
 <footer class="page-foot">
 <p>Fingerprint of the checks: ${Fingerprint.of(page.report().setting().lab())}</p>
-<p>Isolation: ${page.report().setting().isolation()}. The same numbers are in class.json, class.md and the CSV files beside this page.</p>
+<p>Isolation: ${page.report().setting().isolation()}.</p>
 </footer>
 `)

@@ -7,12 +7,10 @@
 
 <section class="card stack" aria-labelledby="scores">
 <h2 id="scores">Scores</h2>
-@if(page.report().marks().passes().isPresent())
-<p>By the final marks, <strong>${page.report().marks().passes().get()}</strong>. The figures below count only the checks of the code.</p>
-@endif
+<p class="soft">These figures count submissions and only the checks of their code, before lateness and adjustments.</p>
 <dl class="figures">
 <div><dt>submissions</dt><dd class="number" id="total">${page.report().rows().size()}</dd></div>
-<div><dt>passed, by the checks</dt><dd class="number"><span id="passed">${scores.passed()}</span> <span class="soft">of <span id="count">${scores.count()}</span></span></dd></div>
+<div><dt>graded</dt><dd class="number" id="count">${scores.count()}</dd></div>
 @if(spread != null)
 <div><dt>median</dt><dd class="number" id="median">${spread.median().toString()}</dd></div>
 <div><dt>quartiles</dt><dd class="number"><span id="lower">${spread.lower().toString()}</span> <span class="soft">and</span> <span id="upper">${spread.upper().toString()}</span></dd></div>

@@ -14,34 +14,7 @@
 @template.piece.course(terms = all.order().lab().terms())
 </header>
 <main class="stack">
-@if(named && !all.marks().problems().isEmpty())
-<section class="card stack" aria-labelledby="attention">
-<h2 id="attention">No mark yet</h2>
-<ul>
-@for(var problem : all.marks().problems())
-<li class="quoted">${problem.toString()}</li>
-@endfor
-</ul>
-</section>
-@endif
-@if(rows.stream().anyMatch(TestsClassReport.Row::needsReview))
-<section class="card stack" aria-labelledby="failing">
-<h2 id="failing">Many tests fail on the reference</h2>
-<p>In these submissions, at least ${TestsClassReport.MANY_FAILING} tests or rows fail on the reference, or tests lose
-mutants by contradicting each other. The cause may be a misread rule, or guessing. Read the tests.</p>
-<ul>
-@for(var row : rows.stream().filter(TestsClassReport.Row::needsReview).toList())
-<li class="quoted">
-@if(named)
-<a href="${row.link()}">${TestsClassReport.name(row)}</a>:
-@else
-Submission ${rows.indexOf(row) + 1}:
-@endif
-score ${row.score()}; failing tests and rows: ${row.failing()}; mutants not counted: ${row.report().disputed()}</li>
-@endfor
-</ul>
-</section>
-@endif
+@template.classreport.notices(marks = all.shownMarks())
 <section class="card stack" aria-labelledby="submissions">
 <h2 id="submissions">Submissions</h2>
 <p>${graded} of ${rows.size()} were graded. A test is wrong if it fails on a correct implementation.</p>
@@ -107,8 +80,6 @@ ${i + 1}
 </div>
 </section>
 @endif
+@template.classreport.files(upload = all.marks().upload(), ofCode = false)
 </main>
-<footer class="page-foot">
-<p>The same numbers are in grades.csv and ${TestsClassReport.FOUND} beside this page.</p>
-</footer>
 `)

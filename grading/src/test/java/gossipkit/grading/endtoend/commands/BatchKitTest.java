@@ -52,7 +52,7 @@ class BatchKitTest {
 
         assertThat(err.toString()).isEmpty();
         assertThat(out.toString())
-                .startsWith("2 submissions: 1 not passed, 1 NOT_COMPILED\n")
+                .startsWith("2 submissions: 1 graded, 1 NOT_COMPILED\n")
                 .contains("grades: " + folder.resolve("homework-grades/grades.csv"))
                 .contains("cohort report: " + folder.resolve("homework-grades/class.html"));
         Path reports = folder.resolve("homework-grades/reports");

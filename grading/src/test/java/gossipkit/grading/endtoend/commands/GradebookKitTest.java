@@ -41,7 +41,7 @@ class GradebookKitTest {
         Path roster = write("roster.csv", "Name,Feedback comments\nAda Byron\nGrace Hopper\nAlan Turing\nKurt\nJohn\n");
 
         assertThat(batch("old", "--roster", roster, "--earlier", folder.resolve("2025")))
-                .contains("4 submissions: 1 passed, 2 not passed, 1 NOT_FOUND", "no mark for John: handed in nothing")
+                .contains("4 submissions: 3 graded, 1 NOT_FOUND", "no mark for John: handed in nothing")
                 .contains("from Canvas (1)", "from Moodle (3)", "4 marks written to column \"versions\", out of 100");
         JsonNode report =
                 new JsonMapper().readTree(folder.resolve("old/class.json").toFile());

@@ -46,7 +46,7 @@ class HostileArchivesTest {
                 .redirectErrorStream(true)
                 .start();
 
-        assertThat(kit.inputReader().lines()).contains("6 submissions: 1 passed, 5 UNREADABLE");
+        assertThat(kit.inputReader().lines()).contains("6 submissions: 1 graded, 5 UNREADABLE");
         assertThat(kit.waitFor()).isZero();
         assertThat(Table.cellsOf(folder.resolve("class-grades/grades.csv"), "name", "reason"))
                 .map(List::toString)

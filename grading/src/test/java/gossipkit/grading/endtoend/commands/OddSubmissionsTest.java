@@ -55,7 +55,7 @@ class OddSubmissionsTest {
 
         // What can be graded holds the same text in many forms, and two more differ in their package line.
         assertThat(batch())
-                .contains("31 submissions: 19 not passed, 4 NOT_FOUND, 7 UNREADABLE, 1 AMBIGUOUS", "graded now: 3;");
+                .contains("31 submissions: 19 graded, 4 NOT_FOUND, 7 UNREADABLE, 1 AMBIGUOUS", "graded now: 3;");
 
         Map<String, String> reasons = reasons();
         reasons.values().removeIf("GRADED"::equals);

@@ -87,7 +87,7 @@ class UntidySubmissionsTest {
         kit("batch", folder.resolve("class").toString(), "--lab", "versions", "--no-mutants", "--jobs", "1");
 
         Path out = folder.resolve("class-grades");
-        assertThat(screen.toString()).contains("2 passed, 1 UNREADABLE", "graded now: 1", "locked.rar is not a zip");
+        assertThat(screen.toString()).contains("2 graded, 1 UNREADABLE", "graded now: 1", "locked.rar is not a zip");
         assertThat(out.resolve("grades.csv")).content().contains("\nlocked.rar,,");
         assertThat(out.resolve("reports/tidy/report.txt")).content().doesNotContain("passed over");
         assertThat(out.resolve("reports/untidy/report.txt")).content().contains("passed over: MyTest.java");

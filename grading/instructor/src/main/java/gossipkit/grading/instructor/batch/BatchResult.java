@@ -1,11 +1,9 @@
 package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.base.Verdict;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -23,18 +21,13 @@ public record BatchResult(List<Grade> grades, int gradedNow) {
                 .count();
     }
 
-    /**
-     * The totals in a line: {@code 3 passed, 1 NOT_COMPILED}.
-     *
-     * @param graded what to call a submission that was graded
-     */
-    public String counts(Function<Grade, String> graded) {
+    /** The verdicts in a line: {@code 3 graded, 1 NOT_COMPILED}. Only the final marks say who has passed. */
+    public String counts() {
         Map<String, Integer> counts = new LinkedHashMap<>();
         grades.stream()
-                .sorted(Comparator.comparing(Grade::verdict).thenComparing(grade -> !grade.passed()))
-                .map(grade -> grade.verdict() == Verdict.GRADED
-                        ? graded.apply(grade)
-                        : grade.verdict().name())
+                .map(Grade::verdict)
+                .sorted()
+                .map(verdict -> verdict == Verdict.GRADED ? "graded" : verdict.name())
                 .forEach(result -> counts.merge(result, 1, Integer::sum));
         return counts.entrySet().stream()
                 .map(count -> count.getValue() + " " + count.getKey())

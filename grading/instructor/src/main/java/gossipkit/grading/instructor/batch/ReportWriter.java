@@ -7,8 +7,10 @@ import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.compiler.LabKind;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.Rubric;
+import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.core.search.Subjects;
@@ -16,7 +18,9 @@ import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.classroom.Gradebook;
+import gossipkit.grading.instructor.classroom.LostPoints;
 import gossipkit.grading.instructor.classroom.ScoreInputs.Input;
+import gossipkit.grading.instructor.classroom.handin.Notice;
 import gossipkit.grading.instructor.classroom.marking.MarkingScheme;
 import gossipkit.grading.instructor.classroom.marking.Score;
 import gossipkit.grading.instructor.cohort.ClassReport;
@@ -53,6 +57,10 @@ public final class ReportWriter implements Pipeline.Reports {
 
     private static final KnownMistakes PENDING =
             KnownMistakes.absent("the mutants are not graded yet. If the batch has stopped, run it again");
+    private static final Notice SHOWS_HIDDEN = new Notice(
+            Notice.Kind.HIDDEN_CHECKS,
+            "the learners' reports show the hidden checks",
+            "to hide them, run again with --forget show-hidden and without --show-hidden");
     private static final int HASH_CHARS = 16;
 
     private final BatchOrder order;
@@ -64,6 +72,7 @@ public final class ReportWriter implements Pipeline.Reports {
     private final ClassSchema schema;
     private final GradesCsv grades = new GradesCsv();
     private final Map<String, Optional<FileSelection>> files = new ConcurrentHashMap<>();
+    private final Map<String, List<String>> changedGiven = new ConcurrentHashMap<>();
     private final Map<String, Entry.Sources> comparedByHash = new HashMap<>();
     private final Map<String, Entry.Sources> comparedByName = new ConcurrentHashMap<>();
 
@@ -104,6 +113,12 @@ public final class ReportWriter implements Pipeline.Reports {
     @Override
     public void found(Submission submission, SubjectSources sources) {
         files.put(submission.name(), sources.selection());
+        LabKind kind = LabKind.of(order.lab());
+        changedGiven.put(
+                submission.name(),
+                sources.files().keySet().stream()
+                        .filter(file -> kind.changesGiven(sources.files().get(file)))
+                        .toList());
         gradebook.inputs().add(submission.name(), Input.CODE, GradeKey.hash(sources));
         comparedByName.put(
                 submission.name(),
@@ -142,8 +157,13 @@ public final class ReportWriter implements Pipeline.Reports {
         GradeReport report = order.view().of(full);
         if (report.verdict().hasScore()) {
             gradebook.enter(submission.name(), MarkingScheme.Work.CODE, Score.of(report));
+            List<String> changed = changedGiven.getOrDefault(submission.name(), List.of());
+            gradebook.enterLosses(submission.name(), MarkingScheme.Work.CODE, LostPoints.in(full, changed));
         } else {
             gradebook.withhold(submission.name(), NotGraded.text(report).replaceAll("\\s+", " "));
+        }
+        if (order.hiddenChecks() && full.allChecks().anyMatch(CheckReport::hidden)) {
+            gradebook.addCohortNotice(SHOWS_HIDDEN);
         }
         Optional<String> note = gradebook.handIns().noteOn(submission.name());
         Feedback account = gradebook.accountOf(submission.name()).aboveChecks();

@@ -6,9 +6,9 @@ import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.instructor.classroom.handin.Attribution;
-import gossipkit.grading.instructor.classroom.handin.Notice;
 import gossipkit.grading.instructor.classroom.handin.Download;
 import gossipkit.grading.instructor.classroom.handin.HandIns;
+import gossipkit.grading.instructor.classroom.handin.Notice;
 import gossipkit.grading.instructor.classroom.handin.Receipt;
 import gossipkit.grading.instructor.classroom.marking.Adjustments;
 import gossipkit.grading.instructor.classroom.marking.LearnerTerms;
@@ -23,11 +23,14 @@ import gossipkit.grading.instructor.classroom.platform.Worksheet;
 import gossipkit.grading.report.text.Feedback;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -53,6 +56,8 @@ public final class Gradebook {
     private final ScoreInputs inputs = new ScoreInputs();
     private final Map<Map.Entry<String, Work>, Score> scores = new ConcurrentHashMap<>();
     private final Map<String, String> withheld = new ConcurrentHashMap<>();
+    private final Map<Map.Entry<String, Work>, List<LostPoints>> losses = new ConcurrentHashMap<>();
+    private final Set<Notice> cohortNotices = new CopyOnWriteArraySet<>();
 
     /**
      * Something that a person has to look at.
@@ -139,6 +144,16 @@ public final class Gradebook {
         scores.put(Map.entry(submission, work), score);
     }
 
+    /** Notes what a score may have lost for other reasons than wrong answers, from any thread. */
+    public void enterLosses(String submission, Work work, List<LostPoints> lost) {
+        losses.put(Map.entry(submission, work), lost);
+    }
+
+    /** Adds a notice for the whole cohort, from any thread. Equal ones are listed once. */
+    public void addCohortNotice(Notice notice) {
+        cohortNotices.add(notice);
+    }
+
     /** Notes why a submission has no score, from any thread. */
     public void withhold(String submission, String reason) {
         withheld.put(submission, reason);
@@ -153,7 +168,21 @@ public final class Gradebook {
 
     /** What the class report shows of the marks. */
     public MarkSheet sheet() {
-        return MarkSheet.of(roster, results(), problems(), scheme.passMark());
+        List<LearnerResult> results = results();
+        MarkSheet.Upload upload = importFile
+                .map(file -> file.format() instanceof Worksheet ? MarkSheet.Upload.MOODLE : MarkSheet.Upload.GRADEBOOK)
+                .orElse(MarkSheet.Upload.NONE);
+        return MarkSheet.of(roster, results, problems(), notices(results), upload);
+    }
+
+    private List<ListedNotice> notices(List<LearnerResult> results) {
+        List<ListedNotice> all = new ArrayList<>();
+        cohortNotices.forEach(notice -> all.add(ListedNotice.ofCohort(notice)));
+        strangers().forEach(stranger -> all.add(ListedNotice.ofStranger(stranger)));
+        results.forEach(
+                result -> all.addAll(result.listed(roster, scheme.passMark(), adjustments.of(result.learner()))));
+        all.sort(Comparator.comparing(ListedNotice::kind));
+        return all;
     }
 
     /** The marks and what they were computed from, for the next run to compare. */
@@ -202,9 +231,22 @@ public final class Gradebook {
         Optional<Omission> conflict = importFile.flatMap(file -> file.conflict(learner, mark));
         Optional<ImportFile> changed = importFile.filter(file -> conflict.isEmpty() && file.changes(learner, mark));
         changed.ifPresent(file -> notices.addAll(file.notices(learner, mark)));
+        notices.addAll(lossesOf(learner, terms));
+        notices.removeIf(notice -> notice.kind().isAnsweredBy(terms));
 
         return new LearnerResult(
                 learner, own, Optional.of(mark), conflict, changed.isPresent(), conflict.isPresent(), notices);
+    }
+
+    private List<Notice> lossesOf(Learner learner, LearnerTerms terms) {
+        Function<Score, Points> finalMark =
+                other -> scheme.mark(work -> work == Work.CODE ? other : scoreOf(learner, work), terms)
+                        .points();
+        return attribution.onlySubmissionOf(learner).stream()
+                .flatMap(only -> Stream.of(Work.values()).map(work -> Map.entry(only.name(), work)))
+                .flatMap(key -> losses.getOrDefault(key, List.of()).stream())
+                .map(lost -> lost.notice(finalMark))
+                .toList();
     }
 
     private boolean isScored(String submission) {
@@ -258,6 +300,10 @@ public final class Gradebook {
         for (Problem stranger : strangers()) {
             table.append(CsvLine.of("", CsvLine.text(stranger.name()), "", "", "", CsvLine.text(stranger.reason())));
         }
+        notices(results).stream()
+                .filter(listed -> listed.who().isEmpty())
+                .map(listed -> CsvLine.text(LearnerResult.CHECK + listed.notice().line()))
+                .forEach(remark -> table.append(CsvLine.of("", "", "", "", "", remark)));
         // In this order, a batch that is killed leaves no file to upload that is outdated or not in the record.
         out.delete(IMPORT);
         MoodleUpload.delete(out.path());
@@ -268,12 +314,11 @@ public final class Gradebook {
         uploadOf(results).ifPresent(upload -> upload.write(out.path()));
     }
 
-    /** Where the files in that folder are, what is left to do, and the totals, in lines for the screen. */
+    /** The total, the notices, and what to open and upload in that folder, in lines for the screen. */
     public String summary(Path out) {
         List<LearnerResult> results = results();
         Optional<String> steps = uploadOf(results).map(upload -> upload.steps(out));
-        return new MarksSummary(
-                        roster, scheme.passMark(), importFile.map(ImportFile::column), results, strangers(), steps)
+        return new MarksSummary(roster, scheme.work(), importFile.map(ImportFile::column), results, sheet(), steps)
                 .text(out);
     }
 

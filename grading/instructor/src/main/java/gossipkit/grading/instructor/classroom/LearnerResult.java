@@ -1,8 +1,10 @@
 package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.base.CsvLine;
+import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.instructor.classroom.handin.Notice;
+import gossipkit.grading.instructor.classroom.marking.LearnerTerms;
 import gossipkit.grading.instructor.classroom.marking.Mark;
 import gossipkit.grading.instructor.classroom.platform.Learner;
 import gossipkit.grading.instructor.classroom.platform.Roster;
@@ -10,6 +12,7 @@ import gossipkit.grading.report.text.Feedback;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the gradebook has for one learner.
@@ -18,6 +21,7 @@ import java.util.stream.Collectors;
  * @param problem why no mark goes to the platform; there may be a mark all the same, if the roster has another one
  * @param changesRow whether a mark is written that the roster does not have yet, or has with another comment
  * @param keepsOtherMark whether the roster keeps a mark that this batch does not give
+ * @param notices the doubts beside what the mark and the problem say
  */
 record LearnerResult(
         Learner learner,
@@ -27,6 +31,9 @@ record LearnerResult(
         boolean changesRow,
         boolean keepsOtherMark,
         List<Notice> notices) {
+
+    /** Precedes a notice in {@link Gradebook#MARKS}. */
+    static final String CHECK = "check: ";
 
     boolean isWritten() {
         return problem.isEmpty();
@@ -50,13 +57,40 @@ record LearnerResult(
                 roster.labelOf(learner), problem.orElseThrow().text());
     }
 
+    /** All notices of this learner, with those for a missing, unwritten or surprising mark. */
+    List<ListedNotice> listed(Roster roster, int passMark, LearnerTerms terms) {
+        Optional<Notice> outcome = problem.map(this::noticeOf)
+                .or(() -> surprise(mark.orElseThrow(), passMark))
+                .filter(notice -> !notice.kind().isAnsweredBy(terms));
+        List<String> names = submissions.stream().map(Submission::name).toList();
+        return Stream.concat(outcome.stream(), notices.stream())
+                .map(one -> new ListedNotice(Optional.of(roster.labelOf(learner)), names, mark.map(Mark::points), one))
+                .toList();
+    }
+
+    private Notice noticeOf(Omission why) {
+        if (why.kind() == Omission.Kind.NO_SUBMISSION) {
+            return new Notice(Notice.Kind.NO_SUBMISSION, why.text(), "to give 0, enter 0 points in --adjust");
+        }
+        return new Notice(mark.isPresent() ? Notice.Kind.NOT_WRITTEN : Notice.Kind.NO_MARK, why.text());
+    }
+
+    private static Optional<Notice> surprise(Mark given, int passMark) {
+        if (given.points().equals(Points.ZERO)) {
+            return Optional.of(new Notice(Notice.Kind.ZERO, given.remark()));
+        }
+        return given.failsDespite(passMark)
+                ? Optional.of(new Notice(Notice.Kind.NOT_PASSED, given.remark()))
+                : Optional.empty();
+    }
+
     /** How the mark comes about, why it is not written, and what else to know. */
     String remark() {
         return mark.map(given -> given.remark()
                                 + problem.map(why -> "; not written: " + why.text())
                                         .orElse(""))
                         .orElseGet(() -> problem.orElseThrow().text())
-                + notices.stream().map(notice -> "; check: " + notice.text()).collect(Collectors.joining());
+                + notices.stream().map(notice -> "; " + CHECK + notice.line()).collect(Collectors.joining());
     }
 
     /** What the learner's report says of the final mark. */

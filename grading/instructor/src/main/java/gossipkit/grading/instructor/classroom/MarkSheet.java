@@ -1,33 +1,41 @@
 package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.instructor.classroom.Gradebook.Problem;
+import gossipkit.grading.instructor.classroom.handin.Notice;
 import gossipkit.grading.instructor.classroom.marking.Mark;
 import gossipkit.grading.instructor.classroom.platform.Roster;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What the class report shows of a gradebook. All text in it is safe to print.
+ * What the screen and the class report show of a gradebook. All text in it is safe to print.
  *
  * @param problems the submissions that fit nobody, and then the learners whose mark is not written
- * @param zeros the learners whose written mark is 0, and why
- * @param failed the learners who have enough points but do not pass, and why
+ * @param notices sorted by kind
  * @param authors the learners, by the name of their submission
- * @param passes how many pass by their written marks, in words; empty if each mark is just the score
+ * @param total how many pass by their final marks, in words that count every learner
  */
 public record MarkSheet(
         List<Problem> problems,
-        List<Problem> zeros,
-        List<Problem> failed,
+        List<ListedNotice> notices,
         Map<String, List<Author>> authors,
-        Optional<String> passes) {
+        String total,
+        Upload upload) {
+
+    /** Which files go to the platform. */
+    public enum Upload {
+        NONE,
+        GRADEBOOK,
+        MOODLE
+    }
 
     /**
      * One author of a submission.
@@ -38,35 +46,62 @@ public record MarkSheet(
      */
     public record Author(String name, Optional<Mark> mark, boolean written) {}
 
-    static MarkSheet of(Roster roster, List<LearnerResult> results, List<Problem> problems, int passMark) {
-        List<Problem> zeros = new ArrayList<>();
-        List<Problem> failed = new ArrayList<>();
+    static MarkSheet of(
+            Roster roster,
+            List<LearnerResult> results,
+            List<Problem> problems,
+            List<ListedNotice> notices,
+            Upload upload) {
         Map<String, List<Author>> authors = new HashMap<>();
         for (LearnerResult result : results) {
             String name = Harmless.name(roster.labelOf(result.learner()));
-            Optional<Points> points = result.writtenMark().map(Mark::points);
-            if (points.equals(Optional.of(Points.ZERO))) {
-                zeros.add(new Problem(name, result.remark()));
-            }
-            result.writtenMark()
-                    .filter(mark -> mark.failsDespite(passMark))
-                    .ifPresent(mark -> failed.add(new Problem(name, mark.remark())));
             for (Submission submission : result.submissions()) {
                 String own = Harmless.name(submission.name());
                 authors.computeIfAbsent(own, first -> new ArrayList<>())
                         .add(new Author(roster.format().isPresent() ? name : own, result.mark(), result.isWritten()));
             }
         }
-        return new MarkSheet(problems, zeros, failed, authors, passes(results));
+        return new MarkSheet(problems, notices, authors, total(results, notices), upload);
     }
 
-    static Optional<String> passes(List<LearnerResult> results) {
-        List<Mark> marks = results.stream()
-                .flatMap(result -> result.writtenMark().stream())
+    private static String total(List<LearnerResult> results, List<ListedNotice> notices) {
+        List<Mark> marks =
+                results.stream().flatMap(result -> result.mark().stream()).toList();
+        long passed = marks.stream().filter(Mark::passed).count();
+        long strangers = notices.stream()
+                .filter(listed -> listed.kind() == Notice.Kind.UNMATCHED)
+                .count();
+        return MarksSummary.counted(results.size(), "learner", "learners") + ": " + passed + " passed, "
+                + (marks.size() - passed) + " not passed, " + (results.size() - marks.size()) + " without a mark"
+                + (strangers == 0
+                        ? ""
+                        : "; " + MarksSummary.counted(strangers, "submission fits", "submissions fit") + " nobody");
+    }
+
+    /** The notices of each kind that has any, in the order of the kinds. */
+    public Map<Notice.Kind, List<ListedNotice>> noticesByKind() {
+        return notices.stream().collect(Collectors.groupingBy(ListedNotice::kind, TreeMap::new, Collectors.toList()));
+    }
+
+    /**
+     * This sheet without names, and without the roster's order, which would give them away.
+     *
+     * @param numbers what to call each submission, by its printable name
+     */
+    public MarkSheet anonymous(Map<String, String> numbers) {
+        Map<String, List<Author>> hidden = new HashMap<>();
+        numbers.forEach((name, number) -> hidden.put(
+                number,
+                authorsOf(name).stream()
+                        .map(author -> new Author(number, author.mark, author.written))
+                        .toList()));
+        List<ListedNotice> nameless = notices.stream()
+                .map(listed -> listed.anonymous(numbers))
+                .sorted(Comparator.comparing(ListedNotice::kind)
+                        .thenComparing(ListedNotice::whoText)
+                        .thenComparing(ListedNotice::markText))
                 .toList();
-        return marks.stream().allMatch(mark -> mark.account().isEmpty())
-                ? Optional.empty()
-                : Optional.of(marks.stream().filter(Mark::passed).count() + " of " + marks.size() + " passed");
+        return new MarkSheet(List.of(), nameless, hidden, total, upload);
     }
 
     /** The final marks of a submission's authors, in words; empty if they are just its score. */

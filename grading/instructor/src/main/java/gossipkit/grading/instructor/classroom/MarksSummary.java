@@ -2,32 +2,30 @@ package gossipkit.grading.instructor.classroom;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.instructor.classroom.Gradebook.Problem;
 import gossipkit.grading.instructor.classroom.handin.Notice;
 import gossipkit.grading.instructor.classroom.marking.Mark;
+import gossipkit.grading.instructor.classroom.marking.MarkingScheme.Work;
 import gossipkit.grading.instructor.classroom.platform.MarkColumn;
 import gossipkit.grading.instructor.classroom.platform.Roster;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The last lines on the screen: what to look at, and totals that an instructor can check at a glance.
+ * The last lines on the screen: the total, the notices, the page to open and the file to upload.
  *
  * @param column where the marks go; empty without a roster
- * @param strangers the submissions whose authors are not clear
  * @param steps how to upload, if the platform takes files of its own
  */
 record MarksSummary(
         Roster roster,
-        int passMark,
+        Work work,
         Optional<MarkColumn> column,
         List<LearnerResult> results,
-        List<Problem> strangers,
+        MarkSheet sheet,
         Optional<String> steps) {
 
     private static final int LIST_LINES_MAX = 10;
@@ -37,93 +35,90 @@ record MarksSummary(
         List<String> lines = new ArrayList<>();
         lines.add("marks: " + out.resolve(Gradebook.MARKS));
         lines.add("  (the scores of the checks, after lateness and adjustments)");
-        if (column.isPresent() && steps.isEmpty()) {
+        lines.addAll(shortened(adjusted()));
+        lines.add("");
+        lines.addAll(totals());
+        lines.add("");
+        lines.addAll(notices());
+        lines.add("");
+        if (work != Work.HUNT) {
+            lines.add("open the cohort report: " + out.resolve("class.html"));
+        }
+        if (sheet.upload() == MarkSheet.Upload.GRADEBOOK) {
             lines.add("to import into the platform: " + out.resolve(Gradebook.IMPORT));
         }
-        List<Problem> unmarked = problems(result -> result.mark().isEmpty());
-        List<Problem> kept = problems(result -> result.mark().isPresent());
-        list("no mark for ", strangers, lines);
-        list("no mark for ", unmarked, lines);
-        list("not written for ", kept, lines);
-        list("0 points for ", remarks(mark -> mark.points().equals(Points.ZERO)), lines);
-        list(
-                "adjusted for ",
-                remarks(mark -> !mark.account().isEmpty() && mark.points().tenths() > 0),
-                lines);
-        for (Notice.Kind kind : Notice.Kind.values()) {
-            if (kind == Notice.Kind.CHANGE) {
-                notices(kind).forEach(change -> lines.add("the upload changes " + change));
-            } else {
-                list("check ", notices(kind), lines);
-            }
-        }
-        if (!strangers.isEmpty()
-                && roster.isPlain()
-                && results.stream().allMatch(result -> result.submissions().isEmpty())) {
-            lines.add("no submission fits anybody. Check the header: " + Roster.LAYOUT.advice());
-        }
-        lines.add("");
-        MarkSheet.passes(results).ifPresent(passes -> lines.add("by the final marks, " + passes));
-        int failed = remarks(mark -> mark.failsDespite(passMark)).size();
-        if (failed > 0) {
-            lines.add(counted(failed, "learner has", "learners have")
-                    + " enough points, but did not pass. That lowers no mark: " + Gradebook.MARKS
-                    + " says who and why");
-        }
-        int capped = remarks(Mark::capped).size();
+        return String.join("\n", lines).stripTrailing() + "\n" + steps.orElse("");
+    }
+
+    private List<String> adjusted() {
+        return results.stream()
+                .flatMap(result -> result.writtenMark().filter(mark -> !mark.account().isEmpty()).stream()
+                        .map(mark -> "adjusted for " + roster.labelOf(result.learner()) + ": " + mark.remark()))
+                .map(line -> Harmless.line(line, LINE_CHARS_MAX))
+                .toList();
+    }
+
+    private List<String> totals() {
+        List<String> lines = new ArrayList<>(List.of(sheet.total(), written()));
+        long capped = count(result -> result.writtenMark().filter(Mark::capped).isPresent());
         if (capped > 0) {
             lines.add(counted(capped, "mark is", "marks are") + " lowered by maxIfNotPassed");
         }
-        lines.add(written());
-        long locked = results.stream()
-                .filter(result -> result.is(Omission.Kind.LOCKED))
-                .count();
+        long locked = count(result -> result.is(Omission.Kind.LOCKED));
         if (locked > 0) {
             lines.add(counted(locked, "mark is", "marks are") + " not written, because the roster allows no change");
         }
-        if (kept.size() > locked) {
-            lines.add(counted(kept.size() - locked, "mark is", "marks are")
+        long kept = count(result -> result.is(Omission.Kind.OTHER_MARK));
+        if (kept > 0) {
+            lines.add(counted(kept, "mark is", "marks are")
                     + " not written, because the column has other marks. --overwrite replaces them all, also those"
                     + " set by hand");
         }
-        lines.add(counted(unmarked.size(), "learner has", "learners have") + " no mark");
-        column.ifPresent(
-                present -> lines.add(counted(strangers.size(), "submission fits", "submissions fit") + " nobody"));
-        return lines.stream().map(line -> line + "\n").collect(Collectors.joining()) + steps.orElse("");
-    }
-
-    /** Those who only handed in nothing come last, so that a cut list still shows what needs work. */
-    private List<Problem> problems(Predicate<LearnerResult> kind) {
-        return results.stream()
-                .filter(result -> !result.isWritten())
-                .filter(kind)
-                .sorted(Comparator.comparing(result -> result.is(Omission.Kind.NO_SUBMISSION)))
-                .map(result -> result.problemIn(roster))
-                .toList();
-    }
-
-    private List<Problem> remarks(Predicate<Mark> kind) {
-        return results.stream()
-                .flatMap(result -> result.writtenMark().filter(kind).stream()
-                        .map(mark -> new Problem(roster.labelOf(result.learner()), mark.remark())))
-                .toList();
-    }
-
-    private List<Problem> notices(Notice.Kind kind) {
-        return results.stream()
-                .flatMap(result -> result.notices().stream()
-                        .filter(notice -> notice.kind() == kind)
-                        .map(notice -> new Problem(roster.labelOf(result.learner()), notice.text())))
-                .toList();
-    }
-
-    private static void list(String prefix, List<Problem> problems, List<String> lines) {
-        problems.stream()
-                .limit(LIST_LINES_MAX)
-                .forEach(problem -> lines.add(Harmless.line(prefix + problem, LINE_CHARS_MAX)));
-        if (problems.size() > LIST_LINES_MAX) {
-            lines.add("... and " + (problems.size() - LIST_LINES_MAX) + " more: see " + Gradebook.MARKS);
+        if (sheet.noticesByKind().containsKey(Notice.Kind.UNMATCHED)
+                && roster.isPlain()
+                && sheet.authors().isEmpty()) {
+            lines.add("no submission fits anybody. Check the header: " + Roster.LAYOUT.advice());
         }
+        return lines;
+    }
+
+    private long count(Predicate<LearnerResult> which) {
+        return results.stream().filter(which).count();
+    }
+
+    private List<String> notices() {
+        int count = sheet.notices().size();
+        List<String> lines = new ArrayList<>();
+        lines.add(count == 0 ? "no notices" : counted(count, "notice:", "notices:"));
+        sheet.noticesByKind().forEach((kind, notices) -> {
+            List<String> all = notices.stream().map(MarksSummary::line).toList();
+            // Learners have seen these marks already, so no change may go unseen.
+            lines.addAll(kind == Notice.Kind.CHANGE ? all : shortened(all));
+        });
+        return lines;
+    }
+
+    private static String line(ListedNotice listed) {
+        String start =
+                switch (listed.kind()) {
+                    case UNMATCHED, NO_MARK, NO_SUBMISSION -> "no mark for ";
+                    case NOT_WRITTEN -> "not written for ";
+                    case ZERO -> "0 points for ";
+                    case NOT_PASSED -> "enough points, but no pass for ";
+                    case CHANGE -> "the upload changes ";
+                    default -> "check ";
+                };
+        return start + listed.whoText() + ": " + listed.notice().line()
+                + listed.mark().map(given -> " (mark given: " + given + ")").orElse("");
+    }
+
+    private static List<String> shortened(List<String> lines) {
+        if (lines.size() <= LIST_LINES_MAX) {
+            return lines;
+        }
+        String rest = "... and " + (lines.size() - LIST_LINES_MAX) + " more: see " + Gradebook.MARKS;
+        return Stream.concat(lines.stream().limit(LIST_LINES_MAX), Stream.of(rest))
+                .toList();
     }
 
     private String written() {
@@ -136,7 +131,7 @@ record MarksSummary(
         long withoutSubmission = written.stream()
                 .filter(result -> result.submissions().isEmpty())
                 .count();
-        long unchanged = steps.isPresent()
+        long unchanged = sheet.upload() == MarkSheet.Upload.MOODLE
                 ? written.stream().filter(result -> !result.changesRow()).count()
                 : 0;
         String place = column.map(MarkColumn::toString).orElse(Gradebook.MARKS + ", out of 100");

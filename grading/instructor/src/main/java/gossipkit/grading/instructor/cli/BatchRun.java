@@ -33,12 +33,14 @@ final class BatchRun {
     private final BatchOrder order;
     private final Submissions submissions;
     private final Gradebook gradebook;
+    private final GradebookOptions.Opened opened;
 
     BatchRun(Terminal terminal, BatchOrder order, GradebookOptions.Opened opened) {
         this.terminal = terminal;
         this.order = order;
         this.submissions = opened.submissions();
         this.gradebook = opened.gradebook();
+        this.opened = opened;
     }
 
     /** @throws UsageError if a batch of the other kind has written there: its marks would be overwritten */
@@ -106,17 +108,16 @@ final class BatchRun {
         String all = result.grades().size() + " submissions";
         List<String> lines = new ArrayList<>();
         if (ofCode) {
-            lines.add(all + ": " + result.counts(grade -> grade.passed() ? "passed" : "not passed"));
+            lines.add(all + ": " + result.counts());
             lines.add("graded as the lab " + order.lab());
         } else {
-            lines.add("tests of " + all + ", lab " + order.lab() + ": " + result.counts(grade -> "graded"));
+            lines.add("tests of " + all + ", lab " + order.lab() + ": " + result.counts());
         }
         order.lab().terms().heading().ifPresent(lines::add);
         lines.add(submissions.naming());
         int others = result.grades().size() - result.gradedNow();
         lines.add("graded now: " + result.gradedNow() + "; cached, identical to another or unreadable: " + others);
         lines.add("grades: " + order.out().resolve("grades.csv"));
-        lines.add("cohort report: " + order.out().resolve("class.html"));
         lines.add("reports: " + order.out().resolve("reports") + ", a folder for each");
         if (ofCode && order.seed().hidden()) {
             lines.add("private reports with replay commands, only for you: "
@@ -130,6 +131,8 @@ final class BatchRun {
                 .anyMatch(one -> one.name().equals(order.lab().exercise().className()))) {
             lines.add("if this folder is a single submission, use " + KitCommand.of("grade") + " instead");
         }
-        terminal.print(String.join("\n", lines) + "\n" + gradebook.summary(order.out()));
+        terminal.print(String.join("\n", lines) + "\n");
+        opened.showChanges(terminal::print);
+        terminal.print(gradebook.summary(order.out()));
     }
 }

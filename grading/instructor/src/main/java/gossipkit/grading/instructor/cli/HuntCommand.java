@@ -133,8 +133,8 @@ final class HuntCommand extends Subcommand {
             }
         }
         marks.write(new OutputFolder(folder));
-        marks.summary(folder).lines().forEach(this::say);
         opened.showChanges(terminal::print);
+        marks.summary(folder).lines().forEach(this::say);
         opened.terms().repeatWarnings();
         return status;
     }

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.instructor.classroom.ListedNotice;
 import gossipkit.grading.instructor.cohort.ClassReport.Row;
 
 /** {@code class.json}: its keys and their order are a contract. No times: the same grades give the same bytes. */
@@ -37,7 +39,19 @@ final class ClassJson {
         root.putPOJO("mutants", report.mutants());
         root.putPOJO("similar", schema == ClassSchema.FIRST ? SimilarPairs.of(report) : report.alike());
         root.putPOJO("submissions", report.rows().stream().map(ClassJson::tree).toList());
+        root.putPOJO(
+                "notices",
+                report.marks().notices().stream().map(ClassJson::tree).toList());
         return JsonText.of(root);
+    }
+
+    private static ObjectNode tree(ListedNotice listed) {
+        return object().put("kind", listed.kind().name())
+                .put("who", listed.who().orElse(null))
+                .put("mark", listed.mark().map(Points::value).orElse(null))
+                .put("otherMark", listed.notice().otherMark().map(Points::value).orElse(null))
+                .put("text", listed.notice().text())
+                .put("remedy", listed.notice().remedy());
     }
 
     private static ObjectNode tree(Lab lab, Scores scores) {

@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.cohort;
 
 import gossipkit.grading.core.engine.Fingerprint;
+import gossipkit.grading.instructor.classroom.ListedNotice;
 import gossipkit.grading.instructor.cohort.Likeness.Near;
 import gossipkit.grading.report.text.MarkdownText;
 import java.util.List;
@@ -34,14 +35,14 @@ final class ClassMarkdown {
 
     private void writeScores() {
         Scores scores = report.scores();
-        line("# Cohort report: " + scores.passed() + " of " + scores.count() + " passed");
+        line("# Cohort report on " + report.marks().total());
         line("");
         report.setting().lab().terms().heading().ifPresent(heading -> line(code(heading) + "\n"));
         line(report.rows().size() + " submissions, " + report.setting().seedText() + ", Gossip Kit "
                 + report.setting().kit() + ", fingerprint "
                 + Fingerprint.of(report.setting().lab()) + ". The pass mark is "
                 + report.setting().lab().passMark() + ".");
-        writeAttention();
+        writeNotices();
         section("Scores of those with a grade");
         scores.spread()
                 .ifPresent(spread -> line("Median " + spread.median() + ", quartiles " + spread.lower() + " and "
@@ -52,11 +53,20 @@ final class ClassMarkdown {
         scores.histogram().forEach(bin -> row(bin.label(), bin.count()));
     }
 
-    private void writeAttention() {
-        if (!report.attention().isEmpty()) {
-            section("Look at these first");
-            table("who", "why there is no grade");
-            report.attention().forEach(one -> row(code(one.name()), code(one.reason())));
+    private void writeNotices() {
+        if (!report.marks().notices().isEmpty()) {
+            section("Notices");
+            table("kind", "who", "mark given", "other mark", "what was found", "what to do");
+            for (ListedNotice one : report.marks().notices()) {
+                String remedy = one.notice().remedy();
+                row(
+                        one.kind().title(),
+                        code(one.whoText()),
+                        one.markText(),
+                        one.otherMarkText(),
+                        code(one.notice().text()),
+                        remedy.isEmpty() ? "" : code(remedy));
+            }
         }
     }
 

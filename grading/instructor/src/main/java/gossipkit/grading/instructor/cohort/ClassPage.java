@@ -32,11 +32,8 @@ public record ClassPage(ClassReport report) {
 
     /** What the layout needs to know. */
     public Page page() {
-        return Page.of("Cohort report on " + report.setting().lab() + ": "
-                        + report.marks()
-                                .passes()
-                                .orElse(report.scores().passed() + " of "
-                                        + report.scores().count() + " passed"))
+        return Page.of("Cohort report on " + report.setting().lab() + ", "
+                        + report.marks().total())
                 .withStyle("sortable.css", "classreport.css")
                 .withScript("sortable.js", "comments.js");
     }

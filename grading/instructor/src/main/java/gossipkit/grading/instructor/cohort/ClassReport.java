@@ -5,8 +5,10 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.instructor.classroom.Gradebook;
 import gossipkit.grading.instructor.classroom.MarkSheet;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -20,7 +22,7 @@ import java.util.stream.Stream;
  * How a class did. But for times, the same grades give an equal report. All text in it is safe to print.
  *
  * @param setting what was graded how
- * @param attention who has no grade, and why: what needs a person
+ * @param attention who has no grade, and why, for the programs that read it in {@code class.json}
  * @param marks what the gradebook has
  * @param scores how the scores of the others lie
  * @param shared the mistakes that several make
@@ -103,13 +105,11 @@ public record ClassReport(
         List<Row> rows = entries.stream()
                 .map(entry -> new Row(entry, Likeness.of(entry.failed(), mistakes)))
                 .toList();
+        MarkSheet shown = setting.anonymous ? marks.anonymous(numbers(named, entries)) : marks;
         return new ClassReport(
                 setting,
-                attention(entries, setting.anonymous ? List.of() : marks.problems()),
-                setting.anonymous
-                        ? AnonymousMarks.of(
-                                marks, named.stream().sorted(SECRET_ORDER).toList(), entries)
-                        : marks,
+                attention(entries, shown.problems()),
+                shown,
                 Scores.of(graded),
                 SharedMistake.of(graded, gathering.mistakes(), comments),
                 verdicts(entries),
@@ -145,6 +145,15 @@ public record ClassReport(
         return IntStream.range(0, sorted.size())
                 .mapToObj(i -> sorted.get(i).named(String.format(Locale.ROOT, "submission-%0" + digits + "d", i + 1)))
                 .toList();
+    }
+
+    private static Map<String, String> numbers(List<Entry> named, List<Entry> numbered) {
+        List<Entry> sorted = named.stream().sorted(SECRET_ORDER).toList();
+        Map<String, String> numbers = new HashMap<>();
+        for (int index = 0; index < sorted.size(); index++) {
+            numbers.put(sorted.get(index).name(), numbered.get(index).name());
+        }
+        return numbers;
     }
 
     private static SortedMap<Verdict, Integer> verdicts(List<Entry> entries) {

@@ -8,10 +8,14 @@ import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.instructor.batch.BatchOrder;
+import gossipkit.grading.instructor.classroom.LostPoints;
 import gossipkit.grading.instructor.classroom.MarkSheet;
+import gossipkit.grading.instructor.classroom.handin.Notice;
 import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Templates;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +32,8 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks
     /** The table of mutants. A batch of classes writes no file of this name. */
     public static final String FOUND = "found.csv";
 
-    /** With so many tests or rows that fail on the reference, the page lists a submission. */
-    public static final int MANY_FAILING = 3;
+    /** With so many tests or rows that fail on the reference, a submission gets a notice. */
+    private static final int MANY_FAILING = 3;
 
     /**
      * One submission.
@@ -57,9 +61,30 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks
                     .count();
         }
 
-        /** Whether the instructor should read these tests, because they may be guesses. */
-        public boolean needsReview() {
-            return failing() >= MANY_FAILING || report.disputed() > 0;
+        /** Why the instructor should read these tests. */
+        List<LostPoints> losses() {
+            List<LostPoints> losses = new ArrayList<>();
+            if (failing() >= MANY_FAILING || report.disputed() > 0) {
+                losses.add(new LostPoints(
+                        Notice.Kind.WRONG_TESTS,
+                        "the tests may be guesses, or misread a rule (failing tests and rows: " + failing()
+                                + "; mutants not counted: " + report.disputed() + ")"));
+            }
+            if (report.score().equals(OwnTestsReport.MAX)) {
+                return losses;
+            }
+            if (report.verdict() == Verdict.FORBIDDEN
+                    || report.results().leftOut().stream().anyMatch(code -> code.cause() == Verdict.FORBIDDEN)) {
+                losses.add(new LostPoints(
+                        Notice.Kind.FORBIDDEN, "forbidden code in the tests was left out, which may have cost points"));
+            }
+            if (report.tests().stream()
+                    .flatMap(test -> test.faults().stream())
+                    .anyMatch(fault -> fault.outcome() == Outcome.TIMED_OUT)) {
+                losses.add(new LostPoints(
+                        Notice.Kind.LIMIT, "a limit stopped a test on correct code, which may have cost points"));
+            }
+            return losses;
         }
 
         /** Where its report is, from the class report. */
@@ -102,6 +127,16 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks
                                 .reversed())
                         .toList()
                 : rows;
+    }
+
+    /** The total and the notices, with numbers for names if the page is anonymous. */
+    public MarkSheet shownMarks() {
+        Map<String, String> numbers = new HashMap<>();
+        List<Row> shown = shown();
+        for (int index = 0; index < shown.size(); index++) {
+            numbers.put(Harmless.name(shown.get(index).name()), "Submission " + (index + 1));
+        }
+        return order.anonymous() ? marks.anonymous(numbers) : marks;
     }
 
     /** A submission's name, safe to show. */

@@ -79,7 +79,9 @@ public final class TestsReports implements Pipeline.Reports {
         gradebook.handIns().noteOn(name).ifPresent(feedback::add);
         new OwnTestsFiles(hideMutants ? report.withoutMutantNames() : report, feedback)
                 .write(new OutputFolder(order.out().resolve("reports").resolve(submission.folder())));
-        rows.add(new TestsClassReport.Row(name, submission.folder(), report));
+        TestsClassReport.Row row = new TestsClassReport.Row(name, submission.folder(), report);
+        rows.add(row);
+        gradebook.enterLosses(name, MarkingScheme.Work.TESTS, row.losses());
         return new Grade(name, report.verdict(), false);
     }
 

@@ -60,7 +60,7 @@ class QueueKitTest {
 
             Process batch = kit("batch", submissions.toString(), "--queue", url, "--no-mutants");
             assertThat(batch.waitFor()).isZero();
-            assertThat(text(batch)).startsWith("2 submissions: 1 not passed, 1 NOT_COMPILED\n");
+            assertThat(text(batch)).startsWith("2 submissions: 1 graded, 1 NOT_COMPILED\n");
             assertThat(batch.errorReader().lines())
                     .singleElement()
                     .asString()

@@ -37,9 +37,8 @@ class GradebookTest {
                         "has several submissions, keep one: 11.java, zoe.zip",
                         "Wei Li (13): no submission is clearly theirs: see wei li.zip")
                 .contains("""
+                3 learners: 0 passed, 0 not passed, 3 without a mark; 2 submissions fit nobody
                 0 marks written to column "Grade", out of 20
-                3 learners have no mark
-                2 submissions fit nobody
                 """);
     }
 
@@ -152,8 +151,8 @@ class GradebookTest {
         TestCourse course = course(roster).handIn("learner499.zip", "learner499.java");
 
         assertThat(course.summary().lines())
-                .hasSizeLessThan(20)
-                .contains("... and 490 more: see final.csv")
+                .hasSizeLessThan(25)
+                .contains("... and 489 more: see final.csv")
                 .anyMatch(line -> line.contains("learner499: has several submissions"));
         assertThat(course.graded().resolve(Gradebook.MARKS)).content().hasLineCount(501);
     }

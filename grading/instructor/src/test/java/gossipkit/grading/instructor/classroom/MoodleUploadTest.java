@@ -286,8 +286,8 @@ class MoodleUploadTest {
                 .report(course.book().sheet());
 
         assertThat(ClassPage.of(plain))
-                .contains("Cohort report: lab swim", "no mark is written (1)", "The mark is 0 (1)")
-                .contains(">Max Noether</a>", "final mark 0.0", "By the final marks, <strong>1 of 2 passed");
+                .contains("Cohort report: lab swim", "Nothing was handed in (1)", "The mark is 0 (1)")
+                .contains(">Max Noether</a>", "final mark 0.0", "3 learners: 1 passed, 1 not passed, 1 without");
     }
 
     private TestCourse emmy(String status, String grade, String changeable, String comment) throws IOException {

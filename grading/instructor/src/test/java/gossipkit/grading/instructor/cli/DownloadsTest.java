@@ -92,7 +92,8 @@ class DownloadsTest {
         }
 
         assertThat(mark(roster.toString().getBytes(StandardCharsets.UTF_8)))
-                .contains(platform, "12 marks written", "0 submissions fit nobody");
+                .contains(platform, "12 marks written")
+                .doesNotContain("nobody");
         assertThat(Table.cellsOf(folder.resolve("out/final.csv"), "learner", "final"))
                 .extracting(row -> row.get(1))
                 .containsExactlyElementsOf(

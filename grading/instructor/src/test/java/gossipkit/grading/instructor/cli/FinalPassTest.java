@@ -13,7 +13,7 @@ import gossipkit.grading.core.result.GradeHeader;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.instructor.classroom.Gradebook.Problem;
+import gossipkit.grading.instructor.classroom.handin.Notice;
 import gossipkit.grading.instructor.classroom.marking.MarkingScheme.Work;
 import gossipkit.grading.instructor.classroom.marking.Score;
 import java.nio.file.Path;
@@ -50,10 +50,10 @@ class FinalPassTest {
     void zerosAndHighMarksThatDoNotPassArePointedOut() {
         Score broken = new Score(Points.of(90), "broken", "90", Optional.of("it breaks a guarantee"), true);
 
-        assertThat(desk.run(Work.CODE, broken)).contains("1 learner has enough points, but did not pass");
-        assertThat(desk.sheet().failed()).extracting(Problem::reason).containsExactly("broken");
+        assertThat(desk.run(Work.CODE, broken)).contains("enough points, but no pass for Emmy");
+        assertThat(desk.sheet().noticesByKind()).containsOnlyKeys(Notice.Kind.NOT_PASSED);
         assertThat(desk.run(0)).contains("0 points for Emmy").doesNotContain("enough points");
-        assertThat(desk.sheet().failed()).isEmpty();
+        assertThat(desk.sheet().noticesByKind()).containsOnlyKeys(Notice.Kind.ZERO);
     }
 
     @Test

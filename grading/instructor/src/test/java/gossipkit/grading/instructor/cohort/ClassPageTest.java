@@ -125,8 +125,9 @@ class ClassPageTest {
 
         assertThat(browser.all("h2"))
                 .extracting(WebElement::getText)
-                .startsWith("The mark is 0 (1)", "Scores", "Shared mistakes");
-        assertThat(browser.find(".attention").getText()).isEqualTo("dan\nit does not compile: nothing in dan");
+                .startsWith("Marks and notices", "Scores", "Shared mistakes");
+        assertThat(browser.find(".notices").getText())
+                .isEqualTo("dan\nit does not compile: nothing in dan\nmark given 0.0");
     }
 
     @Test

@@ -62,7 +62,7 @@ class ClassReportTest {
 
         assertThat(report.scores().spread()).isEmpty();
         assertThat(report.items()).isEmpty();
-        assertThat(ClassSchema.SECOND.files(report).get("class.md")).contains("# Cohort report: 0 of 0 passed");
+        assertThat(ClassSchema.SECOND.files(report).get("class.md")).contains("# Cohort report on 0 learners");
         assertThat(ClassSchema.SECOND.files(report).get("submissions.csv"))
                 .contains("eve,,,GRADER_ERROR,false,,,,,,\r\n");
     }

@@ -15,7 +15,9 @@ import gossipkit.grading.core.result.Message;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.result.Suspects;
+import gossipkit.grading.instructor.classroom.ListedNotice;
 import gossipkit.grading.instructor.classroom.MarkSheet;
+import gossipkit.grading.instructor.classroom.handin.Notice;
 import gossipkit.grading.instructor.cohort.ClassReport.Setting;
 import gossipkit.grading.instructor.cohort.Entry.Sources;
 import gossipkit.grading.instructor.cohort.KnownMistakes.KnownMistake;
@@ -24,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -96,7 +99,7 @@ public final class Classes {
         return this;
     }
 
-    Classes anonymous() {
+    public Classes anonymous() {
         anonymous = true;
         return this;
     }
@@ -106,7 +109,16 @@ public final class Classes {
     }
 
     ClassReport report(KnownMistakes mistakes) {
-        return report(mistakes, AnonymousMarks.of(gathering.entries()));
+        List<ListedNotice> zeros = gathering.entries().stream()
+                .filter(entry -> entry.counts() && !entry.isGraded())
+                .map(entry -> new ListedNotice(
+                        Optional.of(entry.name()),
+                        List.of(entry.name()),
+                        Optional.of(Points.ZERO),
+                        new Notice(Notice.Kind.ZERO, entry.whyNoGrade())))
+                .toList();
+        String total = gathering.entries().size() + " learners";
+        return report(mistakes, new MarkSheet(List.of(), zeros, Map.of(), total, MarkSheet.Upload.NONE));
     }
 
     public ClassReport report(MarkSheet marks) {

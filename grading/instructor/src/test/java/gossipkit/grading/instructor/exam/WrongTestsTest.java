@@ -8,6 +8,8 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.owntests.OwnTest;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.instructor.classroom.LostPoints;
+import gossipkit.grading.instructor.classroom.handin.Notice;
 import gossipkit.grading.report.text.Paint;
 import java.util.Map;
 import java.util.TreeMap;
@@ -73,7 +75,7 @@ class WrongTestsTest {
                 .contains("at T.java:6: row \"[1] 3, 9\": expected: <9> but was: <3>")
                 .contains("contradicted by T.wrong", "This test keeps its kills.", "T.java has no package line")
                 .doesNotContain("Write tests with other calls");
-        assertThat(new TestsClassReport.Row("ada", "ada", report).needsReview()).isFalse();
+        assertThat(new TestsClassReport.Row("ada", "ada", report).losses()).isEmpty();
     }
 
     @ParameterizedTest
@@ -101,7 +103,9 @@ class WrongTestsTest {
         assertThat(OwnTestsJson.of(report.withoutMutantNames()))
                 .contains("\"disputed\"")
                 .doesNotContain(MUTANT);
-        assertThat(new TestsClassReport.Row("eve", "eve", report).needsReview()).isTrue();
+        assertThat(new TestsClassReport.Row("eve", "eve", report).losses())
+                .extracting(LostPoints::kind)
+                .containsExactly(Notice.Kind.WRONG_TESTS);
     }
 
     /** With an empty cache, the first test passes on all classes and the second fails on all. */

@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.classroom.handin;
 
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.instructor.classroom.marking.LearnerTerms;
 import gossipkit.grading.instructor.classroom.platform.SubmissionStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,25 +16,58 @@ import java.util.Optional;
  */
 public record Notice(Kind kind, String text, String remedy, Optional<Points> otherMark) {
 
-    /** Each kind is a list of its own, so that many of one kind do not hide another. */
+    /** Outputs group notices by kind, in this order. Those that can change a mark come first. */
     public enum Kind {
+        UNMATCHED("The author of a submission is not clear", Answer.NONE),
+        NO_MARK("There is no mark yet", Answer.MARK),
+        NO_SUBMISSION("Nothing was handed in", Answer.MARK),
+        NOT_WRITTEN("The mark is not written", Answer.NONE),
         /** Code that is not graded: on another branch, not checked out, within the grace, or replaced by late code. */
-        OTHER_WORK,
-        /** Which of several versions was graded. */
-        VERSION,
-        /** The hand-in time is unknown, or may be later than the work. */
-        HAND_IN,
-        /** The platform calls the submission late. */
-        LATE,
-        /** A line or cell of the instructor's has no effect. */
-        UNUSED_ENTRY,
-        GROUP_SPELLING,
-        /** The platform may store another mark than the one that is uploaded. */
-        PLATFORM,
-        CHANGE,
-        DRAFT,
-        CONTRADICTION,
-        COMMENT
+        OTHER_WORK("Other work was not graded", Answer.MARK),
+        VERSION("One of several versions was graded", Answer.MARK),
+        HAND_IN("The hand-in time is in doubt", Answer.MARK),
+        LATE("The platform says late", Answer.MARK),
+        DRAFT("A draft was graded", Answer.MARK),
+        CONTRADICTION("The worksheet does not fit the download", Answer.MARK),
+        UNUSED_ENTRY("An entry of yours has no effect", Answer.NONE),
+        GROUP_SPELLING("Group names differ only in spelling", Answer.MARK),
+        LIMIT("A limit stopped the code", Answer.MARK_OR_POINTS),
+        NOT_RUN("Checks did not run", Answer.MARK_OR_POINTS),
+        FORBIDDEN("Forbidden code was found", Answer.MARK_OR_POINTS),
+        GIVEN_FILE("A given file was changed", Answer.MARK_OR_POINTS),
+        WRONG_TESTS("Tests fail on the reference", Answer.MARK_OR_POINTS),
+        ZERO("The mark is 0", Answer.MARK_OR_POINTS),
+        NOT_PASSED("Enough points, but not passed", Answer.MARK),
+        PLATFORM("The platform may store another mark", Answer.NONE),
+        CHANGE("The upload changes a mark", Answer.NONE),
+        COMMENT("The upload affects your comment", Answer.NONE),
+        HIDDEN_CHECKS("Reports show hidden checks", Answer.NONE);
+
+        private final String title;
+        private final Answer answer;
+
+        Kind(String title, Answer answer) {
+            this.title = title;
+            this.answer = answer;
+        }
+
+        /** A heading that is true of each such notice, and names nobody. */
+        public String title() {
+            return title;
+        }
+
+        /** Whether the instructor has settled such a doubt in {@code --adjust}. */
+        public boolean isAnsweredBy(LearnerTerms terms) {
+            return answer != Answer.NONE && terms.mark.isPresent()
+                    || answer == Answer.MARK_OR_POINTS && !terms.corrections.isEmpty();
+        }
+    }
+
+    /** The columns of {@code --adjust} that answer a notice. */
+    private enum Answer {
+        NONE,
+        MARK,
+        MARK_OR_POINTS
     }
 
     public Notice(Kind kind, String text, String remedy) {
@@ -42,6 +76,13 @@ public record Notice(Kind kind, String text, String remedy, Optional<Points> oth
 
     public Notice(Kind kind, String text) {
         this(kind, text, "");
+    }
+
+    /** The text, the remedy and the other mark in one line. */
+    public String line() {
+        return text
+                + (remedy.isEmpty() ? "" : ": " + remedy)
+                + otherMark.map(other -> " (other mark: " + other + ")").orElse("");
     }
 
     /** The notice for a changed row that has text of the instructor's. */
