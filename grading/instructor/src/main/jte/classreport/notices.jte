@@ -8,7 +8,7 @@
 @if(marks.notices().isEmpty())
 <p>There are no notices.</p>
 @else
-<p class="soft">Read these notices before you use the marks. To change or confirm a mark, enter <code>name</code>, <code>mark</code> and <code>reason</code> in the table of <code>--adjust</code>, and run the batch again.</p>
+<p class="soft">Read these notices before you use the marks. To set a mark yourself, enter <code>name</code>, <code>mark</code> and <code>reason</code> in the table of <code>--adjust</code>, and run the batch again.</p>
 @endif
 @for(var group : marks.noticesByKind().entrySet())
 <h3>${group.getKey().title()} (${group.getValue().size()})</h3>

@@ -99,17 +99,17 @@ record MarksSummary(
     }
 
     private static String line(ListedNotice listed) {
-        String start =
-                switch (listed.kind()) {
-                    case UNMATCHED, NO_MARK, NO_SUBMISSION -> "no mark for ";
-                    case NOT_WRITTEN -> "not written for ";
-                    case ZERO -> "0 points for ";
-                    case NOT_PASSED -> "enough points, but no pass for ";
-                    case CHANGE -> "the upload changes ";
-                    default -> "check ";
-                };
-        return start + listed.whoText() + ": " + listed.notice().line()
-                + listed.mark().map(given -> " (mark given: " + given + ")").orElse("");
+        String text = listed.whoText() + ": " + listed.notice().line();
+        return switch (listed.kind()) {
+            case UNMATCHED, NO_MARK, NO_SUBMISSION -> "no mark for " + text;
+            case NOT_WRITTEN -> "not written for " + text;
+            case ZERO -> "0 points for " + text;
+            case NOT_PASSED -> "enough points, but no pass for " + text;
+            case CHANGE -> "the upload changes " + text;
+            default ->
+                "check " + text
+                        + listed.mark().map(given -> "; mark given: " + given).orElse("");
+        };
     }
 
     private static List<String> shortened(List<String> lines) {

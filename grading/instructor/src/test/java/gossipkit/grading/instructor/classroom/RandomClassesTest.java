@@ -83,7 +83,7 @@ class RandomClassesTest {
             int strangers = listed.size() - 1 - course.people().size();
             assertThat(book.problems()).hasSize(absent + strangers);
             assertThat(book.summary(temporary.path()))
-                    .contains("\n" + (course.people().size() - absent) + " mark", "\n" + absent + " learner");
+                    .contains("\n" + (course.people().size() - absent) + " mark", ", " + absent + " without a mark");
         }
         // A gradebook that gave no marks at all would never give a wrong one.
         Statistics.label("alone").coverage(marked -> marked.check(true).percentage(share -> share > 70));

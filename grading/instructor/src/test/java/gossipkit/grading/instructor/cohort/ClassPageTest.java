@@ -81,7 +81,7 @@ class ClassPageTest {
     void theHistogramShowsWhereTheScoresLie() {
         browser.open(ofFour);
 
-        assertThat(browser.find(".figures").getText()).contains("passed, by the checks\n2 of 3", "median\n95.00");
+        assertThat(browser.find(".figures").getText()).contains("graded\n3", "median\n95.00");
         assertThat(browser.all(".histogram li")).hasSize(11);
         assertThat(browser.all(".histogram .column > span"))
                 .extracting(column -> column.getSize().height > 100)
@@ -113,7 +113,7 @@ class ClassPageTest {
 
         assertThat(browser.requests()).containsExactly(page.toUri().toString());
         assertThat(browser.consoleErrors()).isEmpty();
-        assertThat(browser.find(".figures").getText()).contains("passed, by the checks\n0 of 1");
+        assertThat(browser.find(".figures").getText()).contains("graded\n1");
         assertThat(names()).containsExactly("<i>alice.java", "bob.java");
         browser.find(".sortable tbody a").click();
         assertThat(browser.find("h1").getText()).isEqualTo("<i>alice.java");
