@@ -14,9 +14,11 @@ import gossipkit.grading.instructor.classroom.table.Column;
 import gossipkit.grading.instructor.classroom.table.Row;
 import gossipkit.grading.instructor.classroom.table.Table;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -77,7 +79,7 @@ public final class ImportFile {
         Optional<String> locked = format.whyLocked(learner);
         if (locked.isEmpty() && cell.isExemption()) {
             locked = Optional.of("the roster already has " + cell.text()
-                    + ", which the kit never replaces: clear it there to give " + written(mark));
+                    + ", which the kit never replaces: " + format.howToClear(cell.text()) + " to give " + written(mark));
         }
         return locked.map(why -> new Omission(Omission.Kind.LOCKED, why))
                 .or(() -> whyKept(cell, mark).map(why -> new Omission(Omission.Kind.OTHER_MARK, why)));
@@ -168,7 +170,7 @@ public final class ImportFile {
         return exported.with(exports);
     }
 
-    private String written(Mark mark) {
+    String written(Mark mark) {
         return column.cell(mark.points(), mark.passed());
     }
 
@@ -185,9 +187,11 @@ public final class ImportFile {
         return text(marks, row -> true);
     }
 
-    /** The header, and only the rows with those marks. */
+    /** The header, any row with the maximum, and only the rows with those marks. */
     String rowsOnly(Map<Learner, Mark> marks) {
-        return text(marks, marks.keySet().stream().map(Learner::row).collect(Collectors.toSet())::contains);
+        Set<Integer> rows = marks.keySet().stream().map(Learner::row).collect(Collectors.toCollection(HashSet::new));
+        format.pointsPossible().map(format.table().rows()::indexOf).ifPresent(rows::add);
+        return text(marks, rows::contains);
     }
 
     private String text(Map<Learner, Mark> marks, IntPredicate isWritten) {

@@ -26,37 +26,23 @@ import java.util.zip.ZipOutputStream;
  *
  * @param reportNames the files that a learner gets
  */
-record MoodleUpload(Worksheet worksheet, ImportFile file, List<LearnerResult> results, List<String> reportNames) {
+record MoodleUpload(Worksheet worksheet, ImportFile file, List<LearnerResult> results, List<String> reportNames)
+        implements PlatformUpload {
 
-    private static final String FOLDER = "moodle";
-    private static final String MARKS = "marks.csv";
-    private static final String FEEDBACK = "feedback.zip";
+    static final String FOLDER = "moodle";
+    static final String FEEDBACK = "feedback.zip";
 
     /** The same reports give the same zip. */
     private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(2020, 1, 1, 0, 0);
 
-    /** Deletes the files of an earlier run: their marks would be outdated. */
-    static void delete(Path out) {
-        if (Files.isDirectory(out.resolve(FOLDER))) {
-            List.of(MARKS, FEEDBACK).forEach(new OutputFolder(out.resolve(FOLDER))::delete);
-        }
-    }
-
-    /** @param out has the learners' reports already */
-    void write(Path out) {
+    @Override
+    public void write(Path out) {
         OutputFolder folder = new OutputFolder(out.resolve(FOLDER));
         folder.write(MARKS, file.rowsOnly(changed()));
         Map<String, Path> reports = reports(out, leftOut -> {});
         if (!reports.isEmpty()) {
             folder.write(FEEDBACK, zip -> pack(reports, zip));
         }
-    }
-
-    private Map<Learner, Mark> changed() {
-        return results.stream()
-                .filter(LearnerResult::changesRow)
-                .collect(Collectors.toMap(
-                        LearnerResult::learner, result -> result.mark().orElseThrow()));
     }
 
     /**
@@ -122,8 +108,9 @@ record MoodleUpload(Worksheet worksheet, ImportFile file, List<LearnerResult> re
         }
     }
 
-    /** What to do in Moodle, in lines for the screen. Marks come first: the zip makes each row count as modified. */
-    String steps(Path out) {
+    /** Marks come first: the zip makes each row count as modified. */
+    @Override
+    public String steps(Path out) {
         StringBuilder text = new StringBuilder("\n");
         Map<Learner, Mark> changed = changed();
         List<String> steps = new ArrayList<>();
@@ -154,10 +141,7 @@ record MoodleUpload(Worksheet worksheet, ImportFile file, List<LearnerResult> re
         }
         text.append(changed.isEmpty() ? "No row of the worksheet changes, so there are no marks to upload.\n" : "");
         text.append(steps.isEmpty() ? "" : "In Moodle, open the assignment's submissions. Then:\n");
-        for (int step = 0; step < steps.size(); step++) {
-            text.append(step + 1).append(". ").append(steps.get(step)).append('\n');
-        }
-        return text.toString();
+        return text + PlatformUpload.numbered(steps);
     }
 
     /** Moodle cannot read its own dates in most languages and time zones, and then skips each row that has one. */

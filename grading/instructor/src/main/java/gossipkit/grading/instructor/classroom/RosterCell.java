@@ -43,9 +43,14 @@ record RosterCell(MarkColumn column, String text, String comment, List<Export> e
                 .findFirst();
     }
 
+    /** The mark of the last export; empty if there is none. */
+    String lastExported() {
+        return exports.isEmpty() ? "" : exports.get(exports.size() - 1).mark();
+    }
+
     /** Whether the cell is still empty, or has an earlier mark of the kit in place of the last one. */
     boolean precedesLastExport() {
-        String last = exports.isEmpty() ? "" : exports.get(exports.size() - 1).mark();
+        String last = lastExported();
         return !last.isEmpty() && !column.shows(text, last) && (isEmpty() || source().isPresent());
     }
 

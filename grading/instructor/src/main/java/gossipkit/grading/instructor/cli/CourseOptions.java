@@ -60,6 +60,7 @@ final class CourseOptions {
                 .toList();
         Comments said = opened.terms()
                 .table("comments", comments, Comments.LAYOUT)
+                .map(table -> table.reportIgnored(opened.terms()::tell))
                 .map(table -> Comments.of(table, SharedMistake.possibleKeys(lab, checks)))
                 .orElse(Comments.NONE);
         List<SubjectSources> known = new ArrayList<>(Samples.right(lab, equipment.kit()));

@@ -39,7 +39,7 @@ final class GradebookOptions {
             paramLabel = "FILE",
             description = "The learners, as CSV or .xlsx: Moodle's grading worksheet, the gradebook export of Canvas,"
                     + " Blackboard or Brightspace, or a table with Name, ID or Email. Writes " + Gradebook.IMPORT
-                    + ", and for Moodle the two files in moodle/ to upload there.")
+                    + ", and for Moodle or Canvas the files to upload in moodle/ or canvas/.")
     private Optional<Path> roster = Optional.empty();
 
     @Option(
@@ -138,10 +138,11 @@ final class GradebookOptions {
                 course.maxIfNotPassed().filter(any -> work == Work.CODE).map(Points::of));
         Optional<Table> table = kept.table("roster", roster, Roster.LAYOUT);
         Optional<Roster> learners = table.map(Roster::of);
+        learners.ifPresent(known -> known.teams().addLab(lab.id()));
         kept.table("groups", groups, Roster.TEAMS)
                 .ifPresent(teams -> learners.orElseThrow(() ->
                                 new UsageError("--groups needs --roster: the marks of a team go to its members there"))
-                        .addTeams(teams, kept.unknownNames()));
+                        .addTeams(teams.reportIgnored(kept::tell), kept.unknownNames()));
         String kind = work.kindIn(lab);
         String assignment = kept.value("column", column, Function.identity()).orElse(kind);
         ExportRecord exported = ExportRecord.of(kept.out(), assignment, kind, kept::tell);
@@ -165,7 +166,10 @@ final class GradebookOptions {
         addAdjustments(gradebook, course, kept);
         Submissions graded =
                 handIns.map(reader -> reader.read(submissions, gradebook)).orElse(submissions);
-        countLateDays(gradebook.handIns(), course, kept);
+        boolean countsDays = countLateDays(gradebook.handIns(), course, kept);
+        if (!countsDays && handIns.filter(HandInReader::atDeadline).isEmpty()) {
+            gradebook.adjustments().noteUnusedExtensions();
+        }
         return new Opened(graded, gradebook, kept, exported);
     }
 
@@ -190,9 +194,12 @@ final class GradebookOptions {
     private void addAdjustments(Gradebook gradebook, CourseTerms course, KeptTerms kept) {
         Optional<Table> days = kept.table("late", late, Adjustments.LATE);
         Optional<Table> changes = kept.table("adjust", adjust, Adjustments.layout(course));
-        days.ifPresent(rows -> gradebook.adjustments().addLateDays(rows, kept.unknownNames()));
+        days.ifPresent(rows -> gradebook.adjustments().addLateDays(rows.reportIgnored(kept::warn), kept.unknownNames()));
         changes.ifPresent(
                 rows -> gradebook.adjustments().add(rows, course, noteColumns(rows, kept), kept.unknownNames()));
+        if (gradebook.scheme().work() == Work.TESTS) {
+            gradebook.adjustments().noteUnusedParts();
+        }
     }
 
     private static List<String> noteColumns(Table table, KeptTerms kept) {
@@ -207,12 +214,14 @@ final class GradebookOptions {
         return List.copyOf(notes.keySet());
     }
 
-    private void countLateDays(HandIns handIns, CourseTerms course, KeptTerms kept) {
+    /** Returns whether an option or the course asks for late days to be counted. */
+    private boolean countLateDays(HandIns handIns, CourseTerms course, KeptTerms kept) {
         if (kept.flag("late-from-roster", lateFromRoster)) {
             handIns.countLateDays(Optional.empty());
-        } else if (course.late().isPresent()) {
-            handIns.countLateDays(course.due());
+            return true;
         }
+        course.late().ifPresent(any -> handIns.countLateDays(course.due()));
+        return course.late().isPresent();
     }
 
     /** @throws UsageError if there is none */

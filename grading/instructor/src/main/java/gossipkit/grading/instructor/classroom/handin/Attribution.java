@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.classroom.handin;
 
+import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.instructor.classroom.platform.Learner;
 import gossipkit.grading.instructor.classroom.platform.Match;
@@ -27,6 +28,7 @@ public final class Attribution {
     private static final int TEAM_SIZE_MAX = 8;
 
     private final Roster roster;
+    private final Download download;
 
     private final Map<String, Match> matches = new LinkedHashMap<>();
     private final Map<Learner, List<Submission>> handedIn = new HashMap<>();
@@ -35,6 +37,7 @@ public final class Attribution {
 
     public Attribution(Roster roster, List<Submission> submissions, Download download) {
         this.roster = roster;
+        this.download = download;
         Authorship authorship = new Authorship(roster, submissions);
         for (Submission submission : submissions) {
             Match match = authorship.of(submission.name(), download.latestOf(submission.name()));
@@ -99,6 +102,29 @@ public final class Attribution {
                 Optional.of("has submitted on the platform, but nothing in the folder is named after them");
             case NONE, UNKNOWN -> Optional.empty();
         };
+    }
+
+    /** Whether the download calls a submission of this learner late. */
+    public boolean isFlaggedLate(Learner learner) {
+        return submissionsOf(learner).stream()
+                .flatMap(submission -> download.latestOf(submission.name()).stream())
+                .anyMatch(name -> name.attempt().late());
+    }
+
+    /** The notice for a learner who may lack a submission only because the team's name has two spellings. */
+    public Optional<Notice> spellingDoubt(Learner learner) {
+        return roster.teams()
+                .of(learner)
+                .filter(any -> submissionsOf(learner).isEmpty())
+                .flatMap(team -> roster.teams()
+                        .spelledLike(team)
+                        .filter(other -> !other.members().stream().allMatch(this::hasNoFile))
+                        .findFirst()
+                        .map(other -> new Notice(
+                                Notice.Kind.GROUP_SPELLING,
+                                "the groups \"" + Harmless.name(team.name()) + "\" and \""
+                                        + Harmless.name(other.name()) + "\" count as two teams",
+                                "if they are one, use one spelling in the roster or in --groups")));
     }
 
     /** A group may be a tutorial, so a file with one member's name is never the others' too. */

@@ -151,13 +151,14 @@ public final class Adjustments {
         NamedRows named = names.apply(table);
         int column = table.indexOf(DAYS);
         Set<Learner> seen = new HashSet<>();
-        for (Row row : rows(table, named, List.of(column))) {
+        for (Row row : rows(table, named, List.of(column), unknown)) {
             for (Learner learner : learnersIn(row, named, List.of(column), unknown)) {
                 if (!seen.add(learner)) {
                     throw named.wrong(row, "has late days in an earlier line too: keep one of them");
                 }
                 if (!row.cell(column).isEmpty()) {
                     of(learner).lateDays = Optional.of(days(row, column));
+                    of(learner).hasTypedDays = true;
                 }
             }
         }
@@ -173,17 +174,15 @@ public final class Adjustments {
     public void add(Table table, CourseTerms course, List<String> notes, UnknownNames unknown) {
         NamedRows named = names.apply(table);
         List<Column> others = layout(course).alternatives();
-        table.header().stream()
-                .filter(header -> !header.isEmpty() && !isAmong(header, others))
-                .forEach(header ->
-                        unknown.warn(table.source() + ": the column \"" + Harmless.name(header) + "\" is ignored"));
+        List<Integer> ignored = table.reportIgnored(unknown::warn).ignoredColumns();
         List<Column> columns = Stream.concat(Stream.of(POINTS), others.stream())
                 .filter(column -> table.indexOf(column) >= 0 && !notes.contains(column.name()))
                 .toList();
         Set<Map.Entry<Learner, Column>> seen = new HashSet<>();
         List<Integer> values = columns.stream().map(table::indexOf).toList();
-        for (Row row : rows(table, named, values)) {
+        for (Row row : rows(table, named, values, unknown)) {
             List<Learner> learners = learnersIn(row, named, values, unknown);
+            learners.forEach(learner -> noteIgnored(of(learner), row, ignored, course));
             String reason = Harmless.line(row.cell(table.indexOf(REASON)), Harmless.CHARS_MAX);
             List<Column> filled = columns.stream()
                     .filter(column -> !row.cell(table.indexOf(column)).isEmpty())
@@ -201,6 +200,35 @@ public final class Adjustments {
                 }
             }
         }
+    }
+
+    /** Text in such a column is the instructor's own note, but a number or a date was probably meant to count. */
+    private static void noteIgnored(LearnerTerms terms, Row row, List<Integer> ignored, CourseTerms course) {
+        for (int column : ignored) {
+            if (row.cell(column).matches("[-+\u2212]?\\d.*")) {
+                terms.unused.put(
+                        "the value in the column " + row.labelOf(column) + " of --adjust does not count",
+                        layout(course).advice());
+            }
+        }
+    }
+
+    /** Notes that this run compares no hand-in time with a due time. */
+    public void noteUnusedExtensions() {
+        byLearner.values().stream()
+                .filter(terms -> terms.extension.isPresent())
+                .forEach(terms -> terms.unused.put(
+                        "\"until\" does not count, because this run does not check hand-in times",
+                        "if the work came after the extension, enter \"days\" in its place"));
+    }
+
+    /** Notes that this run does not add up the course's parts. */
+    public void noteUnusedParts() {
+        byLearner.values().forEach(terms -> terms.parts.keySet().stream()
+                .sorted()
+                .forEach(part -> terms.unused.put(
+                        "\"" + part + "\" does not count, because --tests ignores the parts",
+                        "for the sum of the parts, grade without --tests into another folder")));
     }
 
     /** A stranger may have left the course. But a row without a value may be a title, or a whole line in one cell. */
@@ -233,11 +261,9 @@ public final class Adjustments {
         } else if (column.equals(MARK)) {
             terms.mark = Optional.of(cell.upTo(100));
         } else if (column.equals(DAYS)) {
-            terms.lateDays = Optional.of(days(cell.row, cell.index));
-            terms.lateReason = cell.reason;
+            setDays(terms, cell);
         } else if (column.equals(UNTIL)) {
-            terms.extension = Optional.of(extension(cell, course));
-            terms.lateReason = cell.reason;
+            setExtension(terms, cell, course);
         } else {
             terms.parts.put(column.name(), cell.upTo(course.parts().get(column.name())));
         }
@@ -249,7 +275,21 @@ public final class Adjustments {
         }
     }
 
-    private static Deadline extension(Cell cell, CourseTerms course) {
+    private static void setDays(LearnerTerms terms, Cell cell) {
+        BigDecimal days = days(cell.row, cell.index);
+        terms.lateDays
+                .filter(listed -> listed.compareTo(days) != 0)
+                .ifPresent(listed -> terms.unused.put(
+                        "\"days\" of " + listed.toPlainString() + " in --late does not count, because --adjust has "
+                                + days.toPlainString(),
+                        "keep only the correct one"));
+        terms.lateDays = Optional.of(days);
+        terms.lateReason = cell.reason;
+        terms.hasTypedDays = true;
+        terms.hasAdjustedDays = true;
+    }
+
+    private static void setExtension(LearnerTerms terms, Cell cell, CourseTerms course) {
         Deadline until = SpreadsheetDate.parse(cell.row.cell(cell.index), cell::wrong);
         if (!until.zone().isEmpty()
                 && !until.zone().equals(course.due().map(Deadline::zone).orElse(""))) {
@@ -260,7 +300,11 @@ public final class Adjustments {
                 .isPresent()) {
             throw cell.wrong("is before the deadline, " + course.deadline().orElseThrow());
         }
-        return until;
+        if (course.due().map(Deadline::lastMinute).equals(Optional.of(until.lastMinute()))) {
+            terms.unused.put("\"until\" is the deadline itself", "for an extension, enter a later time");
+        }
+        terms.extension = Optional.of(until);
+        terms.lateReason = cell.reason;
     }
 
     private static BigDecimal days(Row row, int column) {
@@ -271,9 +315,11 @@ public final class Adjustments {
         return days;
     }
 
-    private static List<Row> rows(Table table, NamedRows named, List<Integer> values) {
+    private static List<Row> rows(Table table, NamedRows named, List<Integer> values, UnknownNames unknown) {
         Predicate<String> isValue = cell -> Numbers.parse(cell).isPresent() || cell.matches("\\d{4}-.*");
-        return table.rows(row -> values.stream().map(row::cell).anyMatch(isValue) && named.mentionsSomebody(row));
+        Predicate<Row> hasValue = row -> values.stream().map(row::cell).anyMatch(isValue);
+        table.titles().stream().filter(hasValue.negate()).forEach(title -> named.checkTitle(title, unknown));
+        return table.rows(hasValue.and(named::mentionsSomebody));
     }
 
     public LearnerTerms of(Learner learner) {

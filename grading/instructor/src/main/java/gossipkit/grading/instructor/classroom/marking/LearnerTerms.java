@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,15 @@ public final class LearnerTerms {
     /** Empty if neither the instructor nor a hand-in time says how many count. */
     public Optional<BigDecimal> lateDays = Optional.empty();
 
+    /** Whether the late days come from one of the instructor's tables. */
+    public boolean hasTypedDays;
+
+    /** Whether that table is --adjust. The table of --late may list everybody, so a 0 there means little. */
+    public boolean hasAdjustedDays;
+
+    /** The cells that have no effect whatever the scores are: a sentence for each, and its remedy. */
+    public final Map<String, String> unused = new LinkedHashMap<>();
+
     /** Set only if the late days are counted from it. */
     public Optional<LocalDateTime> handInTime = Optional.empty();
 
@@ -42,9 +52,5 @@ public final class LearnerTerms {
 
     public boolean isLate() {
         return lateDays.filter(days -> days.signum() > 0).isPresent();
-    }
-
-    boolean gainsPoints() {
-        return corrections.stream().anyMatch(correction -> correction.points().tenths() > 0);
     }
 }

@@ -73,14 +73,29 @@ public record MarkingScheme(
             return Optional.of(lateness(days) + ", and the course accepts at most "
                     + late.maxDays().orElseThrow());
         }
-        return parts.keySet().stream()
-                .filter(part -> Work.ofPart(part).isEmpty() && !terms.parts.containsKey(part))
+        return missingParts(terms).stream()
                 .reduce((some, next) -> some + ", " + next)
                 .map(missing -> "no points are entered yet for " + missing);
     }
 
+    /** The parts for which the instructor has yet to enter points. */
+    public List<String> missingParts(LearnerTerms terms) {
+        return parts.keySet().stream()
+                .filter(part -> Work.ofPart(part).isEmpty() && !terms.parts.containsKey(part))
+                .toList();
+    }
+
     /** Requires that the instructor has set the mark, or that {@link #whyNoMark} is empty. */
     public Mark mark(Function<Work, Score> scores, LearnerTerms terms) {
+        return mark(scores, terms, terms.corrections);
+    }
+
+    /** What {@link #mark} would be if the instructor had neither added nor deducted points. */
+    public Mark markWithoutCorrections(Function<Work, Score> scores, LearnerTerms terms) {
+        return mark(scores, terms, List.of());
+    }
+
+    private Mark mark(Function<Work, Score> scores, LearnerTerms terms, List<Correction> corrections) {
         Score score = scores.apply(work);
         List<String> sum = new ArrayList<>();
         if (terms.mark.isPresent()) {
@@ -89,14 +104,14 @@ public record MarkingScheme(
         }
         Points earned = earned(scores, terms, sum);
         Points total = earned.minus(penalty(earned, terms, sum));
-        for (Correction correction : terms.corrections) {
+        for (Correction correction : corrections) {
             total = total.plus(correction.points());
             sum.add(correction.toString());
         }
         // An instructor who gives points for code that could not be graded has judged it.
         Optional<String> obstacle = score.obstacle()
                 .filter(any -> parts.isEmpty() || parts.containsKey("code"))
-                .filter(any -> score.graded() || !terms.gainsPoints());
+                .filter(any -> score.graded() || corrections.stream().noneMatch(one -> one.points().tenths() > 0));
         Points limited = new Points(Math.max(0, Math.min(FULL.tenths(), total.tenths())));
         Optional<Points> lowered = cap.filter(most -> !passes(limited, obstacle) && most.compareTo(limited) < 0);
         if (parts.isEmpty() && sum.size() == 1 && lowered.isEmpty()) {

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The export of Canvas's gradebook. */
-record CanvasExport(Table table) implements RosterFormat {
+public record CanvasExport(Table table) implements RosterFormat {
 
     /** Canvas calls the column of an assignment {@code SWIM (1234)}. */
     private static final Pattern ASSIGNMENT = Pattern.compile("(.*) \\(\\d+\\)");
@@ -42,6 +42,14 @@ record CanvasExport(Table table) implements RosterFormat {
     @Override
     public boolean numbersTeamsByMember() {
         return true;
+    }
+
+    @Override
+    public String howToClear(String word) {
+        return word.equals("N/A")
+                ? "the assignment is not assigned to this learner, or is still anonymous. Change that in Canvas, and"
+                        + " export the gradebook again"
+                : RosterFormat.super.howToClear(word);
     }
 
     @Override

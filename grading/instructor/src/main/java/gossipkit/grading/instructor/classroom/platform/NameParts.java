@@ -110,8 +110,40 @@ public final class NameParts {
                 .allMatch(index -> shared.contains(words.get(index)) && words.indexOf(words.get(index)) == index);
     }
 
-    /** One learner, or the team whose name follows the shared parts. */
+    /** One learner or one team. A team may be named after its members, as in {@code ann-bob-versions}. */
     Match match() {
+        Match match = learnerOrLastTeam();
+        List<Teams.Team> teams = match.isSure() || namesOnlyTheLab() ? List.of() : teamsAnywhere();
+        boolean namesOthers = match.learners().stream()
+                .anyMatch(learner -> teams.stream().noneMatch(team -> team.members().contains(learner)));
+        boolean mayBeOneMember = hits.size() == 1;
+        return (namesOthers || mayBeOneMember ? match : Match.of(List.of())).orTeam(teams);
+    }
+
+    /** The template "lab-2" is not the work of team 2. */
+    private boolean namesOnlyTheLab() {
+        return words.stream().distinct().count() == words.size() && words.stream().allMatch(this::isCommon);
+    }
+
+    private boolean isCommon(String word) {
+        return shared.contains(word) || roster.teams().isOfLab(word);
+    }
+
+    /** Only shared parts and the lab's name may surround a team's: other text may name one learner of a tutorial. */
+    private List<Teams.Team> teamsAnywhere() {
+        List<Teams.Team> teams = new ArrayList<>();
+        for (int from = 0; from < words.size(); from++) {
+            for (int to = from + 1; to <= words.size(); to++) {
+                if (Stream.concat(words.stream().limit(from), words.stream().skip(to)).allMatch(this::isCommon)) {
+                    teams.addAll(roster.teams().named(text(from, to)));
+                }
+            }
+        }
+        return teams.stream().distinct().toList();
+    }
+
+    /** One learner, or the team whose name follows the shared parts. */
+    private Match learnerOrLastTeam() {
         List<Teams.Team> teams = IntStream.range(1, parts.size())
                 .filter(from -> isShared(0, from))
                 .mapToObj(from -> roster.teams().named(text(from, parts.size())))
@@ -128,7 +160,7 @@ public final class NameParts {
 
     /** As {@link #match}, but only by an id with a digit and a word of the name, as in {@code lab_4_1041_Okafor}. */
     Match confirmed() {
-        Match match = hits.keySet().stream().anyMatch(NameParts::hasDigit) ? match() : Match.of(List.of());
+        Match match = hits.keySet().stream().anyMatch(NameParts::hasDigit) ? learnerOrLastTeam() : Match.of(List.of());
         return match.isSure() && !mentions(match.learners().get(0))
                 ? Match.unclear(match.learners(), onlyIdOf(match.learners().get(0)))
                 : match;

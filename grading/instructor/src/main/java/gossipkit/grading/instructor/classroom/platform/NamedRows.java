@@ -31,6 +31,13 @@ public final class NamedRows {
         return !match(row).learners().isEmpty();
     }
 
+    /** Warns if a line that is skipped as a title looks like a learner's. */
+    public void checkTitle(Row title, UnknownNames unknown) {
+        if (title.cells().stream().filter(cell -> !cell.isEmpty()).count() > 1 && mentionsSomebody(title)) {
+            unknown.warn(title.place() + " is ignored, because it stands above the header: move it below");
+        }
+    }
+
     /**
      * Whether the row names somebody who is not in the class, such as a learner who has left. It then warns.
      *

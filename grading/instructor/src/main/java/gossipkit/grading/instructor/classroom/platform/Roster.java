@@ -111,6 +111,7 @@ public final class Roster {
     public void addTeams(Table table, UnknownNames unknown) {
         NamedRows names = new NamedRows(this, table, name -> Optional.empty());
         int group = table.indexOf(PersonColumns.GROUP);
+        table.titles().forEach(title -> names.checkTitle(title, unknown));
         // All rows are looked up first: a name must not be taken for a team that an earlier row has made.
         List<Row> rows = table.rows().stream()
                 .filter(row -> row.cell(group).isEmpty() || !names.skipsStranger(row, unknown))
@@ -118,6 +119,14 @@ public final class Roster {
         List<Learner> members = rows.stream().map(names::learnerIn).toList();
         for (int row = 0; row < members.size(); row++) {
             join(members.get(row), rows.get(row), group);
+        }
+        for (int row = 0; row < members.size(); row++) {
+            String name = rows.get(row).cell(group);
+            Optional<Teams.Team> team = teams.of(members.get(row));
+            if (!name.isEmpty() && Teams.isNoTeam(name) && team.isPresent()) {
+                unknown.warn(rows.get(row).place() + " is ignored, because the roster or another line puts this learner"
+                        + " into " + Harmless.name(team.get().name()) + ": change it there");
+            }
         }
     }
 

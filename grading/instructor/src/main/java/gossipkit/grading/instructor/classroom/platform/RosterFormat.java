@@ -73,6 +73,11 @@ public interface RosterFormat {
         return Optional.empty();
     }
 
+    /** What to do on the platform so that a cell with that word takes a mark. */
+    default String howToClear(String word) {
+        return "clear it there";
+    }
+
     /** An exported id, without what the platform adds to it. */
     default String idIn(String cell) {
         return cell;

@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.classroom.platform;
 
 import gossipkit.grading.instructor.classroom.table.Words;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,6 +27,8 @@ public final class Teams {
     private final Map<String, Team> byName = new LinkedHashMap<>();
     private final Map<Learner, Team> byMember = new HashMap<>();
     private final NameIndex<String> index = NameIndex.forTeams();
+    private final Map<String, TeamSpelling> spellings = new HashMap<>();
+    private final Set<String> labWords = new HashSet<>();
 
     /** Two teams whose names differ only in punctuation stay two teams. */
     public record Team(String name, Set<Learner> members) {}
@@ -37,11 +40,28 @@ public final class Teams {
         }
         String key = name.toLowerCase(Locale.ROOT);
         Team team = byName.computeIfAbsent(key, first -> new Team(name, new LinkedHashSet<>()));
+        spellings.computeIfAbsent(team.name, TeamSpelling::of);
         team.members.add(member);
         byMember.put(member, team);
         index.add(name, key);
         index.add(header + " " + name, key);
         index.add(MoodleNaming.spellingOf(name), key);
+    }
+
+    /** Lets the lab's name stand beside a team's in the name of a submission. */
+    public void addLab(String lab) {
+        labWords.addAll(Words.of(lab));
+    }
+
+    boolean isOfLab(String part) {
+        return labWords.containsAll(Words.of(part));
+    }
+
+    /** The other teams whose names may be other spellings of that team's name. */
+    public Stream<Team> spelledLike(Team team) {
+        return byName.values().stream()
+                .filter(other -> !other.name.equals(team.name))
+                .filter(other -> spellings.get(team.name).resembles(spellings.get(other.name)));
     }
 
     static boolean isNoTeam(String name) {

@@ -32,9 +32,14 @@ public record Row(String place, List<String> header, List<String> cells, String 
      * @param cause continues a sentence that begins with the cell's content
      */
     public UsageError wrong(int column, String cause) {
-        boolean named = column < header.size() && !header.get(column).isEmpty();
-        return new UsageError(place + ", column " + (named ? quoted(header.get(column)) : column + 1) + ": "
+        return new UsageError(place + ", column " + labelOf(column) + ": "
                 + (cell(column).isEmpty() ? "the empty cell" : quoted(cell(column))) + " " + cause + advice);
+    }
+
+    /** What messages call that column: its header in quotes, or else its number. */
+    public String labelOf(int column) {
+        boolean named = column < header.size() && !header.get(column).isEmpty();
+        return named ? quoted(header.get(column)) : Integer.toString(column + 1);
     }
 
     private static String quoted(String text) {

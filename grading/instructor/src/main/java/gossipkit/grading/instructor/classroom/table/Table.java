@@ -100,6 +100,36 @@ public final class Table {
         return Stream.concat(above, rows.stream()).toList();
     }
 
+    /** The lines above the header. */
+    public List<Row> titles() {
+        return header.grid().lines().stream()
+                .limit(Math.max(0, header.index()))
+                .map(line -> rowOf(line, line.cells()))
+                .toList();
+    }
+
+    /** The filled columns that the layout does not read: unknown ones, nameless ones, and the second of two synonyms. */
+    public List<Integer> ignoredColumns() {
+        List<Integer> read = Stream.concat(
+                        layout.subjects().stream().flatMap(column -> indexesOf(column).stream()),
+                        Stream.concat(layout.values().stream(), layout.alternatives().stream())
+                                .flatMap(column -> indexesOf(column).stream().limit(1)))
+                .toList();
+        return IntStream.range(0, width())
+                .filter(column -> !read.contains(column))
+                .filter(column -> rows.stream().anyMatch(row -> !row.cell(column).isEmpty()))
+                .boxed()
+                .toList();
+    }
+
+    /** Warns of each of the {@link #ignoredColumns}, and returns this table. */
+    public Table reportIgnored(Consumer<String> warnings) {
+        for (int column : ignoredColumns()) {
+            warnings.accept(source() + ": the column " + rows.get(0).labelOf(column) + " is ignored");
+        }
+        return this;
+    }
+
     /** All columns with one of its names, counted from 0, the preferred name first. */
     public List<Integer> indexesOf(Column column) {
         return column.keys().stream()
