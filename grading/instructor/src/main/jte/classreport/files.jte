@@ -9,6 +9,8 @@
 <dl class="entries">
 @if(upload == Upload.MOODLE)
 <div><dt>moodle/</dt><dd>What to upload to Moodle: first marks.csv, with the changed rows, then any reports in feedback.zip.</dd></div>
+@elseif(upload == Upload.CANVAS)
+<div><dt>canvas/marks.csv</dt><dd>The file to import into Canvas, with the changed rows.</dd></div>
 @elseif(upload == Upload.GRADEBOOK)
 <div><dt>gradebook.csv</dt><dd>The file to import into your platform.</dd></div>
 @endif
@@ -19,6 +21,8 @@
 <dl class="entries">
 @if(upload == Upload.MOODLE)
 <div><dt>gradebook.csv</dt><dd>The whole worksheet with the marks. Do not upload it: Moodle would strip links and lists from all comments.</dd></div>
+@elseif(upload == Upload.CANVAS)
+<div><dt>gradebook.csv</dt><dd>All learners with their marks. Do not upload it: it would replace marks that were entered since the export.</dd></div>
 @endif
 <div><dt>grades.csv</dt><dd>Each submission's score, before lateness and adjustments.</dd></div>
 @if(ofCode)

@@ -208,6 +208,7 @@ public final class ReportWriter implements Pipeline.Reports {
     @Override
     public void finish(OutputFolder out) {
         out.write("grades.csv", grades.text(order.lab()));
+        course.comments().unusedIn(gathering).forEach(gradebook::addCohortNotice);
         gradebook.write(out);
 
         if (order.anonymous()) {

@@ -19,7 +19,6 @@ import gossipkit.grading.instructor.classroom.marking.Score;
 import gossipkit.grading.instructor.classroom.platform.Learner;
 import gossipkit.grading.instructor.classroom.platform.NamedRows;
 import gossipkit.grading.instructor.classroom.platform.Roster;
-import gossipkit.grading.instructor.classroom.platform.Worksheet;
 import gossipkit.grading.report.text.Feedback;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -169,9 +168,9 @@ public final class Gradebook {
     /** What the class report shows of the marks. */
     public MarkSheet sheet() {
         List<LearnerResult> results = results();
-        MarkSheet.Upload upload = importFile
-                .map(file -> file.format() instanceof Worksheet ? MarkSheet.Upload.MOODLE : MarkSheet.Upload.GRADEBOOK)
-                .orElse(MarkSheet.Upload.NONE);
+        MarkSheet.Upload upload = uploadOf(results)
+                .map(files -> files instanceof MoodleUpload ? MarkSheet.Upload.MOODLE : MarkSheet.Upload.CANVAS)
+                .orElse(importFile.isPresent() ? MarkSheet.Upload.GRADEBOOK : MarkSheet.Upload.NONE);
         return MarkSheet.of(roster, results, problems(), notices(results), upload);
     }
 
@@ -216,18 +215,21 @@ public final class Gradebook {
         LearnerTerms terms = adjustments.of(learner);
         List<Submission> own = attribution.submissionsOf(learner);
         List<Notice> notices = new ArrayList<>(handIns.noticesOf(learner));
+        Optional<Mark> given = markOf(learner);
+        notices.addAll(new UnusedEntries(scheme, handIns, terms, own).notices(given, work -> scoreOf(learner, work)));
+        attribution.spellingDoubt(learner).ifPresent(notices::add);
+        importFile.ifPresent(file -> notices.addAll(new CanvasDoubts(file, attribution, this::markOf).of(learner)));
         Optional<RosterCell> present =
                 importFile.map(file -> file.cellOf(learner)).filter(cell -> !cell.isEmpty());
-        Optional<Omission> missing =
-                whyNoScore(learner).or(() -> scheme.whyNoMark(terms).map(Omission::noMark));
-        if (missing.isPresent() && terms.mark.isEmpty()) {
-            Omission why = missing.get()
+        if (given.isEmpty()) {
+            Omission why = whyNoMark(learner)
+                    .orElseThrow()
                     .and(present.map(cell -> "; the roster keeps " + cell.text())
                             .orElse(""));
             return new LearnerResult(
                     learner, own, Optional.empty(), Optional.of(why), false, present.isPresent(), notices);
         }
-        Mark mark = scheme.mark(work -> scoreOf(learner, work), terms);
+        Mark mark = given.get();
         Optional<Omission> conflict = importFile.flatMap(file -> file.conflict(learner, mark));
         Optional<ImportFile> changed = importFile.filter(file -> conflict.isEmpty() && file.changes(learner, mark));
         changed.ifPresent(file -> notices.addAll(file.notices(learner, mark)));
@@ -247,6 +249,17 @@ public final class Gradebook {
                 .flatMap(key -> losses.getOrDefault(key, List.of()).stream())
                 .map(lost -> lost.notice(finalMark))
                 .toList();
+    }
+
+    private Optional<Mark> markOf(Learner learner) {
+        return Optional.of(adjustments.of(learner))
+                .filter(terms -> terms.mark.isPresent() || whyNoMark(learner).isEmpty())
+                .map(terms -> scheme.mark(work -> scoreOf(learner, work), terms));
+    }
+
+    private Optional<Omission> whyNoMark(Learner learner) {
+        return whyNoScore(learner)
+                .or(() -> scheme.whyNoMark(adjustments.of(learner)).map(Omission::noMark));
     }
 
     private boolean isScored(String submission) {
@@ -293,20 +306,18 @@ public final class Gradebook {
         StringBuilder table =
                 new StringBuilder(CsvLine.of("learner", "submission", "score", "final", "passed", "remark"));
         Map<Learner, Mark> written = new LinkedHashMap<>();
+List<Notice> ofCohort = cohortNotices.stream().map(ListedNotice::ofCohort).map(ListedNotice::notice).toList();
         for (LearnerResult result : results) {
             result.writtenMark().ifPresent(mark -> written.put(result.learner(), mark));
-            table.append(result.csvLine());
+            table.append(result.csvLine(ofCohort));
         }
         for (Problem stranger : strangers()) {
             table.append(CsvLine.of("", CsvLine.text(stranger.name()), "", "", "", CsvLine.text(stranger.reason())));
         }
-        notices(results).stream()
-                .filter(listed -> listed.who().isEmpty())
-                .map(listed -> CsvLine.text(LearnerResult.CHECK + listed.notice().line()))
-                .forEach(remark -> table.append(CsvLine.of("", "", "", "", "", remark)));
+        
         // In this order, a batch that is killed leaves no file to upload that is outdated or not in the record.
         out.delete(IMPORT);
-        MoodleUpload.delete(out.path());
+        PlatformUpload.delete(out.path());
         importFile.ifPresent(file -> file.recordWith(written).write(out));
         handIns.write(out);
         out.write(MARKS, table.toString());
@@ -322,9 +333,7 @@ public final class Gradebook {
                 .text(out);
     }
 
-    private Optional<MoodleUpload> uploadOf(List<LearnerResult> results) {
-        return importFile.flatMap(file -> file.format() instanceof Worksheet sheet
-                ? Optional.of(new MoodleUpload(sheet, file, results, scheme.reports()))
-                : Optional.empty());
+    private Optional<PlatformUpload> uploadOf(List<LearnerResult> results) {
+        return importFile.flatMap(file -> PlatformUpload.of(file, results, scheme.reports()));
     }
 }

@@ -32,8 +32,7 @@ record LearnerResult(
         boolean keepsOtherMark,
         List<Notice> notices) {
 
-    /** Precedes a notice in {@link Gradebook#MARKS}. */
-    static final String CHECK = "check: ";
+    
 
     boolean isWritten() {
         return problem.isEmpty();
@@ -90,7 +89,7 @@ record LearnerResult(
                                 + problem.map(why -> "; not written: " + why.text())
                                         .orElse(""))
                         .orElseGet(() -> problem.orElseThrow().text())
-                + notices.stream().map(notice -> "; " + CHECK + notice.line()).collect(Collectors.joining());
+                + notices.stream().map(notice -> "; check: " + notice.line()).collect(Collectors.joining());
     }
 
     /** What the learner's report says of the final mark. */
@@ -103,14 +102,15 @@ record LearnerResult(
                         List.of("no final mark: " + problem.orElseThrow().text())));
     }
 
-    /** The learner's line in {@link Gradebook#MARKS}. */
-    String csvLine() {
+    /** The learner's line in {@link Gradebook#MARKS}. The cohort gets no line, since scripts expect a name in each. */
+String csvLine(List<Notice> ofCohort) {
+String forAll = ofCohort.stream().map(notice -> "; for the whole cohort: " + notice.line()).collect(Collectors.joining());
         return CsvLine.of(
                 CsvLine.text(learner.name()),
                 CsvLine.text(submissionNames()),
                 mark.<Object>map(Mark::score).orElse(""),
                 mark.<Object>map(Mark::points).orElse(""),
                 mark.<Object>map(Mark::passed).orElse(""),
-                CsvLine.text(remark()));
+                CsvLine.text(remark() + forAll));
     }
 }

@@ -34,6 +34,7 @@ public record MarkSheet(
     public enum Upload {
         NONE,
         GRADEBOOK,
+        CANVAS,
         MOODLE
     }
 

@@ -131,7 +131,7 @@ record MarksSummary(
         long withoutSubmission = written.stream()
                 .filter(result -> result.submissions().isEmpty())
                 .count();
-        long unchanged = sheet.upload() == MarkSheet.Upload.MOODLE
+        long unchanged = steps.isPresent()
                 ? written.stream().filter(result -> !result.changesRow()).count()
                 : 0;
         String place = column.map(MarkColumn::toString).orElse(Gradebook.MARKS + ", out of 100");

@@ -140,7 +140,6 @@ final class BatchCommand extends Subcommand {
             opened.keep();
             opened.gradebook().inputs().gradedBy(graded, order.seed(), order.isolation());
             ExitStatus status = checked.apply(graders);
-            opened.showChanges(terminal::print);
             kept.repeatWarnings();
             return status;
         };

@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.cohort;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.instructor.classroom.handin.Notice;
 import gossipkit.grading.instructor.classroom.table.Column;
 import gossipkit.grading.instructor.classroom.table.Layout;
 import gossipkit.grading.instructor.classroom.table.Row;
@@ -50,6 +51,17 @@ public record Comments(SortedMap<String, String> byMistake) {
             }
         }
         return new Comments(comments);
+    }
+
+    /** A notice for each comment that no report shows. */
+    public List<Notice> unusedIn(Gathering gathering) {
+        return byMistake.keySet().stream()
+                .filter(key -> !gathering.hasMistake(key))
+                .map(key -> new Notice(
+                        Notice.Kind.UNUSED_ENTRY,
+                        "no report shows your comment on " + key + ", because none lists that mistake",
+                        "in --comments, use the name of a shared mistake from class.html, or remove the line"))
+                .toList();
     }
 
     /** Those for the author of that report. */

@@ -99,4 +99,8 @@ public final class Gathering {
     synchronized List<AlikeSources.Known> known() {
         return List.copyOf(known);
     }
+
+    synchronized boolean hasMistake(String key) {
+        return entries.stream().anyMatch(entry -> entry.mistakes().contains(key));
+    }
 }

@@ -46,7 +46,7 @@ public final class HandIns {
     private final Map<Learner, LocalDateTime> recordedTimes = new HashMap<>();
     private final Map<String, List<LocalDateTime>> replacedAttempts = new HashMap<>();
     private final Map<String, List<String>> clonesBySource = new HashMap<>();
-    private final Set<Learner> withCountedDays = new HashSet<>();
+    
     private final Set<String> unusable = new HashSet<>();
     private Optional<HandInRecord> record = Optional.empty();
 
@@ -99,7 +99,7 @@ public final class HandIns {
     }
 
     private boolean hasTypedDays(Learner learner) {
-        return adjustments.of(learner).lateDays.isPresent() && !withCountedDays.contains(learner);
+        return adjustments.of(learner).hasTypedDays;
     }
 
     /** Notes an earlier attempt with other code than the graded one. */
@@ -193,7 +193,7 @@ public final class HandIns {
         LearnerTerms terms = adjustments.of(learner);
         List<Learner> team = attribution.authorsOf(submission);
         Optional<LocalDateTime> due = dueTimeOf(submission, deadline);
-        withCountedDays.add(learner);
+        
         terms.handInTime = due.flatMap(any -> timeOf(learner));
         terms.lateDays = Optional.of(BigDecimal.ZERO);
         Optional<Long> reported = team.stream()

@@ -101,15 +101,15 @@ public record Notice(Kind kind, String text, String remedy, Optional<Points> oth
                 .map(late -> late
                         + counted.orElse(
                                 ", which costs nothing without --late-from-roster, or \"late\" in course.yaml"))
-                .ifPresent(text -> all.add(new Notice(Kind.LATE, text)));
+                .ifPresent(text -> all.add(new Notice(Kind.LATE, text, HandIns.ENTER_DAYS)));
         switch (status.state()) {
-            case DRAFT -> all.add(new Notice(Kind.DRAFT, "this is a draft, which was not submitted"));
+            case DRAFT -> all.add(new Notice(Kind.DRAFT, "this is a draft, which was not submitted", "if it is not to count, set mark in --adjust"));
             case REOPENED ->
-                all.add(new Notice(Kind.CONTRADICTION, "the attempt was reopened, so this may be an earlier one"));
+                all.add(new Notice(Kind.CONTRADICTION, "the attempt was reopened, so this may be an earlier one", "download it again, or set mark in --adjust"));
             case NONE ->
                 all.add(new Notice(
                         Kind.CONTRADICTION,
-                        "has no submission in the worksheet, which may be outdated or another assignment's"));
+                        "has no submission in the worksheet, which may be outdated or another assignment's", "download the worksheet again"));
             default -> {}
         }
         return all;
