@@ -53,8 +53,8 @@ public final class StoredScores {
     private static void enter(Submission one, Lab lab, Gradebook book) {
         try {
             SubjectSources sources = one.read(lab);
-            int score =
-                    Integer.parseInt(String.join("", sources.files().values()).replaceAll("\\D", ""));
+            String code = String.join("", sources.files().values());
+            int score = code.contains("TODO") ? 0 : Integer.parseInt(code.replaceAll("\\D", ""));
             Optional<String> obstacle = Optional.of("it breaks a guarantee").filter(any -> score % 10 == 5);
             book.inputs().add(one.name(), Input.CODE, GradeKey.hash(sources));
             book.enter(one.name(), Work.CODE, new Score(Points.of(score), "read", "read", obstacle, true));

@@ -6,6 +6,7 @@ import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.instructor.classroom.table.Table;
 import gossipkit.grading.instructor.cli.StoredScores;
+import gossipkit.grading.instructor.cli.term.GitTerm.Outcome;
 import gossipkit.grading.instructor.cli.term.MarkModel.Expected;
 import gossipkit.grading.instructor.cli.term.Term.Student;
 import gossipkit.grading.instructor.cli.term.Term.Team;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -51,6 +54,9 @@ class WholeTermTest {
 
     /** New code that a batch saw with a time that it had doubted before. That looks like an outdated download put right. */
     private final Set<Upload> ambiguous = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private final Map<List<Cell>, Map<Story, Outcome>> outcomes = new HashMap<>();
+    private final List<String> disagreements = new ArrayList<>();
 
     private RandomGenerator random;
     private Lab lab;
@@ -122,6 +128,78 @@ class WholeTermTest {
                 }
             }
         }
+    }
+
+    private static Stream<Arguments> manyGitTerms() {
+        return LongStream.range(0, Long.getLong("terms", 10))
+                .boxed()
+                .flatMap(seed -> Stream.of(Arguments.of(seed, false), Arguments.of(seed, true)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("manyGitTerms")
+    @Tag("exhaustive")
+    @Tag("weekly")
+    void everyStoryHoldsWithEveryPairOfCells(long seed, boolean atDeadline) throws IOException {
+        playCells(new GitTerm(seed, atDeadline, Story.ALL, folder), Cell.ALL);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "1, false"})
+    @Tag("slow")
+    void theLatestPunctualWorkOnAnyBranchIsGradedOrListed(long seed, boolean atDeadline) throws IOException {
+        playCells(new GitTerm(seed, atDeadline, Story.ALL, folder), List.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "1, true"})
+    @Tag("slow")
+    void eachCellOfAPairHasAnEffectOrGetsAWord(long seed, boolean atDeadline) throws IOException {
+        List<Story> stories = List.of(Story.ON_MAIN, Story.FORCED_PUSH, Story.LATE_AFTER_PUNCTUAL);
+        playCells(new GitTerm(seed, atDeadline, stories, folder), Cell.ALL);
+    }
+
+    /** Runs a batch without cells, with each cell, and with each pair. */
+    private void playCells(GitTerm term, List<Cell> cells) throws IOException {
+        judge(term, List.of());
+        for (Cell second : cells) {
+            judge(term, List.of(second));
+            for (Cell first : cells.subList(0, cells.indexOf(second))) {
+                try {
+                    judge(term, List.of(first, second));
+                } catch (RuntimeException refusal) {
+                    if (!first.contradicts(second)) {
+                        throw refusal;
+                    }
+                    assertThat(refusal).hasMessageContainingAll("adjust.csv", "line");
+                }
+            }
+        }
+        assertThat(disagreements).isEmpty();
+    }
+
+    private void judge(GitTerm term, List<Cell> cells) throws IOException {
+        outcomes.put(cells, term.batch(cells));
+        outcomes.get(cells).forEach((story, outcome) -> {
+            Consumer<String> report =
+                    fault -> disagreements.add(fault + ": " + term.describe(story, cells) + ", " + outcome);
+            boolean listed = !outcome.notices().isEmpty();
+            if (!term.ownScores(story).contains(outcome.score())) {
+                report.accept("the teacher's answer is graded");
+            }
+            if (listed && cells.isEmpty() && Story.UNEVENTFUL.contains(story)) {
+                report.accept("listed without cause");
+            }
+            term.markBeyondDoubt(story, cells)
+                    .filter(mark -> !listed && !mark.equals(outcome.mark()))
+                    .ifPresent(mark -> report.accept("neither listed nor marked " + mark));
+            for (Cell cell : cells) {
+                List<Cell> others = cells.stream().filter(other -> !other.equals(cell)).toList();
+                if (outcome.equals(outcomes.get(others).get(story))) {
+                    report.accept("no effect and no word for " + cell);
+                }
+            }
+        });
     }
 
     /** Its marks may be wrong, but must leave no trace in those of the next run. */
