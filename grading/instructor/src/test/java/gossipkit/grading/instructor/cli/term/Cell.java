@@ -39,8 +39,8 @@ record Cell(String option, String column, int value) {
     /** Whether the kit may refuse the two for one learner. */
     boolean contradicts(Cell other) {
         boolean twice = column.equals(other.column) && !column.equals("points");
-        return option.equals(other.option)
-                && (twice || List.of(column, other.column).containsAll(List.of("days", "until")));
+        return twice && option.equals(other.option)
+                || List.of(column, other.column).containsAll(List.of("days", "until"));
     }
 
     @Override

@@ -1,11 +1,16 @@
 package gossipkit.grading.instructor.cli.term;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.instructor.authoring.KitProcess;
 import gossipkit.grading.instructor.classroom.table.Table;
 import gossipkit.grading.instructor.cli.StoredScores;
 import gossipkit.grading.instructor.cli.term.Term.Upload;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -23,10 +28,19 @@ final class GitTerm {
     static final int GRACE_MINUTES = 15;
     private static final int PER_DAY = 10;
 
-    /** A learner's row of final.csv, and what the screen's notices say about them. */
-    record Outcome(String score, String mark, String remark, List<String> notices) {}
+    /** A learner's row of final.csv, and whether the screen names them. */
+    record Outcome(String score, String mark, String remark, boolean onScreen) {
+        boolean isListed() {
+            return mark.isEmpty() || remark.contains("check: ");
+        }
 
-    final String settings;
+        /** A notice about something else, such as an unused cell, would not lead the teacher to the work. */
+        boolean isListedForACommit() {
+            return remark.matches(".*check: .*(commit|merge).*");
+        }
+    }
+
+    private final String settings;
     private final Map<Story, List<Upload>> works = new EnumMap<>(Story.class);
     private final Term term;
     private final Path folder;
@@ -48,7 +62,7 @@ final class GitTerm {
         }
     }
 
-    List<String> options(List<Cell> cells) throws IOException {
+    private List<String> options(List<Cell> cells) throws IOException {
         Map<String, String> tables = new TreeMap<>(Map.of("roster", "Name,Username"));
         cells.forEach(cell -> tables.put(cell.option(), cell.header()));
         for (Story story : works.keySet()) {
@@ -71,9 +85,24 @@ final class GitTerm {
         Map<Story, Outcome> outcomes = new EnumMap<>(Story.class);
         for (Story story : works.keySet()) {
             List<String> row = rows.get(story.learner);
-            outcomes.put(story, new Outcome(row.get(1), row.get(2), row.get(3), Listings.onScreen(screen, story.learner)));
+            outcomes.put(story, new Outcome(row.get(1), row.get(2), row.get(3), screen.contains(story.learner)));
         }
         return outcomes;
+    }
+
+    /** The whole command, which also writes the cohort report. It really grades, so all the code scores 0. */
+    Listings command(List<Cell> cells) throws IOException {
+        Path out = Files.createTempDirectory(folder, "out");
+        OutputFolder.writeFile(folder.resolve("course/course.yaml"), "labs: {versions: {" + settings + "}}");
+        List<String> arguments = new ArrayList<>(List.of("batch", folder.resolve("in").toString(), "--out=" + out, "--lab=versions"));
+        arguments.addAll(List.of("--course=" + folder.resolve("course"), "--no-mutants", "--isolation=none", "--jobs=1"));
+        arguments.addAll(options(cells));
+        Process kit = new ProcessBuilder(KitProcess.command(List.of("-XX:TieredStopAtLevel=1"), arguments))
+                .redirectErrorStream(true)
+                .start();
+        String screen = new String(kit.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(kit.onExit().join().exitValue()).as(screen).isZero();
+        return new Listings(screen, out);
     }
 
     /** The scores of the learner's own versions, of the starter, and of nothing. */

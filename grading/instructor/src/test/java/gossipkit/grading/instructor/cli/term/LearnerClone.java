@@ -143,8 +143,10 @@ final class LearnerClone {
         return commit;
     }
 
-    Commit merge(Commit main, Commit branch) {
-        return commit(person("Kim", lateTime()), "Merge", branch.files, main, branch);
+    /** Punctual work on a branch, which is merged at that time. */
+    Commit merge(Commit main, LocalDateTime time) {
+        Commit branch = push(BRANCH, punctual(main));
+        return commit(person("Kim", time), "Merge", branch.files, main, branch);
     }
 
     /** Punctual work on a branch, which reaches main at that time in a commit with one parent. */

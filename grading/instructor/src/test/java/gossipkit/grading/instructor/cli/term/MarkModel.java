@@ -29,9 +29,10 @@ record MarkModel(Term term, boolean atDeadline) {
 
     /** The first upload of the code that is graded. */
     Upload counted(Team team) {
+        boolean acceptsLateWork = !atDeadline || team.members().stream().anyMatch(member -> member.excused);
         Upload last = team.uploads().stream()
                 .filter(upload ->
-                        !atDeadline || upload.time().isBefore(due(team).plusMinutes(1)))
+                        acceptsLateWork || upload.time().isBefore(due(team).plusMinutes(1)))
                 .reduce((earlier, later) -> later)
                 .orElseThrow();
         return team.uploads().stream()

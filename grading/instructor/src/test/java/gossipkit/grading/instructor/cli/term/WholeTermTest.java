@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.cli.term;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.instructor.classroom.table.Table;
@@ -31,6 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -39,7 +41,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Plays the same terms on every site, with a batch after each day. All must give the marks of one model, in which
- * unchanged code keeps its time and an extension can only remove late days. For a part of the long run, set the
+ * unchanged code keeps its time and an extension can only remove late days. Git terms add branches, the teacher's
+ * commits and pairs of adjustments, where a doubtful mark must be listed.
+ *
+ * <p>For a part of the long run, set the
  * properties {@code terms}, a count, and {@code sites}, a regular expression.
  */
 class WholeTermTest {
@@ -122,6 +127,12 @@ class WholeTermTest {
                                 "%s on day %d of %s, due %s%n%s%n%s",
                                 student.name, day, settings, model.due(student.team), student.team.uploads(), screen)
                         .isEqualTo(now.result());
+                // Everybody was punctual on the first day. A teacher who types the late days needs no notice.
+                if (now.lateDays() > 0 && !now.setByHand() && !givenTables.containsKey("late")) {
+                    assertThat(new Listings(screen, folder.resolve("out")).inTable())
+                            .as("seed %d, %s: late work replaces punctual work in %s%n%s", seed, site, student.team.uploads(), screen)
+                            .contains(student.name);
+                }
                 Expected old = before.put(student.name, now);
                 if (old != null) {
                     changeOf(student.name, screen).ifPresent(line -> assertCauses(line, old, now));
@@ -141,7 +152,9 @@ class WholeTermTest {
     @Tag("exhaustive")
     @Tag("weekly")
     void everyStoryHoldsWithEveryPairOfCells(long seed, boolean atDeadline) throws IOException {
-        playCells(new GitTerm(seed, atDeadline, Story.ALL, folder), Cell.ALL);
+        GitTerm term = new GitTerm(seed, atDeadline, Story.ALL, folder);
+        term.command(List.of(Cell.ALL.get((int) seed % Cell.ALL.size()))).assertAllAgreeWithClassJson();
+        playCells(term, Cell.ALL);
     }
 
     @ParameterizedTest
@@ -159,6 +172,39 @@ class WholeTermTest {
         playCells(new GitTerm(seed, atDeadline, stories, folder), Cell.ALL);
     }
 
+    @Test
+    @Tag("slow")
+    void allOutputsListTheSameLearners() throws IOException {
+        // The points answer the notice that everybody would get for a score of 0.
+        Listings listings = new GitTerm(2, false, Story.ALL, folder).command(List.of(new Cell("adjust", "points", 3)));
+
+        listings.assertAllAgreeWithClassJson();
+        assertThat(listings.onPage())
+                .contains(Story.FORCED_PUSH.learner)
+                .doesNotContainAnyElementsOf(Story.UNEVENTFUL.stream().map(story -> story.learner).toList());
+    }
+
+    private static Stream<Arguments> oneTerm() {
+        return onEachSite(0);
+    }
+
+    @ParameterizedTest
+    @MethodSource("oneTerm")
+    @Tag("slow")
+    void anUneventfulTermListsNobody(long seed, Site site) throws IOException {
+        Term term = new Term(seed);
+        lab = CourseLabs.of("versions", term.settings());
+        random = new SplittableRandom(seed);
+        term.teams.forEach(team -> team.uploads().add(new Upload(term.deadline.minusDays(1), 80, "")));
+        site.download(term, folder.resolve("in"));
+
+        Listings listings = new Listings(batch(options(term, site)), folder.resolve("out"));
+
+        assertThat(listings.screen()).doesNotContainPattern("[1-9]\\d* notice");
+        assertThat(listings.onScreen()).isEmpty();
+        assertThat(listings.inTable()).isEmpty();
+    }
+
     /** Runs a batch without cells, with each cell, and with each pair. */
     private void playCells(GitTerm term, List<Cell> cells) throws IOException {
         judge(term, List.of());
@@ -167,7 +213,7 @@ class WholeTermTest {
             for (Cell first : cells.subList(0, cells.indexOf(second))) {
                 try {
                     judge(term, List.of(first, second));
-                } catch (RuntimeException refusal) {
+                } catch (UsageError refusal) {
                     if (!first.contradicts(second)) {
                         throw refusal;
                     }
@@ -183,15 +229,14 @@ class WholeTermTest {
         outcomes.get(cells).forEach((story, outcome) -> {
             Consumer<String> report =
                     fault -> disagreements.add(fault + ": " + term.describe(story, cells) + ", " + outcome);
-            boolean listed = !outcome.notices().isEmpty();
             if (!term.ownScores(story).contains(outcome.score())) {
                 report.accept("the teacher's answer is graded");
             }
-            if (listed && cells.isEmpty() && Story.UNEVENTFUL.contains(story)) {
+            if (outcome.isListed() && cells.isEmpty() && Story.UNEVENTFUL.contains(story)) {
                 report.accept("listed without cause");
             }
             term.markBeyondDoubt(story, cells)
-                    .filter(mark -> !listed && !mark.equals(outcome.mark()))
+                    .filter(mark -> !outcome.isListedForACommit() && !mark.equals(outcome.mark()))
                     .ifPresent(mark -> report.accept("neither listed nor marked " + mark));
             for (Cell cell : cells) {
                 List<Cell> others = cells.stream().filter(other -> !other.equals(cell)).toList();
