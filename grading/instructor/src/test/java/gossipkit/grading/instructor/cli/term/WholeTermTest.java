@@ -2,10 +2,12 @@ package gossipkit.grading.instructor.cli.term;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.instructor.classroom.table.Table;
 import gossipkit.grading.instructor.cli.StoredScores;
+import gossipkit.grading.instructor.cli.term.GitTerm.Outcome;
 import gossipkit.grading.instructor.cli.term.MarkModel.Expected;
 import gossipkit.grading.instructor.cli.term.Term.Student;
 import gossipkit.grading.instructor.cli.term.Term.Team;
@@ -24,19 +26,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Plays the same terms on every site, with a batch after each day. All must give the marks of one model, in which
- * unchanged code keeps its time and an extension can only remove late days. For a part of the long run, set the
+ * unchanged code keeps its time and an extension can only remove late days. Git terms add branches, the teacher's
+ * commits and pairs of adjustments, where a doubtful mark must be listed.
+ *
+ * <p>For a part of the long run, set the
  * properties {@code terms}, a count, and {@code sites}, a regular expression.
  */
 class WholeTermTest {
@@ -51,6 +59,9 @@ class WholeTermTest {
 
     /** New code that a batch saw with a time that it had doubted before. That looks like an outdated download put right. */
     private final Set<Upload> ambiguous = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private final Map<List<Cell>, Map<Story, Outcome>> outcomes = new HashMap<>();
+    private final List<String> disagreements = new ArrayList<>();
 
     private RandomGenerator random;
     private Lab lab;
@@ -116,12 +127,124 @@ class WholeTermTest {
                                 "%s on day %d of %s, due %s%n%s%n%s",
                                 student.name, day, settings, model.due(student.team), student.team.uploads(), screen)
                         .isEqualTo(now.result());
+                // Everybody was punctual on the first day. A teacher who types the late days needs no notice.
+                if (now.lateDays() > 0 && !now.setByHand() && !givenTables.containsKey("late")) {
+                    assertThat(new Listings(screen, folder.resolve("out")).inTable())
+                            .as("seed %d, %s: late work replaces punctual work in %s%n%s", seed, site, student.team.uploads(), screen)
+                            .contains(student.name);
+                }
                 Expected old = before.put(student.name, now);
                 if (old != null) {
                     changeOf(student.name, screen).ifPresent(line -> assertCauses(line, old, now));
                 }
             }
         }
+    }
+
+    private static Stream<Arguments> manyGitTerms() {
+        return LongStream.range(0, Long.getLong("terms", 10))
+                .boxed()
+                .flatMap(seed -> Stream.of(Arguments.of(seed, false), Arguments.of(seed, true)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("manyGitTerms")
+    @Tag("exhaustive")
+    @Tag("weekly")
+    void everyStoryHoldsWithEveryPairOfCells(long seed, boolean atDeadline) throws IOException {
+        GitTerm term = new GitTerm(seed, atDeadline, Story.ALL, folder);
+        term.command(List.of(Cell.ALL.get((int) seed % Cell.ALL.size()))).assertAllAgreeWithClassJson();
+        playCells(term, Cell.ALL);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "1, false"})
+    @Tag("slow")
+    void theLatestPunctualWorkOnAnyBranchIsGradedOrListed(long seed, boolean atDeadline) throws IOException {
+        playCells(new GitTerm(seed, atDeadline, Story.ALL, folder), List.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "1, true"})
+    @Tag("slow")
+    void eachCellOfAPairHasAnEffectOrGetsAWord(long seed, boolean atDeadline) throws IOException {
+        List<Story> stories = List.of(Story.ON_MAIN, Story.FORCED_PUSH, Story.LATE_AFTER_PUNCTUAL);
+        playCells(new GitTerm(seed, atDeadline, stories, folder), Cell.ALL);
+    }
+
+    @Test
+    @Tag("slow")
+    void allOutputsListTheSameLearners() throws IOException {
+        // The points answer the notice that everybody would get for a score of 0.
+        Listings listings = new GitTerm(2, false, Story.ALL, folder).command(List.of(new Cell("adjust", "points", 3)));
+
+        listings.assertAllAgreeWithClassJson();
+        assertThat(listings.onPage())
+                .contains(Story.FORCED_PUSH.learner)
+                .doesNotContainAnyElementsOf(Story.UNEVENTFUL.stream().map(story -> story.learner).toList());
+    }
+
+    private static Stream<Arguments> oneTerm() {
+        return onEachSite(0);
+    }
+
+    @ParameterizedTest
+    @MethodSource("oneTerm")
+    @Tag("slow")
+    void anUneventfulTermListsNobody(long seed, Site site) throws IOException {
+        Term term = new Term(seed);
+        lab = CourseLabs.of("versions", term.settings());
+        random = new SplittableRandom(seed);
+        term.teams.forEach(team -> team.uploads().add(new Upload(term.deadline.minusDays(1), 80, "")));
+        site.download(term, folder.resolve("in"));
+
+        Listings listings = new Listings(batch(options(term, site)), folder.resolve("out"));
+
+        assertThat(listings.screen()).doesNotContainPattern("[1-9]\\d* notice");
+        assertThat(listings.onScreen()).isEmpty();
+        assertThat(listings.inTable()).isEmpty();
+    }
+
+    /** Runs a batch without cells, with each cell, and with each pair. */
+    private void playCells(GitTerm term, List<Cell> cells) throws IOException {
+        judge(term, List.of());
+        for (Cell second : cells) {
+            judge(term, List.of(second));
+            for (Cell first : cells.subList(0, cells.indexOf(second))) {
+                try {
+                    judge(term, List.of(first, second));
+                } catch (UsageError refusal) {
+                    if (!first.contradicts(second)) {
+                        throw refusal;
+                    }
+                    assertThat(refusal).hasMessageContainingAll("adjust.csv", "line");
+                }
+            }
+        }
+        assertThat(disagreements).isEmpty();
+    }
+
+    private void judge(GitTerm term, List<Cell> cells) throws IOException {
+        outcomes.put(cells, term.batch(cells));
+        outcomes.get(cells).forEach((story, outcome) -> {
+            Consumer<String> report =
+                    fault -> disagreements.add(fault + ": " + term.describe(story, cells) + ", " + outcome);
+            if (!term.ownScores(story).contains(outcome.score())) {
+                report.accept("the teacher's answer is graded");
+            }
+            if (outcome.isListed() && cells.isEmpty() && Story.UNEVENTFUL.contains(story)) {
+                report.accept("listed without cause");
+            }
+            term.markBeyondDoubt(story, cells)
+                    .filter(mark -> !outcome.isListedForACommit() && !mark.equals(outcome.mark()))
+                    .ifPresent(mark -> report.accept("neither listed nor marked " + mark));
+            for (Cell cell : cells) {
+                List<Cell> others = cells.stream().filter(other -> !other.equals(cell)).toList();
+                if (outcome.equals(outcomes.get(others).get(story))) {
+                    report.accept("no effect and no word for " + cell);
+                }
+            }
+        });
     }
 
     /** Its marks may be wrong, but must leave no trace in those of the next run. */
