@@ -76,7 +76,9 @@ class FailingReferenceTest {
 
         assertThat(refused.output()).contains("light.floods fails", "byRow in lab.yaml expects 2");
         assertThat(refused.status()).isEqualTo(2);
-        assertThat(CodeSources.contents(work, name -> true)).hasSameSizeAs(before).containsAllEntriesOf(before);
+        assertThat(CodeSources.contents(work, name -> true))
+                .hasSameSizeAs(before)
+                .containsAllEntriesOf(before);
     }
 
     @Test
@@ -98,7 +100,9 @@ class FailingReferenceTest {
         OutputFolder.writeFile(course.resolve("course.yaml"), "");
         OutputFolder.writeFile(course.resolve("checks/versions/Sums.java"), """
                 package gossipkit.tests.versions.hidden;
-                import gossipkit.tests.*;
+                import gossipkit.tests.Check;
+                import gossipkit.tests.Checks;
+                import gossipkit.tests.Demands;
                 @Checks("merge") class Sums {
                     @net.jqwik.api.Example @Check(rules = "V1")
                     void addsUp() { Demands.demandEqual("V1", "the sum", 5, 2 + 2); }

@@ -31,9 +31,8 @@ final class ReferenceGrade {
                 CodeSources.write(Map.of(source.inPackage(), Files.readAllBytes(source.file())), upload.path());
             }
             CompiledSubject compiled = new Subjects().compile(LabTrial.handedIn(NAME, lab, upload.path()));
-            Optional<String> cause = sandbox.failures(compiled, checks).stream()
-                    .map(Loss::text)
-                    .findFirst();
+            Optional<String> cause =
+                    sandbox.failures(compiled, checks).stream().map(Loss::text).findFirst();
             if (cause.isPresent()) {
                 throw refusal(cause.get());
             }

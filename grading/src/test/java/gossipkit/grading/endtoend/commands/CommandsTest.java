@@ -63,7 +63,8 @@ class CommandsTest {
         Files.writeString(folder.resolve("ATest.java"), """
                 package gossipkit.exercise.versions;
 
-                import org.junit.jupiter.api.*;
+                import org.junit.jupiter.api.Assertions;
+                import org.junit.jupiter.api.Test;
 
                 class ATest {
                     @Test void wrong() { Assertions.assertFalse(new VersionedRegister("a").read().values().isEmpty()); }

@@ -163,8 +163,7 @@ class HandoutTest {
         assertThat(commit).isPresent().isEqualTo(other);
         assertThat(git(handout, "log", "--format=%H")).isEqualTo(commit.get() + "\n");
         assertThat(git(handout, "status", "--porcelain")).isEmpty();
-        assertThat(git(handout, "ls-files", "--stage", "grading/kit"))
-                .startsWith("100755");
+        assertThat(git(handout, "ls-files", "--stage", "grading/kit")).startsWith("100755");
         assertThat(handout.resolve("grading/kit")).isExecutable();
     }
 

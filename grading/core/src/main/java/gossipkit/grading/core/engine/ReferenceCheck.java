@@ -42,7 +42,9 @@ public final class ReferenceCheck {
 
         public String text() {
             return check.map(id -> id + " fails: ").orElse("")
-                    + failure.expected().map(text -> "expected " + text + ", found ").orElse("")
+                    + failure.expected()
+                            .map(text -> "expected " + text + ", found ")
+                            .orElse("")
                     + failure.found();
         }
     }
@@ -103,7 +105,8 @@ public final class ReferenceCheck {
 
     private static List<Loss> lossesIn(GradeReport report) throws Ungradable {
         if (report.verdict() != Verdict.GRADED) {
-            throw new Ungradable(report.verdict(), "the reference", report.reason().orElseThrow());
+            throw new Ungradable(
+                    report.verdict(), "the reference", report.reason().orElseThrow());
         }
         List<Loss> losses = new ArrayList<>();
         report.allFailures().forEach(check -> losses.add(Loss.of(check)));

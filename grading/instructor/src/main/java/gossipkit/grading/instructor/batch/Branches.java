@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.batch;
 
-import java.util.function.Predicate;
 import gossipkit.grading.core.search.GradedCode;
 import gossipkit.grading.instructor.batch.GitHistory.Commit;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Finds a learner's work in all that a clone holds, checked out or not. */
 final class Branches {

@@ -22,7 +22,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A submission that is a git clone. Chooses the version to grade, and gives the gradebook its receipt. */
-record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns handIns, Unpacked unpacked, SharedCommits shared) {
+record Clone(
+        Submission submission,
+        CourseTerms course,
+        GradedCode code,
+        HandIns handIns,
+        Unpacked unpacked,
+        SharedCommits shared) {
 
     private static final int LATER_COMMITS_MAX = 20_000;
 
@@ -46,7 +52,6 @@ record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns
             return submission.refused(new Ungradable(Verdict.GRADER_ERROR, submission.name(), reason));
         }
     }
-
 
     /** A second reader has its own limits, so that other commits cannot use up those of the graded one. */
     private Submission snapshot(Commit commit) throws IOException {
@@ -107,7 +112,8 @@ record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns
         Submission atDueTime() throws IOException {
             DueTime due = due();
             Instant end = due.end();
-            List<Commit> tips = git.lastWhere(List.of(head), commit -> commit.time().isBefore(end));
+            List<Commit> tips =
+                    git.lastWhere(List.of(head), commit -> commit.time().isBefore(end));
             List<Commit> later = git.ancestorsOf(List.of(head)).stream()
                     .filter(commit -> !commit.time().isBefore(end))
                     .toList();
@@ -138,8 +144,8 @@ record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns
             }
             Commit commit = latest.stream()
                     .findFirst()
-                    .orElseThrow(() -> new UnusableException("has no commit before the deadline, "
-                            + due.text(end.minusSeconds(1))));
+                    .orElseThrow(() -> new UnusableException(
+                            "has no commit before the deadline, " + due.text(end.minusSeconds(1))));
             Submission graded = snapshot(commit);
             addReceipt(commit, later.size(), changedLater, mergedLater);
             return graded;
@@ -155,7 +161,9 @@ record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns
                     + (laterCommits == 0 ? "" : "; later commits, which are not graded: " + laterCommits);
             Optional<String> remedy = Optional.of("to accept the late work, set days or until in --adjust")
                     .filter(any -> changedLater);
-            handIns.add(submission.name(), new Receipt(Optional.of(due().local(commit.time())), false, Optional.of(note), remedy));
+            handIns.add(
+                    submission.name(),
+                    new Receipt(Optional.of(due().local(commit.time())), false, Optional.of(note), remedy));
         }
 
         /** The last commits before the end that may be graded, one for each code. The first counts. */
@@ -168,9 +176,9 @@ record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns
         /** An answer that no update of the handout follows looks like a learner's commit, but others have pulled it too. */
         private void compareWithOtherClones(Commit graded) throws IOException {
             if (handout.isLearnersDespiteUpdate(graded)) {
-notices().precedesUpdate(graded);
-}
-Instant end = deadline();
+                notices().precedesUpdate(graded);
+            }
+            Instant end = deadline();
             if (!handout.isEmpty() && !graded.time().isBefore(end)) {
                 history.handInOf(history.codeOf(graded), end, handout::mayBeGraded)
                         .filter(first -> !first.time().isBefore(end))
@@ -179,15 +187,15 @@ Instant end = deadline();
         }
 
         /** An instructor publishes an answer after the deadline, and to everybody. */
-private boolean mayBeLearners(Commit commit) {
-return commit.time().isBefore(deadline()) && !shared.contains(commit);
-}
+        private boolean mayBeLearners(Commit commit) {
+            return commit.time().isBefore(deadline()) && !shared.contains(commit);
+        }
 
-private Instant deadline() {
-return new DueTime(course, course.due().map(Deadline::lastMinute)).end();
-}
+        private Instant deadline() {
+            return new DueTime(course, course.due().map(Deadline::lastMinute)).end();
+        }
 
-private DueTime due() {
+        private DueTime due() {
             return new DueTime(
                     course,
                     handIns.dueTimeOf(submission.name(), course.due())

@@ -28,7 +28,9 @@ final class CloneFolder {
         }
         List<Submission> clones;
         try {
-            clones = PathOrder.list(one.path(), entry -> !entry.getFileName().toString().startsWith(".")).stream()
+            clones = PathOrder.list(
+                            one.path(), entry -> !entry.getFileName().toString().startsWith("."))
+                    .stream()
                     .map(entry -> one.withUploads(Map.of(entry.getFileName().toString(), entry)))
                     .toList();
         } catch (IOException reportedWhenItIsGraded) {

@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.batch;
 
-import java.util.function.Predicate;
 import gossipkit.grading.core.search.GradedCode;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.instructor.batch.GitHistory.Commit;
@@ -13,9 +12,16 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Lists a clone in which another commit, or another date, could count. */
-record CloneNotices(Submission submission, HandIns handIns, DueTime due, GitHistory git, CodeHistory history, Predicate<Commit> mayBeLearners) {
+record CloneNotices(
+        Submission submission,
+        HandIns handIns,
+        DueTime due,
+        GitHistory git,
+        CodeHistory history,
+        Predicate<Commit> mayBeLearners) {
 
     private static final String UNSHALLOW = "run git fetch --unshallow in it";
 
@@ -42,8 +48,10 @@ record CloneNotices(Submission submission, HandIns handIns, DueTime due, GitHist
             });
             // An instructor who has checked out a single commit has decided against late work.
             if (!git.isDetached()) {
-                branches.newestOtherThan(hash, handIns.hasTypedDays(submission.name()) ? Instant.MAX : due.endOfLateDays())
-                        .filter(work -> due.lateDays(work.time()) > 0 && branches.placeOf(work).isPresent())
+                branches.newestOtherThan(
+                                hash, handIns.hasTypedDays(submission.name()) ? Instant.MAX : due.endOfLateDays())
+                        .filter(work -> due.lateDays(work.time()) > 0
+                                && branches.placeOf(work).isPresent())
                         .ifPresent(work -> leftOut(work, branches));
             }
         } catch (UnusableException e) {
@@ -75,7 +83,9 @@ record CloneNotices(Submission submission, HandIns handIns, DueTime due, GitHist
     /** Lists the first of those late commits that was written on time and changes the code. */
     void checkRebased(List<Commit> later) throws IOException {
         for (Commit commit : later) {
-            if (commit.kind() != Commit.Kind.BY_KIT && commit.written().isBefore(due.end()) && history.changesCode(commit)) {
+            if (commit.kind() != Commit.Kind.BY_KIT
+                    && commit.written().isBefore(due.end())
+                    && history.changesCode(commit)) {
                 redated(commit);
                 return;
             }
@@ -89,13 +99,19 @@ record CloneNotices(Submission submission, HandIns handIns, DueTime due, GitHist
     }
 
     void precedesUpdate(Commit graded) throws IOException {
-handIns.addNotice(submission.name(), new Notice(Notice.Kind.VERSION,
-"the graded code is from " + due.text(history.originOf(graded)) + ", which an update of the handout follows. No other clone has it, so it counts as the learner's",
-"if that commit is yours, set mark in --adjust"));
-}
+        handIns.addNotice(
+                submission.name(),
+                new Notice(
+                        Notice.Kind.VERSION,
+                        "the graded code is from " + due.text(history.originOf(graded))
+                                + ", which an update of the handout follows. No other clone has it, so it counts as the learner's",
+                        "if that commit is yours, set mark in --adjust"));
+    }
 
-void uncommitted() {
-        date("no commit has the code that is in the folder, so the time of the last commit's code counts", HandIns.ENTER_DAYS);
+    void uncommitted() {
+        date(
+                "no commit has the code that is in the folder, so the time of the last commit's code counts",
+                HandIns.ENTER_DAYS);
     }
 
     void incomplete(UnusableException cause) {
@@ -134,7 +150,9 @@ void uncommitted() {
     }
 
     private void merged(String how, Commit commit) {
-        date("the code first appears in a " + how + ", " + due.text(commit), "if the merged work was on time, " + extend(commit));
+        date(
+                "the code first appears in a " + how + ", " + due.text(commit),
+                "if the merged work was on time, " + extend(commit));
     }
 
     private void redated(Commit commit) {
@@ -142,7 +160,8 @@ void uncommitted() {
                 ? ", but follows a commit with a later date"
                 : ", and probably rebased or amended";
         date(
-                due.text(commit) + " was first written on " + due.text(commit.written()) + cause + ". The later date counts",
+                due.text(commit) + " was first written on " + due.text(commit.written()) + cause
+                        + ". The later date counts",
                 "to accept it, " + extend(commit));
     }
 
@@ -168,7 +187,8 @@ void uncommitted() {
     }
 
     private String extend(Commit commit) {
-        return "set until in --adjust to " + PlatformDate.text(due.local(commit.time()).truncatedTo(ChronoUnit.MINUTES));
+        return "set until in --adjust to "
+                + PlatformDate.text(due.local(commit.time()).truncatedTo(ChronoUnit.MINUTES));
     }
 
     private void date(String text, String remedy) {

@@ -35,7 +35,9 @@ record DueTime(CourseTerms course, Optional<LocalDateTime> lastMinute) {
     }
 
     long lateDays(Instant time) {
-        return lastMinute.map(due -> policy().daysOf(HandIns.delay(due, local(time)))).orElse(0L);
+        return lastMinute
+                .map(due -> policy().daysOf(HandIns.delay(due, local(time))))
+                .orElse(0L);
     }
 
     String text(Commit commit) {
@@ -43,7 +45,8 @@ record DueTime(CourseTerms course, Optional<LocalDateTime> lastMinute) {
     }
 
     String text(Instant time) {
-        return PlatformDate.text(local(time)) + " " + zoned().map(Deadline::zone).orElse("UTC");
+        return PlatformDate.text(local(time)) + " "
+                + zoned().map(Deadline::zone).orElse("UTC");
     }
 
     LocalDateTime local(Instant time) {

@@ -36,8 +36,11 @@ public record HandInReader(BatchOrder order, boolean atDeadline, Unpacked unpack
         boolean classes = gradebook.scheme().work() != MarkingScheme.Work.TESTS;
         boolean tests = !classes || gradebook.scheme().hasTestsPart();
         List<Submission> all = found.all().stream()
-                .map(one -> (atDeadline || !lacksZone()) && found.download().latestOf(one.name()).isEmpty() && unpacked.damageIn(one).isEmpty()
-                        ? CloneFolder.inside(one, order.lab().id(), new GradedCode(order.lab(), classes, tests)).orElse(one)
+                .map(one -> (atDeadline || !lacksZone())
+                                && found.download().latestOf(one.name()).isEmpty()
+                                && unpacked.damageIn(one).isEmpty()
+                        ? CloneFolder.inside(one, order.lab().id(), new GradedCode(order.lab(), classes, tests))
+                                .orElse(one)
                         : one)
                 .toList();
         if (atDeadline && all.stream().noneMatch(CloneFolder::isClone)) {
@@ -45,7 +48,7 @@ public record HandInReader(BatchOrder order, boolean atDeadline, Unpacked unpack
         }
         handIns.openRecord(order.out(), order.lab().id() + (classes ? " code" : "") + (tests ? " tests" : ""));
         SharedCommits shared = new SharedCommits(all);
-List<Submission> graded = new ArrayList<>();
+        List<Submission> graded = new ArrayList<>();
         for (Submission one : all) {
             GradedCode code = new GradedCode(order.lab(), classes, tests);
             Submission chosen = unpacked.damageIn(one)

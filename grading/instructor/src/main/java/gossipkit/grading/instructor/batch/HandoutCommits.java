@@ -1,26 +1,27 @@
 package gossipkit.grading.instructor.batch;
 
-import java.util.function.Predicate;
 import gossipkit.grading.instructor.batch.GitHistory.Commit;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The part of a clone's history that is the handout: the kit's commits, and the instructor's that an update follows. */
 final class HandoutCommits {
 
     private final CodeHistory history;
-private final Predicate<Commit> mayBeLearners;
+    private final Predicate<Commit> mayBeLearners;
     private final Set<Commit> commits;
     private final List<Commit> pulled;
     private final boolean hasOnlyStarters;
     private final Set<String> pulledCode = new HashSet<>();
 
     /** @param mayBeLearners asked of a commit before an update, which may have been run in the learner's repository */
-HandoutCommits(GitHistory git, CodeHistory history, Collection<Commit> tips, Predicate<Commit> mayBeLearners) throws IOException {
-this.mayBeLearners = mayBeLearners;
+    HandoutCommits(GitHistory git, CodeHistory history, Collection<Commit> tips, Predicate<Commit> mayBeLearners)
+            throws IOException {
+        this.mayBeLearners = mayBeLearners;
         this.history = history;
         commits = upToLastUpdate(git, tips);
         pulled = git.lastWhere(tips, commits::contains);
@@ -28,29 +29,29 @@ this.mayBeLearners = mayBeLearners;
     }
 
     /** The kit's commits and all before them. */
-static Set<Commit> upToLastUpdate(GitHistory git, Collection<Commit> tips) throws IOException {
-return git.ancestorsOf(git.lastWhere(tips, commit -> commit.kind() == Commit.Kind.BY_KIT));
-}
+    static Set<Commit> upToLastUpdate(GitHistory git, Collection<Commit> tips) throws IOException {
+        return git.ancestorsOf(git.lastWhere(tips, commit -> commit.kind() == Commit.Kind.BY_KIT));
+    }
 
-boolean isEmpty() {
+    boolean isEmpty() {
         return commits.isEmpty();
     }
 
     /** Whether the commit's code comes from the handout. A learner who wrote the same code first keeps it. */
     boolean gave(Commit commit) throws IOException {
-return hasPulledCode(commit) && !isLearnersDespiteUpdate(commit);
-}
+        return hasPulledCode(commit) && !isLearnersDespiteUpdate(commit);
+    }
 
-/** Whether the commit's code precedes an update, and counts as the learner's all the same. */
-boolean isLearnersDespiteUpdate(Commit commit) throws IOException {
-if (hasOnlyStarters || !hasPulledCode(commit)) {
-return false;
-}
-Commit origin = history.originOf(commit);
-return origin.kind() != Commit.Kind.BY_KIT && !isStarter(origin) && mayBeLearners.test(origin);
-}
+    /** Whether the commit's code precedes an update, and counts as the learner's all the same. */
+    boolean isLearnersDespiteUpdate(Commit commit) throws IOException {
+        if (hasOnlyStarters || !hasPulledCode(commit)) {
+            return false;
+        }
+        Commit origin = history.originOf(commit);
+        return origin.kind() != Commit.Kind.BY_KIT && !isStarter(origin) && mayBeLearners.test(origin);
+    }
 
-private boolean hasPulledCode(Commit commit) throws IOException {
+    private boolean hasPulledCode(Commit commit) throws IOException {
         if (pulledCode.isEmpty()) {
             for (Commit one : pulled) {
                 pulledCode.add(history.codeOf(one));

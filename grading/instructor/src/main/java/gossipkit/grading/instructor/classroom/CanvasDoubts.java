@@ -75,7 +75,8 @@ record CanvasDoubts(ImportFile file, Attribution attribution, Function<Learner, 
         }
         String found = "the kit exported " + cell.lastExported() + ", and Canvas has " + cell.text() + ", perhaps ";
         if (groupOf(learner).stream()
-                .anyMatch(member -> file.column().shows(cell.text(), file.cellOf(member).lastExported()))) {
+                .anyMatch(member ->
+                        file.column().shows(cell.text(), file.cellOf(member).lastExported()))) {
             return notice(
                     found + "because it gave one member's mark to the whole group",
                     "if so, tick " + INDIVIDUALLY + " in the assignment, and add --overwrite");

@@ -306,7 +306,10 @@ public final class Gradebook {
         StringBuilder table =
                 new StringBuilder(CsvLine.of("learner", "submission", "score", "final", "passed", "remark"));
         Map<Learner, Mark> written = new LinkedHashMap<>();
-List<Notice> ofCohort = cohortNotices.stream().map(ListedNotice::ofCohort).map(ListedNotice::notice).toList();
+        List<Notice> ofCohort = cohortNotices.stream()
+                .map(ListedNotice::ofCohort)
+                .map(ListedNotice::notice)
+                .toList();
         for (LearnerResult result : results) {
             result.writtenMark().ifPresent(mark -> written.put(result.learner(), mark));
             table.append(result.csvLine(ofCohort));
@@ -314,7 +317,7 @@ List<Notice> ofCohort = cohortNotices.stream().map(ListedNotice::ofCohort).map(L
         for (Problem stranger : strangers()) {
             table.append(CsvLine.of("", CsvLine.text(stranger.name()), "", "", "", CsvLine.text(stranger.reason())));
         }
-        
+
         // In this order, a batch that is killed leaves no file to upload that is outdated or not in the record.
         out.delete(IMPORT);
         PlatformUpload.delete(out.path());

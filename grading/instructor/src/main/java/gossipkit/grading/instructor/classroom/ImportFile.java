@@ -78,8 +78,8 @@ public final class ImportFile {
         RosterCell cell = cellOf(learner);
         Optional<String> locked = format.whyLocked(learner);
         if (locked.isEmpty() && cell.isExemption()) {
-            locked = Optional.of("the roster already has " + cell.text()
-                    + ", which the kit never replaces: " + format.howToClear(cell.text()) + " to give " + written(mark));
+            locked = Optional.of("the roster already has " + cell.text() + ", which the kit never replaces: "
+                    + format.howToClear(cell.text()) + " to give " + written(mark));
         }
         return locked.map(why -> new Omission(Omission.Kind.LOCKED, why))
                 .or(() -> whyKept(cell, mark).map(why -> new Omission(Omission.Kind.OTHER_MARK, why)));

@@ -32,8 +32,6 @@ record LearnerResult(
         boolean keepsOtherMark,
         List<Notice> notices) {
 
-    
-
     boolean isWritten() {
         return problem.isEmpty();
     }
@@ -103,8 +101,10 @@ record LearnerResult(
     }
 
     /** The learner's line in {@link Gradebook#MARKS}. The cohort gets no line, since scripts expect a name in each. */
-String csvLine(List<Notice> ofCohort) {
-String forAll = ofCohort.stream().map(notice -> "; for the whole cohort: " + notice.line()).collect(Collectors.joining());
+    String csvLine(List<Notice> ofCohort) {
+        String forAll = ofCohort.stream()
+                .map(notice -> "; for the whole cohort: " + notice.line())
+                .collect(Collectors.joining());
         return CsvLine.of(
                 CsvLine.text(learner.name()),
                 CsvLine.text(submissionNames()),

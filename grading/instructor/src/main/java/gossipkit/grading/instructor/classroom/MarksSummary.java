@@ -52,7 +52,10 @@ record MarksSummary(
 
     private List<String> adjusted() {
         return results.stream()
-                .flatMap(result -> result.writtenMark().filter(mark -> !mark.account().isEmpty()).stream()
+                .flatMap(result -> result
+                        .writtenMark()
+                        .filter(mark -> !mark.account().isEmpty())
+                        .stream()
                         .map(mark -> "adjusted for " + roster.labelOf(result.learner()) + ": " + mark.remark()))
                 .map(line -> Harmless.line(line, LINE_CHARS_MAX))
                 .toList();

@@ -68,8 +68,7 @@ record UnusedEntries(MarkingScheme scheme, HandIns handIns, LearnerTerms terms, 
         if (Math.abs(change.tenths()) >= Math.abs(typed.tenths())) {
             return Optional.empty();
         }
-        String limit =
-                with.capped() || without.capped() ? "maxIfNotPassed limits it" : "it stays between 0 and 100";
+        String limit = with.capped() || without.capped() ? "maxIfNotPassed limits it" : "it stays between 0 and 100";
         return Optional.of(notice(
                 "\"points\" of " + typed + " change the mark by " + change + ", because " + limit,
                 "to set the mark yourself, enter \"mark\" in place of \"points\" in --adjust"));

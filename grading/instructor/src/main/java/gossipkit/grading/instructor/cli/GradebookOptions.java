@@ -194,7 +194,8 @@ final class GradebookOptions {
     private void addAdjustments(Gradebook gradebook, CourseTerms course, KeptTerms kept) {
         Optional<Table> days = kept.table("late", late, Adjustments.LATE);
         Optional<Table> changes = kept.table("adjust", adjust, Adjustments.layout(course));
-        days.ifPresent(rows -> gradebook.adjustments().addLateDays(rows.reportIgnored(kept::warn), kept.unknownNames()));
+        days.ifPresent(
+                rows -> gradebook.adjustments().addLateDays(rows.reportIgnored(kept::warn), kept.unknownNames()));
         changes.ifPresent(
                 rows -> gradebook.adjustments().add(rows, course, noteColumns(rows, kept), kept.unknownNames()));
         if (gradebook.scheme().work() == Work.TESTS) {

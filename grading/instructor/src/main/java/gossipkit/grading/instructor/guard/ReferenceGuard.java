@@ -60,11 +60,12 @@ public final class ReferenceGuard {
 
     private void require(SubjectSources reference, SubjectLoader loader, Isolation isolation) {
         CheckCatalogue checks = equipment.checks().apply(lab);
-        List<Loss> losses = ReferenceCheck.of(reference, checks, isolation.box()).losses(seed, () -> {
-            try (ProgressLine progress = terminal.progress("checks of the reference")) {
-                return ReferenceCheck.grade(() -> loader.load(reference), checks, seed, progress);
-            }
-        });
+        List<Loss> losses = ReferenceCheck.of(reference, checks, isolation.box())
+                .losses(seed, () -> {
+                    try (ProgressLine progress = terminal.progress("checks of the reference")) {
+                        return ReferenceCheck.grade(() -> loader.load(reference), checks, seed, progress);
+                    }
+                });
         if (!losses.isEmpty()) {
             throw refusal(losses);
         }
@@ -103,7 +104,8 @@ public final class ReferenceGuard {
                 + shown
                 + (more > 0 ? "  and " + more + " more\n" : "")
                 + (ActiveCourse.owns(lab.id())
-                        ? "Correct the check, the reference or " + equipment.kit().card(lab)
+                        ? "Correct the check, the reference or "
+                                + equipment.kit().card(lab)
                         : "Correct or remove the check in the course's folder checks/" + lab
                                 + ". If it is a check of the kit, choose another seed")
                 + ". Then run the command again");

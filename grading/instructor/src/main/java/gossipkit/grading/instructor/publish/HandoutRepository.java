@@ -132,7 +132,8 @@ public final class HandoutRepository {
 
     /** A repository that was made from a template has the handout in a first commit by somebody else. */
     private String findBase() {
-        String ofKit = git.run("rev-list", "-1", "--topo-order", "--no-merges", "--author=<" + KitVersion.COMMIT_MAIL + ">", "HEAD");
+        String ofKit = git.run(
+                "rev-list", "-1", "--topo-order", "--no-merges", "--author=<" + KitVersion.COMMIT_MAIL + ">", "HEAD");
         if (ofKit.isEmpty() && git.run("rev-parse", "--is-shallow-repository").equals("true")) {
             throw refusal("it is a shallow clone. Run git fetch --unshallow there first");
         }

@@ -30,8 +30,9 @@ final class SourceJars {
                 .filter(root -> Files.isDirectory(root.resolve("exercise")))
                 .distinct()
                 .toList();
-        List<Lab> others = Labs.all().stream().filter(lab -> !labs.contains(lab)).toList();
-for (String module : MODULES) {
+        List<Lab> others =
+                Labs.all().stream().filter(lab -> !labs.contains(lab)).toList();
+        for (String module : MODULES) {
             SortedMap<String, byte[]> sources = new TreeMap<>();
             for (Path root : roots) {
                 for (Map.Entry<String, Path> file : PortableFiles.in(root.resolve(module + "/src/main/java"))
@@ -48,8 +49,7 @@ for (String module : MODULES) {
     private static boolean belongs(String path, List<Lab> others) {
         return !path.startsWith("gossipkit/exercise/")
                 && !Contents.isHidden(path)
-                && others.stream()
-                        .noneMatch(other -> path.matches("gossipkit/(tests/)?" + other + "/.*"));
+                && others.stream().noneMatch(other -> path.matches("gossipkit/(tests/)?" + other + "/.*"));
     }
 
     /** Each jar, by its path in the Maven repository. */

@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.batch;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -15,6 +14,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -60,7 +60,8 @@ class CloneTest {
     @Test
     void aCommitThatIsItsOwnAncestorIsTheSubmissionsDefect() throws IOException {
         String forged = "a".repeat(40);
-        String id = store(Constants.OBJ_COMMIT, "tree " + store(Constants.OBJ_TREE, "") + "\nparent " + forged + SIGNED);
+        String id =
+                store(Constants.OBJ_COMMIT, "tree " + store(Constants.OBJ_TREE, "") + "\nparent " + forged + SIGNED);
         Files.move(
                 git.resolve("objects").resolve(id.substring(0, 2)).resolve(id.substring(2)),
                 Files.createDirectories(git.resolve("objects/aa")).resolve(forged.substring(2)));
@@ -86,8 +87,14 @@ class CloneTest {
     private Ungradable refusal(boolean atDeadline) {
         Submission bare = new Submission("ann", Optional.empty(), "ann", new TreeMap<>(Map.of("ann", git)));
         try (Unpacked unpacked = new Unpacked()) {
-            Submission read =
-                    new Clone(bare, lab.terms(), new GradedCode(lab, true, false), null, unpacked, new SharedCommits(List.of())).read(atDeadline);
+            Submission read = new Clone(
+                            bare,
+                            lab.terms(),
+                            new GradedCode(lab, true, false),
+                            null,
+                            unpacked,
+                            new SharedCommits(List.of()))
+                    .read(atDeadline);
             return assertThrows(Ungradable.class, () -> read.read(lab));
         }
     }

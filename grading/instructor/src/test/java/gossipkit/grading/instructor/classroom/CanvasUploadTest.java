@@ -2,7 +2,6 @@ package gossipkit.grading.instructor.classroom;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.grading.core.result.Points;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -63,7 +63,11 @@ class NoticesTest {
         String table = Files.readString(course.graded().resolve(Gradebook.MARKS));
 
         assertThat(List.of(
-                        course.summary(), table, files.get("class.html"), files.get("class.md"), files.get("class.json")))
+                        course.summary(),
+                        table,
+                        files.get("class.html"),
+                        files.get("class.md"),
+                        files.get("class.json")))
                 .allSatisfy(text -> assertThat(text)
                         .contains("87.5", "93.0")
                         .containsSubsequence("Emmy", BRANCH.text(), BRANCH.remedy(), "deducts again", "that off"));
@@ -130,7 +134,9 @@ class NoticesTest {
         Map<String, String> files = files(new Classes());
         String page = files.remove("class.html");
 
-        assertThat(page).contains(files.keySet()).contains(course.graded().toFile().list());
+        assertThat(page)
+                .contains(files.keySet())
+                .contains(course.graded().toFile().list());
     }
 
     private Map<String, String> files(Classes classes) {

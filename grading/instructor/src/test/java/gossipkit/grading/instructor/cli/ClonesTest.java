@@ -288,22 +288,22 @@ class ClonesTest {
     }
 
     @Test
-void punctualWorkBeforeAnUpdateIsTheLearnersUnlessOthersHaveItToo() throws Exception {
-handOut("ann", "bob", "cy");
-commit("ann", 90, IN_TIME);
-commitAsKit("ann");
-commit("../handout", 100, IN_TIME);
-commitAsKit("../handout");
-git("bob", LATER, "pull");
-git("cy", LATER, "pull");
+    void punctualWorkBeforeAnUpdateIsTheLearnersUnlessOthersHaveItToo() throws Exception {
+        handOut("ann", "bob", "cy");
+        commit("ann", 90, IN_TIME);
+        commitAsKit("ann");
+        commit("../handout", 100, IN_TIME);
+        commitAsKit("../handout");
+        git("bob", LATER, "pull");
+        git("cy", LATER, "pull");
 
-assertThat(mark(COURSE)).contains("so it counts as the learner's");
-assertThat(marks()).containsExactly("90.0", "10.0", "10.0");
-mark(COURSE, "--at-deadline");
-assertThat(marks()).containsExactly("90.0", "10.0", "10.0");
-}
+        assertThat(mark(COURSE)).contains("so it counts as the learner's");
+        assertThat(marks()).containsExactly("90.0", "10.0", "10.0");
+        mark(COURSE, "--at-deadline");
+        assertThat(marks()).containsExactly("90.0", "10.0", "10.0");
+    }
 
-@Test
+    @Test
     void anAnswerThatNoUpdateFollowsIsListedIfSeveralHavePulledIt() throws Exception {
         handOut("ann", "bob");
         commit("../handout", 100, LATE);
@@ -321,7 +321,8 @@ assertThat(marks()).containsExactly("90.0", "10.0", "10.0");
             edit(name, 95);
         }
 
-        assertThat(mark(COURSE, "--at-deadline", adjust("name,days\nann,0\nbob,1\n"))).doesNotContain("commit ");
+        assertThat(mark(COURSE, "--at-deadline", adjust("name,days\nann,0\nbob,1\n")))
+                .doesNotContain("commit ");
         assertThat(marks()).containsExactly("90.0", "80.0");
     }
 
@@ -498,7 +499,8 @@ assertThat(marks()).containsExactly("90.0", "10.0", "10.0");
     private ProcessBuilder gitCommand(String clone, String time, String... arguments) throws IOException {
         ProcessBuilder git = new ProcessBuilder(
                         "git", "-c", "user.name=A", "-c", "user.email=a@uni.example", "-c", "maintenance.auto=false")
-                .directory(Files.createDirectories(folder.resolve("in").resolve(clone).normalize())
+                .directory(Files.createDirectories(
+                                folder.resolve("in").resolve(clone).normalize())
                         .toFile())
                 .redirectErrorStream(true);
         git.command().addAll(List.of(arguments));

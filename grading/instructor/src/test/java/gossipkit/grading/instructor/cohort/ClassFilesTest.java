@@ -45,12 +45,12 @@ class ClassFilesTest {
             assertThat(Double.parseDouble(cell("scores.csv", figure, 1)))
                     .isEqualTo(scores.path(figure).asDouble());
         }
-        assertThat(cell("scores.csv", "passed", 1)).isEqualTo(scores.path("passed").asText());
+        assertThat(cell("scores.csv", "passed", 1))
+                .isEqualTo(scores.path("passed").asText());
         assertThat(files.get("class.md"))
-                .contains(
-                        "Median " + cell("scores.csv", "median", 1) + ", quartiles "
-                                + cell("scores.csv", "lower quartile", 1) + " and "
-                                + cell("scores.csv", "upper quartile", 1));
+                .contains("Median " + cell("scores.csv", "median", 1) + ", quartiles "
+                        + cell("scores.csv", "lower quartile", 1) + " and "
+                        + cell("scores.csv", "upper quartile", 1));
         assertThat(scores.path("lowerQuartile").asDouble()).isEqualTo(Double.parseDouble(html("id=\"lower\">([^<]+)")));
         assertThat(scores.path("upperQuartile").asDouble()).isEqualTo(Double.parseDouble(html("id=\"upper\">([^<]+)")));
     }

@@ -62,7 +62,8 @@ class ClassReportTest {
 
         assertThat(report.scores().spread()).isEmpty();
         assertThat(report.items()).isEmpty();
-        assertThat(ClassSchema.SECOND.files(report).get("class.md")).contains("# Cohort report")
+        assertThat(ClassSchema.SECOND.files(report).get("class.md"))
+                .contains("# Cohort report")
                 .doesNotContain("Median");
         assertThat(ClassSchema.SECOND.files(report).get("submissions.csv"))
                 .contains("eve,,,GRADER_ERROR,false,,,,,,\r\n");

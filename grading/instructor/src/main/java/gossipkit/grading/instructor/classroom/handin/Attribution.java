@@ -122,8 +122,8 @@ public final class Attribution {
                         .findFirst()
                         .map(other -> new Notice(
                                 Notice.Kind.GROUP_SPELLING,
-                                "the groups \"" + Harmless.name(team.name()) + "\" and \""
-                                        + Harmless.name(other.name()) + "\" count as two teams",
+                                "the groups \"" + Harmless.name(team.name()) + "\" and \"" + Harmless.name(other.name())
+                                        + "\" count as two teams",
                                 "if they are one, use one spelling in the roster or in --groups")));
     }
 

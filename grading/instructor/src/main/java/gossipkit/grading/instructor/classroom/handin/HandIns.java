@@ -46,7 +46,7 @@ public final class HandIns {
     private final Map<Learner, LocalDateTime> recordedTimes = new HashMap<>();
     private final Map<String, List<LocalDateTime>> replacedAttempts = new HashMap<>();
     private final Map<String, List<String>> clonesBySource = new HashMap<>();
-    
+
     private final Set<String> unusable = new HashSet<>();
     private Optional<HandInRecord> record = Optional.empty();
 
@@ -193,7 +193,7 @@ public final class HandIns {
         LearnerTerms terms = adjustments.of(learner);
         List<Learner> team = attribution.authorsOf(submission);
         Optional<LocalDateTime> due = dueTimeOf(submission, deadline);
-        
+
         terms.handInTime = due.flatMap(any -> timeOf(learner));
         terms.lateDays = Optional.of(BigDecimal.ZERO);
         Optional<Long> reported = team.stream()
@@ -208,8 +208,7 @@ public final class HandIns {
                 .map(measured -> deadline.isEmpty() ? Math.min(measured, reported.orElse(measured)) : measured)
                 .or(() -> comparable);
         if (counted.isEmpty()) {
-            return Optional.of(onTimeSince("the hand-in time is unknown"))
-                    .filter(any -> !isOnTimeByPlatform(learner));
+            return Optional.of(onTimeSince("the hand-in time is unknown")).filter(any -> !isOnTimeByPlatform(learner));
         }
         long days = counted.get();
         Optional<String> unread =
@@ -240,7 +239,8 @@ public final class HandIns {
 
     /** As exact as the delay that the roster's status gives. */
     private Optional<LocalDateTime> platformDueTimeOf(Learner learner) {
-        return rosterTimeOf(learner).flatMap(time -> statusOf(learner).delay().map(delay -> time.minusMinutes(delay.toMinutes())));
+        return rosterTimeOf(learner)
+                .flatMap(time -> statusOf(learner).delay().map(delay -> time.minusMinutes(delay.toMinutes())));
     }
 
     /** The notice for a late learner's last punctual hand-in, in the download or in the record. */

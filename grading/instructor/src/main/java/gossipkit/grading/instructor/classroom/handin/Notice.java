@@ -103,13 +103,21 @@ public record Notice(Kind kind, String text, String remedy, Optional<Points> oth
                                 ", which costs nothing without --late-from-roster, or \"late\" in course.yaml"))
                 .ifPresent(text -> all.add(new Notice(Kind.LATE, text, HandIns.ENTER_DAYS)));
         switch (status.state()) {
-            case DRAFT -> all.add(new Notice(Kind.DRAFT, "this is a draft, which was not submitted", "if it is not to count, set mark in --adjust"));
+            case DRAFT ->
+                all.add(new Notice(
+                        Kind.DRAFT,
+                        "this is a draft, which was not submitted",
+                        "if it is not to count, set mark in --adjust"));
             case REOPENED ->
-                all.add(new Notice(Kind.CONTRADICTION, "the attempt was reopened, so this may be an earlier one", "download it again, or set mark in --adjust"));
+                all.add(new Notice(
+                        Kind.CONTRADICTION,
+                        "the attempt was reopened, so this may be an earlier one",
+                        "download it again, or set mark in --adjust"));
             case NONE ->
                 all.add(new Notice(
                         Kind.CONTRADICTION,
-                        "has no submission in the worksheet, which may be outdated or another assignment's", "download the worksheet again"));
+                        "has no submission in the worksheet, which may be outdated or another assignment's",
+                        "download the worksheet again"));
             default -> {}
         }
         return all;

@@ -29,7 +29,8 @@ public record Receipt(Optional<LocalDateTime> time, boolean late, Optional<Strin
         Optional<String> note = last.filter(any -> times.size() > 1)
                 .map(time ->
                         "only the last of " + times.size() + " attempts is graded, that of " + PlatformDate.text(time));
-        return new Receipt(last, names.stream().anyMatch(name -> name.attempt().late()), note, Optional.of(REMOVE_ATTEMPTS));
+        return new Receipt(
+                last, names.stream().anyMatch(name -> name.attempt().late()), note, Optional.of(REMOVE_ATTEMPTS));
     }
 
     /** For a submission whose time is unknown, with the reason. */

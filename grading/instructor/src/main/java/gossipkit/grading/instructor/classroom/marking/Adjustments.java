@@ -224,11 +224,13 @@ public final class Adjustments {
 
     /** Notes that this run does not add up the course's parts. */
     public void noteUnusedParts() {
-        byLearner.values().forEach(terms -> terms.parts.keySet().stream()
-                .sorted()
-                .forEach(part -> terms.unused.put(
-                        "\"" + part + "\" does not count, because --tests ignores the parts",
-                        "for the sum of the parts, grade without --tests into another folder")));
+        byLearner
+                .values()
+                .forEach(terms -> terms.parts.keySet().stream()
+                        .sorted()
+                        .forEach(part -> terms.unused.put(
+                                "\"" + part + "\" does not count, because --tests ignores the parts",
+                                "for the sum of the parts, grade without --tests into another folder")));
     }
 
     /** A stranger may have left the course. But a row without a value may be a title, or a whole line in one cell. */

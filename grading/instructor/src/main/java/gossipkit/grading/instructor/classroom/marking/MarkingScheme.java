@@ -111,7 +111,8 @@ public record MarkingScheme(
         // An instructor who gives points for code that could not be graded has judged it.
         Optional<String> obstacle = score.obstacle()
                 .filter(any -> parts.isEmpty() || parts.containsKey("code"))
-                .filter(any -> score.graded() || corrections.stream().noneMatch(one -> one.points().tenths() > 0));
+                .filter(any -> score.graded()
+                        || corrections.stream().noneMatch(one -> one.points().tenths() > 0));
         Points limited = new Points(Math.max(0, Math.min(FULL.tenths(), total.tenths())));
         Optional<Points> lowered = cap.filter(most -> !passes(limited, obstacle) && most.compareTo(limited) < 0);
         if (parts.isEmpty() && sum.size() == 1 && lowered.isEmpty()) {

@@ -115,14 +115,16 @@ public final class NameParts {
         Match match = learnerOrLastTeam();
         List<Teams.Team> teams = match.isSure() || namesOnlyTheLab() ? List.of() : teamsAnywhere();
         boolean namesOthers = match.learners().stream()
-                .anyMatch(learner -> teams.stream().noneMatch(team -> team.members().contains(learner)));
+                .anyMatch(learner ->
+                        teams.stream().noneMatch(team -> team.members().contains(learner)));
         boolean mayBeOneMember = hits.size() == 1;
         return (namesOthers || mayBeOneMember ? match : Match.of(List.of())).orTeam(teams);
     }
 
     /** The template "lab-2" is not the work of team 2. */
     private boolean namesOnlyTheLab() {
-        return words.stream().distinct().count() == words.size() && words.stream().allMatch(this::isCommon);
+        return words.stream().distinct().count() == words.size()
+                && words.stream().allMatch(this::isCommon);
     }
 
     private boolean isCommon(String word) {
@@ -134,7 +136,8 @@ public final class NameParts {
         List<Teams.Team> teams = new ArrayList<>();
         for (int from = 0; from < words.size(); from++) {
             for (int to = from + 1; to <= words.size(); to++) {
-                if (Stream.concat(words.stream().limit(from), words.stream().skip(to)).allMatch(this::isCommon)) {
+                if (Stream.concat(words.stream().limit(from), words.stream().skip(to))
+                        .allMatch(this::isCommon)) {
                     teams.addAll(roster.teams().named(text(from, to)));
                 }
             }

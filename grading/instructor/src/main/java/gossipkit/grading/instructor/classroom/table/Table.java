@@ -117,7 +117,8 @@ public final class Table {
                 .toList();
         return IntStream.range(0, width())
                 .filter(column -> !read.contains(column))
-                .filter(column -> rows.stream().anyMatch(row -> !row.cell(column).isEmpty()))
+                .filter(column ->
+                        rows.stream().anyMatch(row -> !row.cell(column).isEmpty()))
                 .boxed()
                 .toList();
     }

@@ -19,7 +19,10 @@ record Cell(String option, String column, int value) {
             new Cell("late", "days", 2));
 
     static Optional<Integer> first(String column, List<Cell> cells) {
-        return cells.stream().filter(cell -> cell.column.equals(column)).map(Cell::value).findFirst();
+        return cells.stream()
+                .filter(cell -> cell.column.equals(column))
+                .map(Cell::value)
+                .findFirst();
     }
 
     String header() {

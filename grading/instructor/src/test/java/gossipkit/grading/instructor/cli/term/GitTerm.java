@@ -94,8 +94,10 @@ final class GitTerm {
     Listings command(List<Cell> cells) throws IOException {
         Path out = Files.createTempDirectory(folder, "out");
         OutputFolder.writeFile(folder.resolve("course/course.yaml"), "labs: {versions: {" + settings + "}}");
-        List<String> arguments = new ArrayList<>(List.of("batch", folder.resolve("in").toString(), "--out=" + out, "--lab=versions"));
-        arguments.addAll(List.of("--course=" + folder.resolve("course"), "--no-mutants", "--isolation=none", "--jobs=1"));
+        List<String> arguments =
+                new ArrayList<>(List.of("batch", folder.resolve("in").toString(), "--out=" + out, "--lab=versions"));
+        arguments.addAll(
+                List.of("--course=" + folder.resolve("course"), "--no-mutants", "--isolation=none", "--jobs=1"));
         arguments.addAll(options(cells));
         Process kit = new ProcessBuilder(KitProcess.command(List.of("-XX:TieredStopAtLevel=1"), arguments))
                 .redirectErrorStream(true)
@@ -115,8 +117,15 @@ final class GitTerm {
     /** The mark for the latest punctual work on any branch, if there is such work. Typed days accept late work. */
     Optional<String> markBeyondDoubt(Story story, List<Cell> cells) {
         Optional<Integer> days = Cell.first("days", cells);
-        int hours = cells.stream().filter(cell -> cell.column().equals("until")).mapToInt(Cell::value).max().orElse(0);
-        int points = cells.stream().filter(cell -> cell.column().equals("points")).mapToInt(Cell::value).sum();
+        int hours = cells.stream()
+                .filter(cell -> cell.column().equals("until"))
+                .mapToInt(Cell::value)
+                .max()
+                .orElse(0);
+        int points = cells.stream()
+                .filter(cell -> cell.column().equals("points"))
+                .mapToInt(Cell::value)
+                .sum();
         LocalDateTime end = term.deadline.plusHours(hours).plusMinutes(GRACE_MINUTES + 1);
         return Cell.first("mark", cells)
                 .or(() -> works.get(story).stream()

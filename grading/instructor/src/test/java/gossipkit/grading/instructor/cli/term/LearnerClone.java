@@ -199,7 +199,8 @@ final class LearnerClone {
     }
 
     private PersonIdent person(String name, LocalDateTime time) {
-        return new PersonIdent(name, name + "@uni.example", time.atZone(term.zone).toInstant(), ZoneOffset.ofHours(-8));
+        return new PersonIdent(
+                name, name + "@uni.example", time.atZone(term.zone).toInstant(), ZoneOffset.ofHours(-8));
     }
 
     private int any(int... choices) {

@@ -24,13 +24,15 @@ record Listings(String screen, Path out) {
     }
 
     List<String> onPage() throws IOException {
-        List<String> lists = find("(?s)<dl class=\"entries notices\"(.*?)</dl>", Files.readString(out.resolve("class.html")));
+        List<String> lists =
+                find("(?s)<dl class=\"entries notices\"(.*?)</dl>", Files.readString(out.resolve("class.html")));
         return find("<dt[^>]*>(?:<a [^>]*>)?([^<]*)", String.join("", lists));
     }
 
     List<String> inTable() {
         return Table.cellsOf(out.resolve("final.csv"), "learner", "final", "remark").stream()
-                .filter(row -> List.of("", "0.0").contains(row.get(1)) || row.get(2).contains("check: "))
+                .filter(row ->
+                        List.of("", "0.0").contains(row.get(1)) || row.get(2).contains("check: "))
                 .map(row -> row.get(0))
                 .toList();
     }
@@ -41,24 +43,34 @@ record Listings(String screen, Path out) {
         Map<String, Integer> counts = new HashMap<>();
         Map<String, String> marks = new HashMap<>();
         Table.cellsOf(out.resolve("final.csv"), "learner", "final").forEach(row -> marks.put(row.get(0), row.get(1)));
-        for (JsonNode notice : new JsonMapper().readTree(out.resolve("class.json").toFile()).required("notices")) {
+        for (JsonNode notice :
+                new JsonMapper().readTree(out.resolve("class.json").toFile()).required("notices")) {
             String who = notice.required("who").asText();
             all.add(who);
             assertThat(notice.required("mark").asText("")).as(who).isEqualTo(marks.get(who));
             if (counts.merge(notice.required("kind").asText(), 1, Integer::sum) <= SHOWN_OF_A_KIND) {
                 shown.add(who);
-                assertThat(screen).contains(who + ": " + notice.required("text").asText(), notice.required("remedy").asText());
+                assertThat(screen)
+                        .contains(
+                                who + ": " + notice.required("text").asText(),
+                                notice.required("remedy").asText());
             }
         }
         assertThat(onPage()).as("class.html").isEqualTo(all);
         assertThat(inTable()).as("final.csv").hasSameElementsAs(all);
         assertThat(onScreen()).as(screen).isEqualTo(shown);
-        assertThat(find("(?m)^\\.\\.\\. and (\\d+) more", screen).stream().mapToInt(Integer::parseInt).sum())
+        assertThat(find("(?m)^\\.\\.\\. and (\\d+) more", screen).stream()
+                        .mapToInt(Integer::parseInt)
+                        .sum())
                 .as(screen)
                 .isEqualTo(all.size() - shown.size());
     }
 
     private static List<String> find(String regex, String text) {
-        return Pattern.compile(regex).matcher(text).results().map(match -> match.group(1)).toList();
+        return Pattern.compile(regex)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
     }
 }

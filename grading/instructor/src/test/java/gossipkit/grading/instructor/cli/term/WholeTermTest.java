@@ -130,7 +130,9 @@ class WholeTermTest {
                 // Everybody was punctual on the first day. A teacher who types the late days needs no notice.
                 if (now.lateDays() > 0 && !now.setByHand() && !givenTables.containsKey("late")) {
                     assertThat(new Listings(screen, folder.resolve("out")).inTable())
-                            .as("seed %d, %s: late work replaces punctual work in %s%n%s", seed, site, student.team.uploads(), screen)
+                            .as(
+                                    "seed %d, %s: late work replaces punctual work in %s%n%s",
+                                    seed, site, student.team.uploads(), screen)
                             .contains(student.name);
                 }
                 Expected old = before.put(student.name, now);
@@ -181,7 +183,8 @@ class WholeTermTest {
         listings.assertAllAgreeWithClassJson();
         assertThat(listings.onPage())
                 .contains(Story.FORCED_PUSH.learner)
-                .doesNotContainAnyElementsOf(Story.UNEVENTFUL.stream().map(story -> story.learner).toList());
+                .doesNotContainAnyElementsOf(
+                        Story.UNEVENTFUL.stream().map(story -> story.learner).toList());
     }
 
     private static Stream<Arguments> oneTerm() {
@@ -239,7 +242,8 @@ class WholeTermTest {
                     .filter(mark -> !outcome.isListedForACommit() && !mark.equals(outcome.mark()))
                     .ifPresent(mark -> report.accept("neither listed nor marked " + mark));
             for (Cell cell : cells) {
-                List<Cell> others = cells.stream().filter(other -> !other.equals(cell)).toList();
+                List<Cell> others =
+                        cells.stream().filter(other -> !other.equals(cell)).toList();
                 if (outcome.equals(outcomes.get(others).get(story))) {
                     report.accept("no effect and no word for " + cell);
                 }
