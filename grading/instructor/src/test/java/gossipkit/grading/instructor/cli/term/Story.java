@@ -13,6 +13,7 @@ import java.util.function.Function;
 enum Story {
     ON_MAIN("Adler", git -> git.punctual(git.draft())),
     MERGED_BRANCH("Baker", git -> git.merge(git.draft(), git.deadline().plusSeconds(59))),
+    LATE_MERGE("Okafor", git -> git.merge(git.draft(), git.lateTime())),
     ABANDONED_OLDER_BRANCH("Costa", git -> {
         git.push(BRANCH, git.draft());
         return git.punctual(git.handout());
@@ -48,7 +49,6 @@ enum Story {
         git.push(BRANCH, git.punctual(git.handout()));
         return git.late(git.handout());
     }),
-    LATE_MERGE("Okafor", git -> git.merge(git.draft(), git.lateTime())),
     LATE_SQUASH("Orlova", git -> git.squash(git.draft(), git.lateTime())),
     WITHIN_GRACE("Petrov", git -> git.work(git.draft(), git.deadline().plusMinutes(GitTerm.GRACE_MINUTES))),
     LATE_AFTER_PUNCTUAL("Quinn", git -> git.late(git.punctual(git.draft()))),

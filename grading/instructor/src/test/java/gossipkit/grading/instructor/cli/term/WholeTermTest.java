@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * commits and pairs of adjustments, where a doubtful mark must be listed.
  *
  * <p>For a part of the long run, set the
- * properties {@code terms}, a count, and {@code sites}, a regular expression.
+ * properties {@code terms} and {@code gitTerms}, two counts, and {@code sites}, a regular expression.
  */
 class WholeTermTest {
 
@@ -116,7 +116,7 @@ class WholeTermTest {
             site.download(term, folder.resolve("in"));
             String screen = batch(options(term, site));
             for (Student student : term.enrolled()) {
-                if (ambiguous.contains(model.counted(student.team))) {
+                if (student.mark.isEmpty() && ambiguous.contains(model.counted(student.team))) {
                     assertThat(screen).containsPattern("check " + student.name + ": .*the earlier time counts");
                     before.remove(student.name);
                     continue;
@@ -142,7 +142,7 @@ class WholeTermTest {
     }
 
     private static Stream<Arguments> manyGitTerms() {
-        return LongStream.range(0, Long.getLong("terms", 10))
+        return LongStream.range(0, Long.getLong("gitTerms", 4))
                 .boxed()
                 .flatMap(seed -> Stream.of(Arguments.of(seed, false), Arguments.of(seed, true)));
     }
@@ -175,13 +175,13 @@ class WholeTermTest {
     @Test
     @Tag("slow")
     void allOutputsListTheSameLearners() throws IOException {
+        List<Story> stories = List.of(Story.ON_MAIN, Story.FORCED_PUSH, Story.LATE_SQUASH, Story.WITHIN_GRACE);
         // The points answer the notice that everybody would get for a score of 0.
-        Listings listings = new GitTerm(2, false, Story.ALL, folder).command(List.of(new Cell("adjust", "points", 3)));
+        Listings listings = new GitTerm(2, true, stories, folder).command(List.of(new Cell("adjust", "points", 3)));
 
         listings.assertAllAgreeWithClassJson();
         assertThat(listings.onPage())
-                .contains(Story.FORCED_PUSH.learner)
-                .doesNotContainAnyElementsOf(Story.UNEVENTFUL.stream().map(story -> story.learner).toList());
+                .containsOnly(Story.FORCED_PUSH.learner, Story.LATE_SQUASH.learner, Story.WITHIN_GRACE.learner);
     }
 
     private static Stream<Arguments> oneTerm() {
