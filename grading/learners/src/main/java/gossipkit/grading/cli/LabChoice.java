@@ -84,7 +84,8 @@ record LabChoice(Equipment equipment, PrintWriter err) {
     }
 
     private List<Lab> withCheck(String checkId) {
-        return prefer(withItem(itemOf(checkId)), lab -> check(lab, checkId).isPresent());
+        return prefer(withItem(itemOf(checkId)), lab -> check(lab, checkId).isPresent()
+                || lab.terms().droppedChecks().contains(checkId));
     }
 
     private Optional<CheckInfo> check(Lab lab, String checkId) {

@@ -3,6 +3,7 @@ package gossipkit.grading.cli;
 import gossipkit.grading.compat.EarlierRun;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.engine.Replay;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.Token;
@@ -70,6 +71,9 @@ record ReplayTarget(
 
     private static void requireItem(Lab lab, String checkId, String run) {
         LabChoice.requireSet(lab, LabChoice.itemOf(checkId));
+        if (lab.terms().dropsCheck(checkId)) {
+            throw Replay.droppedCheck(checkId);
+        }
         List<Lab> owners = LabChoice.withItem(LabChoice.itemOf(checkId));
         if (!owners.isEmpty() && !owners.contains(lab)) {
             throw new UsageError("the lab " + lab + " has no check " + checkId + "; for the lab " + owners.get(0)

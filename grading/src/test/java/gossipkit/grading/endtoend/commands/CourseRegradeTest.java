@@ -27,6 +27,7 @@ class CourseRegradeTest {
 
     private static final String UPDATING = "the hidden checks have changed";
     private static final String MUTANT = "a-delete-answers-nothing-new";
+    private static final String ESSENTIAL = "delete.deleted-stays-deleted-and-a-later-write-arrives";
     private static final String NOTHING = "graded now: 0";
 
     @TempDir
@@ -84,6 +85,29 @@ class CourseRegradeTest {
         write("course/checks/sets/Sizes.java", "package gossipkit.tests.sets.hidden; class Sizes {}");
         assertThat(kit(batch)).contains(NOTHING);
         assertSameAsFresh(batch);
+    }
+
+    @Test
+    void droppedChecksChangeCachedMarksUntilTheKeyIsRemoved() throws Exception {
+        new Subjects().find("mutant:" + MUTANT).files().forEach((name, text) -> write("class/ada/" + name, text));
+        String batch = "batch class --unsafe --jobs 1";
+        String check = "delete.a-delete-is-an-event-also-where-nothing-is";
+        kit(batch);
+        String before = results("class-grades").get("grades.csv");
+
+        write(
+                "course/course.yaml",
+                "labs: {versions: {dropChecks: [" + check + ", " + ESSENTIAL + ", guarantee.no-write-is-lost]}}");
+        assertThat(kit(batch)).contains(NOTHING, check, "the course's settings changed");
+        assertThat(results("class-grades").get("reports/ada/report.txt")).contains("does not grade: " + check);
+        kit(batch + " --out fresh");
+        assertThat(results("class-grades").get("grades.csv"))
+                .isNotEqualTo(before)
+                .isEqualTo(results("fresh").get("grades.csv"));
+
+        write("course/course.yaml", "labs:");
+        kit(batch + " --out fresh");
+        assertThat(results("fresh")).containsEntry("grades.csv", before);
     }
 
     private void importTwice() throws Exception {

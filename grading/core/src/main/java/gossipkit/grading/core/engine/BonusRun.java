@@ -23,7 +23,7 @@ final class BonusRun {
     /**
      * What came of a subject's bonus.
      *
-     * @param suite one result for each bonus check, in the catalogue's order; none if there is no bonus to speak of
+     * @param suite one result for each bonus check that ran, even a dropped one; none if there is no bonus to speak of
      * @param problem why it could not be graded, if there is one that could not
      */
     record Result(SuiteResult suite, Optional<String> problem) {
@@ -52,12 +52,14 @@ final class BonusRun {
         }
         try {
             int before = catalogue.base().size() + catalogue.guarantees().size();
-            SuiteResult essential = suite.run(subject, seed, checks(true), after(before, progress));
+            SuiteResult essential = suite.run(subject, seed, catalogue.bonusEssentials(), after(before, progress));
             if (isUntouched(essential.checks())) {
                 return Result.NONE;
             }
-            before += essential.checks().size();
-            SuiteResult others = suite.run(subject, seed, checks(false), after(before, progress));
+            List<CheckInfo> rest =
+                    catalogue.bonus().stream().filter(check -> !check.essential()).toList();
+            before += catalogue.bonus().size() - rest.size();
+            SuiteResult others = suite.run(subject, seed, rest, after(before, progress));
             Optional<String> impure =
                     Grader.findForbidden(subject.bonus().usable().get(), subject.lab());
             SuiteResult both = SuiteResult.of(List.of(essential, others));
@@ -76,12 +78,6 @@ final class BonusRun {
                 : Result.without(bonus.usable()
                         .filter(any -> item.bonus())
                         .flatMap(usable -> Grader.findForbidden(usable, subject.lab())));
-    }
-
-    private List<CheckInfo> checks(boolean essential) {
-        return catalogue.bonus().stream()
-                .filter(check -> check.essential() == essential)
-                .toList();
     }
 
     private Progress after(int before, Progress progress) {

@@ -140,7 +140,11 @@ public final class Grader {
             BonusRun.Result bonus =
                     item.isEmpty() ? bonusRun.of(subject, seed, progress) : BonusRun.alone(subject, item.get());
             List<CheckResult> checks = suite.minimised(subject, result.checks());
-            List<CheckResult> ofBonus = suite.minimised(subject, bonus.suite().checks());
+            List<CheckResult> ofBonus = suite.minimised(
+                    subject,
+                    bonus.suite().checks().stream()
+                            .filter(one -> !lab().terms().dropsCheck(one.check().id()))
+                            .toList());
             SuiteResult all = SuiteResult.of(List.of(result, bonus.suite()));
             GradeReport report = new GradeReport(
                     new GradeHeader(version, lab(), subject.name(), OptionalLong.of(seed), subject.isolation()),

@@ -86,7 +86,16 @@ public final class Replay {
         return RunKind.of(subject.lab()).withCalls(subject, shown, killSwitch);
     }
 
+    /** The error for replaying a check that the course has dropped. */
+    public static UsageError droppedCheck(String id) {
+        return new UsageError("this course does not grade the check " + id
+                + ", so it costs no points and does not prevent a pass: grade again to see the failures that count");
+    }
+
     private CheckResult run(LoadedSubject subject, Token token, int statesFrom) {
+        if (catalogue.lab().terms().dropsCheck(token.checkId())) {
+            throw droppedCheck(token.checkId());
+        }
         CheckInfo check =
                 catalogue.check(token.checkId()).orElseThrow(() -> new UsageError("no such check: " + token.checkId()));
         List<Object> arguments = SampleJson.read(token.sample(), check);

@@ -163,11 +163,19 @@ public final class CardNode {
     }
 
     List<String> texts() {
-        if (!(node instanceof SequenceNode list)) {
+        if (!isList()) {
             throw wrong("must be a list");
         }
+        return elements().stream().map(CardNode::text).toList();
+    }
+
+    /** The elements of a list, each with its own line. A single value is a list of one, and no value is an empty list. */
+    List<CardNode> elements() {
+        if (!(node instanceof SequenceNode list)) {
+            return is("") ? List.of() : List.of(this);
+        }
         return list.getValue().stream()
-                .map(element -> new CardNode(file, name, key, element).text())
+                .map(element -> new CardNode(file, name, key, element))
                 .toList();
     }
 

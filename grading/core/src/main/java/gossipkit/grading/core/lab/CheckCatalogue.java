@@ -36,6 +36,7 @@ public final class CheckCatalogue {
     private final Lab lab;
     private final List<CheckInfo> checks;
     private final List<CheckInfo> guarantees;
+    private final List<CheckInfo> bonusEssentials;
 
     /**
      * @param lab whose checks they are
@@ -61,8 +62,14 @@ public final class CheckCatalogue {
                 throw new GraderFault("two checks have the id " + check.id());
             }
         }
-        checks = all.stream().filter(check -> !check.isGuarantee()).toList();
-        guarantees = inOrderOfCard(all.stream().filter(CheckInfo::isGuarantee).toList());
+        bonusEssentials = all.stream()
+                .filter(check -> check.item().bonus() && check.essential())
+                .toList();
+        // Only after the renaming, so that dropping a check changes no other check's id.
+        List<CheckInfo> graded =
+                all.stream().filter(check -> !lab.terms().dropsCheck(check.id())).toList();
+        checks = graded.stream().filter(check -> !check.isGuarantee()).toList();
+        guarantees = inOrderOfCard(graded.stream().filter(CheckInfo::isGuarantee).toList());
     }
 
     private List<CheckInfo> inOrderOfCard(List<CheckInfo> found) {
@@ -271,6 +278,11 @@ public final class CheckCatalogue {
     /** Those of the bonus. */
     public List<CheckInfo> bonus() {
         return checks.stream().filter(check -> check.item().bonus()).toList();
+    }
+
+    /** The essential checks of the bonus's tasks. They tell whether it is begun, so dropped checks are among them. */
+    public List<CheckInfo> bonusEssentials() {
+        return bonusEssentials;
     }
 
     /** The check with that id. */

@@ -44,6 +44,11 @@ public record CheckInfo(
         Method method,
         List<Class<?>> nested) {
 
+    /** The task's id, with which the id of a check begins. */
+    static String taskOf(String checkId) {
+        return checkId.split("\\.", 2)[0];
+    }
+
     /** This check under another id, because its own is taken. */
     CheckInfo renamed(String suffix) {
         return of(lab, item, hidden, type, nested, method, suffix);

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.lab;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -26,7 +27,13 @@ public record ClassicMistake(String letter, String name, Rule rule, List<String>
 
     /** The ids of the items of its checks. */
     Stream<String> items() {
-        return checks.stream().map(check -> check.split("\\.", 2)[0]);
+        return checks.stream().map(CheckInfo::taskOf);
+    }
+
+    /** Whether no check looks for it once the tasks and checks with those ids are dropped. */
+    boolean isUnseenWithout(Set<String> dropped) {
+        return !dropped.isEmpty()
+                && checks.stream().allMatch(id -> dropped.contains(id) || dropped.contains(CheckInfo.taskOf(id)));
     }
 
     /** As reports name it: {@code no indirect probe (A)}. */

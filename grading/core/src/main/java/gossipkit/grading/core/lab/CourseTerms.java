@@ -17,7 +17,8 @@ import java.util.function.BiConsumer;
  * @param course the course's name
  * @param deadline as it is shown: {@code 2027-03-01 23:59}
  * @param hints how many hints a report gives for a failure, if the learner may not choose
- * @param dropped the ids of the items that are not graded, and that of {@link Item#GUARANTEES} if these are not
+ * @param dropped the ids of the tasks and single checks that are not graded, and that of {@link Item#GUARANTEES} if
+ *     these are not
  * @param late what it costs to miss the deadline
  * @param parts what each part of the final mark is worth, in the course's order; empty if the code is all
  * @param maxIfNotPassed the highest final mark without a pass
@@ -65,9 +66,21 @@ public record CourseTerms(
         return dropped.contains(item);
     }
 
-    /** Whether the task of the check with that id is dropped. */
+    /** Whether the check with that id is dropped, alone or with its task. */
     public boolean dropsCheck(String check) {
-        return drops(check.split("\\.", 2)[0]);
+        return dropped.contains(check) || drops(CheckInfo.taskOf(check));
+    }
+
+    /** The ids of the checks that are dropped from graded tasks and from the guarantees. None is hidden. */
+    public List<String> droppedChecks() {
+        return dropped.stream().filter(id -> id.contains(".")).toList();
+    }
+
+    /** The line of a report that names the {@link #droppedChecks}, if there are any. */
+    public Optional<String> noteOnDroppedChecks() {
+        return droppedChecks().isEmpty()
+                ? Optional.empty()
+                : Optional.of("checks that this course does not grade: " + String.join(", ", droppedChecks()));
     }
 
     /** Whether a report may give or offer the hint with that number, from 1. */

@@ -33,11 +33,13 @@ public record Guarantee(String check, String sentence, List<Item> laterTasks, Li
         return Stream.concat(checks(), Stream.of(checkAtScale()));
     }
 
-    Guarantee withoutDroppedTasks(CourseTerms terms) {
+    Guarantee withoutDroppedRuns(CourseTerms terms) {
         return new Guarantee(
                 check,
                 sentence,
-                laterTasks.stream().filter(task -> !terms.drops(task.id())).toList(),
+                laterTasks.stream()
+                        .filter(task -> !terms.drops(task.id()) && !terms.dropsCheck(checkWith(task)))
+                        .toList(),
                 dependsOn);
     }
 }

@@ -94,11 +94,10 @@ public record Lab(
                 bonus.map(part -> part.with(points, others)),
                 simulation,
                 over,
-                others.drops(Item.GUARANTEES.id())
-                        ? List.of()
-                        : guarantees.stream()
-                                .map(one -> one.withoutDroppedTasks(others))
-                                .toList(),
+                guarantees.stream()
+                        .filter(one -> !others.dropsCheck(one.check()))
+                        .map(one -> one.withoutDroppedRuns(others))
+                        .toList(),
                 mistakes,
                 essential,
                 hints,
@@ -107,7 +106,7 @@ public record Lab(
                 release);
     }
 
-    /** The same without those items, for a worker: the batch that it works for awards the points. */
+    /** The same without those tasks and checks, for a worker: the batch that it works for awards the points. */
     public Lab without(Collection<String> dropped) {
         CourseTerms others = new CourseTerms(
                 terms.course(),

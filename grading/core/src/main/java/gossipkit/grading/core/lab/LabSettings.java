@@ -28,7 +28,8 @@ final class LabSettings {
     private static final String AUTOGRADER = "autograderPoints";
 
     static final List<String> KEYS = List.of(
-            DEADLINE, PASS_MARK, POINTS, HINTS, GUARANTEES, MISTAKES, LATE, PARTS, CAP, AUTOGRADER, JavaSetting.KEY);
+            DEADLINE, PASS_MARK, POINTS, HINTS, GUARANTEES, MISTAKES, LATE, PARTS, CAP, AUTOGRADER, JavaSetting.KEY,
+            DroppedChecks.KEY);
 
     private static final int FULL = 100;
     private static final int HINTS_MAX = 3;
@@ -49,6 +50,7 @@ final class LabSettings {
         if (!guarantees && !card.guarantees().isEmpty()) {
             dropped.add(Item.GUARANTEES.id());
         }
+        find(keys, DroppedChecks.KEY).ifPresent(list -> dropped.addAll(DroppedChecks.read(list, card, dropped)));
         if (keys.containsKey(LATE) && !keys.containsKey(DEADLINE)) {
             throw keys.get(LATE).wrongKey("needs a deadline: add one, such as \"deadline: 2027-03-01 23:59\"");
         }
@@ -122,6 +124,8 @@ final class LabSettings {
         for (ClassicMistake mistake : chosen) {
             if (!dropped.isEmpty() && mistake.items().allMatch(dropped::contains)) {
                 throw node.wrongKey("has " + mistake.letter() + ", which only the checks of a dropped task can see");
+            } else if (mistake.isUnseenWithout(dropped)) {
+                throw node.wrongKey("has " + mistake.letter() + ", which only dropped checks can see: remove it");
             }
         }
         return chosen;
@@ -168,7 +172,8 @@ final class LabSettings {
         // Here, 0 would drop a task that the card keeps without points.
         lab.items().stream().filter(item -> item.points() > 0).forEach(item -> points.put(item.id(), item.points()));
         terms.dropped().stream()
-                .filter(item -> !item.equals(Item.GUARANTEES.id()))
+                .filter(item -> !item.equals(Item.GUARANTEES.id()) && !terms.droppedChecks().contains(item))
                 .forEach(item -> points.put(item, 0));
+        terms.droppedChecks().forEach(id -> settings.withArrayProperty(DroppedChecks.KEY).add(id));
     }
 }

@@ -66,7 +66,7 @@ public final class Prerequisites {
     /** The mistakes that a check still looks for, and whose symptom cannot come from skipping a dropped task. */
     List<ClassicMistake> mistakesWithout(Set<String> dropped) {
         return lab.classicMistakes().stream()
-                .filter(mistake -> dropped.isEmpty() || !mistake.items().allMatch(dropped::contains))
+                .filter(mistake -> !mistake.isUnseenWithout(dropped))
                 .filter(mistake -> needs.getOrDefault(mistake.letter(), List.of()).stream()
                         .noneMatch(task -> dropped.contains(task.id())))
                 .toList();

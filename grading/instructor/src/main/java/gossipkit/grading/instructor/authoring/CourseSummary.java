@@ -45,6 +45,7 @@ public record CourseSummary(Lab lab, Lab card) {
                     .collect(Collectors.joining(", ", "points: ", "")));
         }
         dropped().forEach(item -> lines.add("dropped: task " + item.task() + ", " + item.id()));
+        lab.terms().droppedChecks().forEach(id -> lines.add("dropped: check " + id));
         lab.terms().hints().ifPresent(count -> lines.add("hints for each failure: " + count));
         // A visible class of an imported lab may have hidden tests.
         List<Class<?>> shown = card.project().hasHiddenTests() ? CheckCatalogue.shownClasses(card) : List.of();
@@ -64,6 +65,10 @@ public record CourseSummary(Lab lab, Lab card) {
                 lines.add("later tasks may build on " + item.id()
                         + ", so learners may still have to write it. The instructions tell them");
             }
+        }
+        if (lab.terms().droppedChecks().stream().anyMatch(id -> card.guarantee(id).isEmpty())) {
+            lines.add("a task's other checks share the points of a dropped check, so a learner who passed it"
+                    + " and fails another may lose points");
         }
         lines.addAll(classicMistakes());
         lab.terms()

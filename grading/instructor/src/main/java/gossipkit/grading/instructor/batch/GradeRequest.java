@@ -15,7 +15,7 @@ import java.util.SortedMap;
  * @param lab the name of the lab
  * @param files the text of the submission's files, by file name
  * @param mutants as in {@link JobKind}
- * @param dropped the ids of the items that the course of the batch does not grade
+ * @param dropped the ids of the tasks and checks that the course of the batch does not grade
  * @param java the release that the course of the batch sets
  */
 public record GradeRequest(

@@ -42,7 +42,7 @@ final class GradeStore {
                 .map(JobResult.class::cast);
     }
 
-    /** The same from before a task was dropped, if the checks of that task cannot have changed the others. */
+    /** The same from before a task or check was dropped, if the dropped checks cannot have changed the others. */
     Optional<JobResult> findWider(Job job) {
         return job.widerKeys()
                 .flatMap(key -> read(key.fileName(), TimedReport.class, regrading(job)).stream())

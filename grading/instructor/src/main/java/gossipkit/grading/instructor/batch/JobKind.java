@@ -40,7 +40,7 @@ public record JobKind(Lab lab, Optional<String> mutants) {
                 .orElseGet(() -> hash(files, dropped()));
     }
 
-    /** The ids of the items whose checks do not run. */
+    /** The ids of the tasks and single checks that are not graded. */
     List<String> dropped() {
         return List.copyOf(lab.terms().dropped());
     }

@@ -114,6 +114,7 @@ final class BatchRun {
             lines.add("tests of " + all + ", lab " + order.lab() + ": " + result.counts());
         }
         order.lab().terms().heading().ifPresent(lines::add);
+        order.lab().terms().noteOnDroppedChecks().ifPresent(lines::add);
         lines.add(submissions.naming());
         int others = result.grades().size() - result.gradedNow();
         lines.add("graded now: " + result.gradedNow() + "; cached, identical to another or unreadable: " + others);

@@ -107,7 +107,8 @@ public final class ReferenceGuard {
                         ? "Correct the check, the reference or "
                                 + equipment.kit().card(lab)
                         : "Correct or remove the check in the course's folder checks/" + lab
-                                + ". If it is a check of the kit, choose another seed")
+                                + ". If it is a check of the kit, choose another seed,"
+                                + " or list it under dropChecks in course.yaml")
                 + ". Then run the command again");
     }
 }

@@ -163,6 +163,7 @@ final class CourseInstructions {
         if (!dropped.isEmpty()) {
             lines.add(words.dropped().formatted(dropped));
         }
+        lab.terms().droppedChecks().forEach(id -> lines.add(words.droppedCheck().formatted(id)));
         if (!lab.classicMistakes().equals(card.classicMistakes())) {
             lines.add(waived(words));
         }
@@ -193,6 +194,7 @@ final class CourseInstructions {
             String deadline,
             String passMark,
             String dropped,
+            String droppedCheck,
             String waived,
             String hints,
             String skip,
@@ -213,6 +215,7 @@ final class CourseInstructions {
                 "Deadline: **%s**",
                 "Pass mark: %d points",
                 "Tasks that are not graded, not even with `--task`: %s",
+                "The check `%s` is not graded, and you do not need it to pass.",
                 "Classic mistakes that do not count in your course: %s",
                 "Hints for each failure: %d",
                 "This task is not graded in your course. You can skip it.",
@@ -230,6 +233,7 @@ final class CourseInstructions {
                 "Date limite : **%s**",
                 "Seuil de réussite : %d points",
                 "Tâches qui ne sont pas notées, même avec `--task` : %s",
+                "Le contrôle `%s` n'est pas noté, et il ne vous le faut pas pour réussir.",
                 "Erreurs classiques qui ne comptent pas dans votre cours : %s",
                 "Indices pour chaque échec : %d",
                 "Cette tâche n'est pas notée dans votre cours. Vous pouvez la sauter.",

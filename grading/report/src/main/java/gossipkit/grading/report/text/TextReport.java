@@ -94,6 +94,7 @@ public final class TextReport {
         line(paint.strong("Gossip Kit " + report.header().kit()) + "  " + withLab(report.subject(), report.lab()) + ", "
                 + report.header().seedText());
         report.lab().terms().heading().ifPresent(this::line);
+        report.lab().terms().noteOnDroppedChecks().ifPresent(this::line);
         unwritten.noteOnMistakes().ifPresent(this::line);
         text.append(files(report));
     }

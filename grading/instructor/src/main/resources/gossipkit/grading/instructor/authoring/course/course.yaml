@@ -17,6 +17,7 @@ java: 17
 #   java         another Java release than that of the course
 #   passMark     the points that pass, from 0 to 100
 #   points       what each task is worth. They must add up to 100. A task with 0 points is dropped
+#   dropChecks   faulty checks that are not graded, as [TASK.CHECK]. The task's other checks share its points
 #   hints        how many hints a report gives for a failure, from 0 to 3. Without it, learners choose
 #   guarantees   false lets a submission pass without the lab's guarantees
 #   classicMistakes   the letters of those with which nobody passes, such as [A, C]

@@ -1,0 +1,68 @@
+package gossipkit.grading.core.lab;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.NearestNames;
+import gossipkit.grading.core.base.UsageError;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The key {@code dropChecks} of {@code course.yaml}. Reports and handouts show its ids, so it takes no hidden check. */
+final class DroppedChecks {
+
+    static final String KEY = "dropChecks";
+
+    private DroppedChecks() {}
+
+    /**
+     * The ids of the named checks, and of the further runs of each named guarantee.
+     *
+     * @param droppedTasks their checks may be named, but are not returned
+     * @throws UsageError if an id is unknown, or a task would have no visible check left
+     */
+    static Set<String> read(CardNode list, Lab card, Set<String> droppedTasks) {
+        CheckCatalogue catalogue = new CheckCatalogue(card, CheckCatalogue.shownClasses(card), List.of());
+        List<Item> tasks =
+                Stream.concat(card.items().stream(), Stream.of(Item.GUARANTEES)).toList();
+        List<String> known =
+                tasks.stream().flatMap(task -> visible(catalogue, task)).toList();
+        Set<String> dropped = new TreeSet<>();
+        list.elements().forEach(entry -> dropped.add(idOf(entry, known)));
+        for (Guarantee guarantee : card.guarantees()) {
+            if (dropped.contains(guarantee.check())) {
+                guarantee.possibleChecks().filter(known::contains).forEach(dropped::add);
+            }
+        }
+        for (Item task : tasks) {
+            List<String> ids = visible(catalogue, task).toList();
+            if (droppedTasks.contains(task.id())) {
+                ids.forEach(dropped::remove);
+            } else if (!ids.isEmpty() && dropped.containsAll(ids)) {
+                throw list.wrongKey(
+                        task.equals(Item.GUARANTEES)
+                                ? "names all guarantees: write \"guarantees: false\" instead"
+                                : "names all visible checks of " + task.id() + ". To drop the task, write \""
+                                        + task.id() + ": 0\" below \"points:\", and give its points to other tasks");
+            }
+        }
+        return dropped;
+    }
+
+    private static Stream<String> visible(CheckCatalogue catalogue, Item task) {
+        return catalogue.of(task).stream().filter(check -> !check.hidden()).map(CheckInfo::id);
+    }
+
+    private static String idOf(CardNode entry, List<String> known) {
+        String id = entry.text();
+        if (!known.contains(id)) {
+            String nearest = NearestNames.typoOf(id, known)
+                    .map(one -> "; did you mean " + one + "?")
+                    .orElseGet(() -> NearestNames.suggest(id, known));
+            throw entry.wrong("names \"" + Harmless.line(id, Harmless.CHARS_MAX)
+                    + "\", which is no visible check of this lab" + nearest
+                    + " To drop a hidden check, delete it from the course");
+        }
+        return id;
+    }
+}

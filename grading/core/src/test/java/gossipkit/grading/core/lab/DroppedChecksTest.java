@@ -1,0 +1,85 @@
+package gossipkit.grading.core.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import gossipkit.grading.core.engine.Fingerprint;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What {@code dropChecks} makes of a lab. */
+class DroppedChecksTest {
+
+    private static final Lab CARD = Labs.whole("versions");
+    private static final String ONLY_EVIDENCE_OF_C = "merge.what-another-replica-has-replaced-is-removed";
+
+    private static Lab dropping(String settings) {
+        return CourseLabs.of("versions", "dropChecks: " + settings);
+    }
+
+    private static List<String> checks(Lab lab, Item task) {
+        return CheckCatalogue.of(lab).of(task).stream().map(CheckInfo::id).toList();
+    }
+
+    @Test
+    void workersAndHandoutsDropTheSameCheck() {
+        Lab lab = dropping(ONLY_EVIDENCE_OF_C);
+        Item merge = CARD.item("merge").orElseThrow();
+
+        assertThat(checks(lab, merge))
+                .hasSize(checks(CARD, merge).size() - 1)
+                .doesNotContain(ONLY_EVIDENCE_OF_C)
+                .isEqualTo(checks(CARD.without(lab.terms().dropped()), merge));
+        assertThat(CourseSettingsTest.set("versions", CourseSettings.textFor(List.of(lab))))
+                .usingRecursiveComparison()
+                .isEqualTo(lab);
+        assertThat(Fingerprint.of(lab)).isNotEqualTo(Fingerprint.of(CARD));
+    }
+
+    @Test
+    void aClassicMistakeGoesWithItsLastCheck() {
+        assertThat(dropping("[" + ONLY_EVIDENCE_OF_C + ", merge.merged-values-are-replaced-one-by-one]")
+                        .classicMistakes())
+                .map(ClassicMistake::letter)
+                .containsExactly("A", "B", "D");
+        assertThatThrownBy(() -> dropping(ONLY_EVIDENCE_OF_C + ", classicMistakes: [C]"))
+                .hasMessageContaining("only dropped checks can see");
+    }
+
+    @Test
+    void aGuaranteeTakesItsFurtherRunsAlongButNotTheReverse() {
+        String guarantee = CARD.guarantees().get(0).check();
+        String further = guarantee + "-with-delete";
+
+        assertThat(dropping(guarantee).terms().droppedChecks()).contains(further);
+        assertThat(checks(dropping(guarantee), Item.GUARANTEES)).isNotEmpty().noneMatch(id -> id.startsWith(guarantee));
+        assertThat(checks(dropping(further), Item.GUARANTEES)).contains(guarantee).doesNotContain(further);
+    }
+
+    @Test
+    void aDroppedEssentialCheckStillTellsWhetherTheBonusIsBegun() {
+        CheckInfo essential = CheckCatalogue.of(Labs.whole("swim")).bonus().get(0);
+
+        CheckCatalogue catalogue = CheckCatalogue.of(CourseLabs.of("swim", "dropChecks: " + essential.id()));
+
+        assertThat(catalogue.bonus()).doesNotContain(essential);
+        assertThat(catalogue.bonusEssentials()).contains(essential);
+    }
+
+    @Test
+    void aMisspeltIdIsRefusedWithItsLineAndTheNearestId() {
+        assertThatThrownBy(() -> dropping("[" + ONLY_EVIDENCE_OF_C + ",\n\n  " + ONLY_EVIDENCE_OF_C + "x]"))
+                .hasMessageContainingAll("course.yaml", "3", "did you mean " + ONLY_EVIDENCE_OF_C + "?");
+    }
+
+    @Test
+    void droppingAllChecksIsRefusedWithARemedyThatWorks() {
+        String ofTask = checks(CARD, CARD.item("restart").orElseThrow()).toString();
+        String guarantees = checks(CARD, Item.GUARANTEES).toString();
+
+        assertThatThrownBy(() -> dropping(ofTask)).hasMessageContaining("\"restart: 0\"");
+        assertThatThrownBy(() -> dropping(guarantees)).hasMessageContaining("\"guarantees: false\"");
+        assertThat(dropping(ofTask + ", points: {merge: 35, restart: 0}").terms().dropped())
+                .containsExactly("restart");
+    }
+}
