@@ -5,3 +5,6 @@
 @if(terms.heading().isPresent())
 <p class="soft quoted">${terms.heading().get()}</p>
 @endif
+@if(terms.noteOnDroppedChecks().isPresent())
+<p class="soft quoted">${terms.noteOnDroppedChecks().get()}</p>
+@endif

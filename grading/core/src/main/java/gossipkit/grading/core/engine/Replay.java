@@ -92,12 +92,19 @@ public final class Replay {
                 + ", so it costs no points and does not prevent a pass: grade again to see the failures that count");
     }
 
+    private CheckInfo find(String id) {
+        return catalogue
+                .check(id)
+                .or(() -> catalogue.bonusEssentials().stream()
+                        .filter(check -> check.id().equals(id))
+                        .findFirst())
+                .orElseThrow(() -> catalogue.lab().terms().dropsCheck(id)
+                        ? droppedCheck(id)
+                        : new UsageError("no such check: " + id));
+    }
+
     private CheckResult run(LoadedSubject subject, Token token, int statesFrom) {
-        if (catalogue.lab().terms().dropsCheck(token.checkId())) {
-            throw droppedCheck(token.checkId());
-        }
-        CheckInfo check =
-                catalogue.check(token.checkId()).orElseThrow(() -> new UsageError("no such check: " + token.checkId()));
+        CheckInfo check = find(token.checkId());
         List<Object> arguments = SampleJson.read(token.sample(), check);
         try (RunRecorder recorder = new RunRecorder(statesFrom)) {
             if (check.isPlain()) {

@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.engine.Fingerprint;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.search.Subjects;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.tests.swim.AutoTuneChecks;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -57,13 +63,22 @@ class DroppedChecksTest {
     }
 
     @Test
-    void aDroppedEssentialCheckStillTellsWhetherTheBonusIsBegun() {
-        CheckInfo essential = CheckCatalogue.of(Labs.whole("swim")).bonus().get(0);
+    void aDroppedEssentialCheckStillTellsWhetherTheBonusIsBegun() throws Exception {
+        String essential = "auto_tune.the-size-rules-fanout-and-interval";
+        Lab lab = CourseLabs.of("swim", "dropChecks: " + essential);
+        Grader grader = new Grader(
+                new CheckCatalogue(lab, List.of(AutoTuneChecks.class), List.of()), SuiteSettings.explaining());
+        Subjects subjects = new Subjects();
 
-        CheckCatalogue catalogue = CheckCatalogue.of(CourseLabs.of("swim", "dropChecks: " + essential.id()));
-
-        assertThat(catalogue.bonus()).doesNotContain(essential);
-        assertThat(catalogue.bonusEssentials()).contains(essential);
+        try (LoadedSubject starter = subjects.load(subjects.starter(lab).sources());
+                LoadedSubject reference = subjects.load(subjects.reference(lab).sources())) {
+            GradeReport untouched = grader.gradeTasks(starter, 1);
+            assertThat(untouched.bonusProblem()).isEmpty();
+            assertThat(untouched.bonusItems()).isEmpty();
+            assertThat(grader.gradeTasks(reference, 1).allChecks())
+                    .isNotEmpty()
+                    .noneMatch(check -> check.id().equals(essential));
+        }
     }
 
     @Test
