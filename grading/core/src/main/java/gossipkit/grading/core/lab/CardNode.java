@@ -169,7 +169,7 @@ public final class CardNode {
         return elements().stream().map(CardNode::text).toList();
     }
 
-    /** The elements of a list, each with its own line. A single value is a list of one, and no value is an empty list. */
+    /** The elements of a list, each with its own line. A single value is a list of one, and a blank is none. */
     List<CardNode> elements() {
         if (!(node instanceof SequenceNode list)) {
             return is("") ? List.of() : List.of(this);

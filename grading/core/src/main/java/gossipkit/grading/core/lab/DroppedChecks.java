@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The key {@code dropChecks} of {@code course.yaml}. Reports and handouts show its ids, so it takes no hidden check. */
+/** The key {@code dropChecks} of {@code course.yaml}. Learners see its ids, so it takes no hidden check. */
 final class DroppedChecks {
 
     static final String KEY = "dropChecks";
