@@ -86,9 +86,25 @@ public final class Replay {
         return RunKind.of(subject.lab()).withCalls(subject, shown, killSwitch);
     }
 
+    /** The error for replaying a check that the course has dropped. */
+    public static UsageError droppedCheck(String id) {
+        return new UsageError("this course does not grade the check " + id
+                + ", so it costs no points and does not prevent a pass: grade again to see the failures that count");
+    }
+
+    private CheckInfo find(String id) {
+        return catalogue
+                .check(id)
+                .or(() -> catalogue.bonusEssentials().stream()
+                        .filter(check -> check.id().equals(id))
+                        .findFirst())
+                .orElseThrow(() -> catalogue.lab().terms().dropsCheck(id)
+                        ? droppedCheck(id)
+                        : new UsageError("no such check: " + id));
+    }
+
     private CheckResult run(LoadedSubject subject, Token token, int statesFrom) {
-        CheckInfo check =
-                catalogue.check(token.checkId()).orElseThrow(() -> new UsageError("no such check: " + token.checkId()));
+        CheckInfo check = find(token.checkId());
         List<Object> arguments = SampleJson.read(token.sample(), check);
         try (RunRecorder recorder = new RunRecorder(statesFrom)) {
             if (check.isPlain()) {
