@@ -146,7 +146,7 @@ public record MarkingScheme(
         terms.extension.ifPresent(until -> sum.add("extension until " + until + aside(terms.lateReason)));
         String reason = terms.extension.isEmpty() ? aside(terms.lateReason) : "";
         if (!terms.isLate()) {
-            if (!reason.isEmpty()) {
+            if (!reason.isEmpty() || terms.hasAdjustedDays) {
                 sum.add("counts as on time" + reason);
             }
             return Points.ZERO;
