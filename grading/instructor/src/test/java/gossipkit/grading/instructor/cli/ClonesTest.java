@@ -327,6 +327,21 @@ class ClonesTest {
     }
 
     @Test
+    void aZeroInTheTableOfLateDaysAcceptsNoLateWork() throws Exception {
+        for (String name : List.of("ann", "bob", "cy")) {
+            commit(name, 100, IN_TIME);
+            commit(name, 80, LATE);
+            commit(name, 60, LATER);
+        }
+        Path table = Files.writeString(folder.resolve("late.csv"), "name,days\nann,0\nbob,1\ncy,0\n");
+
+        String screen = mark(COURSE, "--at-deadline", "--late=" + table, adjust("name,until\ncy,2027-03-02\n"));
+
+        assertThat(marks()).containsExactly("100.0", "50.0", "80.0");
+        assertThat(screen).contains("check ann: graded commit").doesNotContain("does not count");
+    }
+
+    @Test
     void newerWorkOnAnotherBranchIsListedUntilItIsCheckedOut() throws Exception {
         String work = workOnABranch("ann");
         git("ann", LATE, "pack-refs", "--all");

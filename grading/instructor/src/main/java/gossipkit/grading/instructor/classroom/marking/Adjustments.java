@@ -213,6 +213,11 @@ public final class Adjustments {
         }
     }
 
+    /** Typed days accept late commits. A 0 in --late must not, since that table may list everybody. */
+    public void keepDeadlineForListedZeros() {
+        byLearner.values().forEach(terms -> terms.hasTypedDays = terms.hasAdjustedDays || terms.isLate());
+    }
+
     /** Notes that this run compares no hand-in time with a due time. */
     public void noteUnusedExtensions() {
         byLearner.values().stream()

@@ -33,7 +33,7 @@ public final class LearnerTerms {
     /** Empty if neither the instructor nor a hand-in time says how many count. */
     public Optional<BigDecimal> lateDays = Optional.empty();
 
-    /** Whether the late days come from one of the instructor's tables. */
+    /** Whether the late days come from one of the instructor's tables, and so overrule the due time. */
     public boolean hasTypedDays;
 
     /** Whether that table is --adjust. The table of --late may list everybody, so a 0 there means little. */
