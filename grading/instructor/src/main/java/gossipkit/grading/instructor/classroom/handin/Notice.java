@@ -78,6 +78,11 @@ public record Notice(Kind kind, String text, String remedy, Optional<Points> oth
         this(kind, text, "");
     }
 
+    /** The days may be deducted already, so the remedy must not read as if they were missing. */
+    static Notice late(String text) {
+        return new Notice(Kind.LATE, text, "to confirm or change that, set days in --adjust");
+    }
+
     /** The text, the remedy and the other mark in one line. */
     public String line() {
         return text
@@ -101,7 +106,7 @@ public record Notice(Kind kind, String text, String remedy, Optional<Points> oth
                 .map(late -> late
                         + counted.orElse(
                                 ", which costs nothing without --late-from-roster, or \"late\" in course.yaml"))
-                .ifPresent(text -> all.add(new Notice(Kind.LATE, text, HandIns.ENTER_DAYS)));
+                .ifPresent(text -> all.add(late(text)));
         switch (status.state()) {
             case DRAFT ->
                 all.add(new Notice(

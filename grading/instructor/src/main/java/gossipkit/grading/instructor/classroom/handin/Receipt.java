@@ -47,10 +47,7 @@ public record Receipt(Optional<LocalDateTime> time, boolean late, Optional<Strin
     List<Notice> notices(Optional<String> counted, boolean hasTypedDays) {
         List<Notice> all = new ArrayList<>();
         if (late) {
-            all.add(new Notice(
-                    Notice.Kind.LATE,
-                    "late" + counted.orElse(", which costs nothing without days in --adjust"),
-                    HandIns.ENTER_DAYS));
+            all.add(Notice.late("late" + counted.orElse(", which costs nothing without days in --adjust")));
         }
         if (note.isPresent() && remedy.isPresent() && (time.isPresent() || !hasTypedDays)) {
             all.add(new Notice(Notice.Kind.VERSION, note.get(), remedy.get()));
