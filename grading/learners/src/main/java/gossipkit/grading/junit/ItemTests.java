@@ -19,6 +19,7 @@ import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Origin;
 import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.debug.FailureFrame;
@@ -69,6 +70,7 @@ public final class ItemTests {
     private final StepwiseGrader steps;
     private final LastGrades lastGrades;
     private final SortedMap<CheckInfo, CheckReport> red;
+    private Optional<Origin> compiled = Optional.empty();
     private boolean toldWhyUngradable;
 
     ItemTests(Subject starter, SubjectLoader loader, CheckCatalogue checks, LastGrades lastGrades) {
@@ -104,7 +106,7 @@ public final class ItemTests {
         Subjects subjects = new Subjects();
         Starters starters = new Starters(subjects.kit());
         boolean chosen = System.getProperty(CHOSEN_TESTS) != null;
-        if (!chosen && !starters.isBegun(lab)) {
+        if (!chosen && !OF_THIS_RUN.containsKey(lab.id()) && !starters.isBegun(lab)) {
             boolean noneIsBegun = Labs.all().stream().noneMatch(starters::isBegun);
             return Stream.of(notBegun(lab, noneIsBegun && !HAS_FAILED.getAndSet(true)));
         }
@@ -138,16 +140,20 @@ public final class ItemTests {
      */
     Stream<DynamicTest> tests(Item item, boolean chosen) {
         LoadedSubject subject = load(item);
-        steps.begin(subject);
+        steps.beginTask(subject, item);
         return grader.catalogue().of(item).stream()
                 .filter(check -> lab.decidesPass(check.id()))
                 .map(check -> named(check.id(), () -> run(subject, check, chosen)))
                 .onClose(subject::close);
     }
 
+    /** The code is compiled once, but loaded for each task, so that a task has the same results alone. */
     private LoadedSubject load(Item item) {
         try {
-            return loader.load(starter.sources());
+            LoadedSubject subject =
+                    compiled.isPresent() ? LoadedSubject.from(compiled.get()) : loader.load(starter.sources());
+            compiled = subject.origin();
+            return subject;
         } catch (Ungradable why) {
             throw notGraded(grader.ungradable(why, Isolation.NONE, SEED, Optional.of(item)));
         }

@@ -11,7 +11,7 @@ import org.opentest4j.AssertionFailedError;
 
 /**
  * Runs the tests of {@link ItemTests} from a class with a method for each check. Maven and editors can select a method
- * by its name, but not a dynamic test. The learner's code is compiled once for the class.
+ * by its name, but not a dynamic test. The learner's code is loaded once for the class.
  */
 public final class TaskChecks implements AfterAllCallback {
 

@@ -10,12 +10,13 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Origin;
 import gossipkit.grading.core.submission.Sources;
 import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.tests.swim.history.Histories;
 import java.nio.file.Path;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -111,11 +112,37 @@ class ItemTestsTest {
 
     @Test
     void aBugAfterATaskThatIsNotWrittenIsStillShownInFull() {
-        Iterator<SubjectLoader> loaders = List.of(new Subjects(), FORGETFUL).iterator();
-        ItemTests tests = testsOf(subject -> loaders.next().load(subject));
-        outcomes(tests, "bootstrap", false);
+        ItemTests tests = testsOf(starter -> {
+            SubjectSources forgetful = new Subjects().find("mutant:no-indirect-probe");
+            SortedMap<String, String> files = new TreeMap<>(forgetful.files());
+            String todo = "$0 if (true) throw new UnsupportedOperationException(\"TODO 1\");";
+            files.compute(Swim.FILE, (name, text) -> text.replaceFirst("> bootstrap\\(.*\\{", todo));
+            return new Subjects().load(new SubjectSources(starter.name(), starter.lab(), files));
+        });
+        assertThat(outcomes(tests, "bootstrap", false).get(0)).hasMessageStartingWith("not written yet");
 
         assertThat(outcomes(tests, "indirect_probe", false).get(0).toString()).contains("rule P4", "hint ");
+    }
+
+    @Test
+    void aLaterTaskNeitherCompilesNorPlaysTheHistoriesAgain() throws Ungradable {
+        Origin plain = known("solution").origin().orElseThrow();
+        AtomicInteger compilations = new AtomicInteger();
+        AtomicInteger members = new AtomicInteger();
+        Origin.Loader counting = classes -> plain.loader().load(classes).wrapped((instances, part) -> arguments -> {
+            members.incrementAndGet();
+            return instances.make(arguments);
+        });
+        ItemTests tests = testsOf(subject -> {
+            compilations.incrementAndGet();
+            return LoadedSubject.from(new Origin(plain.sources(), plain.compiled(), counting));
+        });
+        outcomes(tests, "bootstrap", false);
+        members.set(0);
+
+        assertThat(outcomes(tests, "leave", false)).containsOnlyNulls();
+        assertThat(compilations).hasValue(1);
+        assertThat(members).hasValueBetween(1, Histories.COUNT - 1);
     }
 
     private ItemTests testsOf(SubjectLoader loader) {

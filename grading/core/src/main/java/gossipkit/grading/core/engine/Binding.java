@@ -19,10 +19,11 @@ public final class Binding implements Subject.Maker {
     private final RunRecorder recorder;
     private final CallSample sample;
     private final boolean local;
-    private final SharedRuns sharedRuns = new SharedRuns();
+    private final SharedRuns sharedRuns;
     private volatile GraderFault fault;
 
-    Binding(LoadedSubject subject, RunRecorder recorder, CallSample sample) {
+    Binding(LoadedSubject subject, RunRecorder recorder, CallSample sample, SharedRuns sharedRuns) {
+        this.sharedRuns = sharedRuns;
         this.sample = sample;
         this.subject = subject;
         this.recorder = recorder;
@@ -40,7 +41,7 @@ public final class Binding implements Subject.Maker {
 
     /** @param recorder is told of each call; null if nobody wants to know */
     static Binding bind(LoadedSubject subject, long seed, RunRecorder recorder) {
-        return new Binding(subject, recorder, new CallSample(false)).bind(seed);
+        return new Binding(subject, recorder, new CallSample(false), new SharedRuns()).bind(seed);
     }
 
     /** It can be bound again with the same seed, and then still has its sample and its shared runs. */

@@ -1,10 +1,12 @@
 package gossipkit.grading.core.engine;
 
+import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.tests.SharedRuns;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +24,9 @@ public final class StepwiseGrader {
     /** By check. An item alone has too few passing runs to compare with, and those of older sources can be tried. */
     private final Map<String, List<Sample>> passedInSteps = new TreeMap<>();
 
+    private SharedRuns runsOfTasks = new SharedRuns();
+    private boolean tasksUsedOrder;
+
     /** The grader must grade nothing else between the steps of a subject. */
     public StepwiseGrader(Grader grader) {
         this.grader = grader;
@@ -31,7 +36,18 @@ public final class StepwiseGrader {
 
     /** From now on {@link #gradeNext} grades another subject: what an earlier one did counts no longer. */
     public void begin(LoadedSubject subject) {
-        suite.newSubjectInSteps(subject, catalogue.base());
+        suite.newSubjectInSteps(subject, catalogue.base(), new SharedRuns());
+    }
+
+    /**
+     * Begins a task for {@link #gradeCheck}. It skips the runs that earlier tasks have played and that do not blame it,
+     * unless its check of determinism needs their calls.
+     *
+     * @param subject newly loaded, from the same code as for the earlier tasks
+     */
+    public void beginTask(LoadedSubject subject, Item task) {
+        boolean needsCalls = tasksUsedOrder && catalogue.of(task).stream().anyMatch(OtherOrderRun::isNamed);
+        suite.newSubjectInSteps(subject, catalogue.base(), needsCalls ? new SharedRuns() : runsOfTasks);
     }
 
     /** The item to grade again after all others: its check of determinism sees only the calls that came before it. */
@@ -70,12 +86,18 @@ public final class StepwiseGrader {
     public GradeReport gradeCheck(LoadedSubject subject, long seed, CheckInfo check) {
         List<CheckInfo> checks =
                 OtherOrderRun.isNamed(check, grader.lab().exercise()) ? catalogue.of(check.item()) : List.of(check);
-        return grader.grade(
+        GradeReport report = grader.grade(
                 subject.withoutOrigin(),
                 seed,
                 Optional.of(check.item()),
                 Progress.NONE,
                 () -> suite.runMore(subject, seed, checks, Progress.NONE));
+        tasksUsedOrder |= subject.instances().observations().usedOrder();
+        if (report.verdict() != Verdict.GRADED) {
+            // A shared run does not remember that it has reached forbidden code.
+            runsOfTasks = new SharedRuns();
+        }
+        return report;
     }
 
     private SuiteResult withEarlierRuns(SuiteResult step) {

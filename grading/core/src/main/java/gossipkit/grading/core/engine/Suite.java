@@ -11,6 +11,7 @@ import gossipkit.grading.core.result.SampleJson;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.submission.Hangs;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.tests.SharedRuns;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -88,9 +89,10 @@ public final class Suite {
     }
 
     /** Begins a subject whose checks run one by one. They share runs and sampled calls, as if they ran together. */
-    void newSubjectInSteps(LoadedSubject subject, List<CheckInfo> checks) {
+    void newSubjectInSteps(LoadedSubject subject, List<CheckInfo> checks, SharedRuns runs) {
         newSubject();
-        ofSteps = Optional.of(new Binding(subject, null, new OtherOrderRun(subject, checks, killSwitch).newSample()));
+        CallSample sample = new OtherOrderRun(subject, checks, killSwitch).newSample();
+        ofSteps = Optional.of(new Binding(subject, null, sample, runs));
     }
 
     /** As {@link #run}, on the same subject as before. */
@@ -155,7 +157,7 @@ public final class Suite {
 
     private SuiteResult runTogether(LoadedSubject subject, long seed, List<CheckInfo> checks, Progress progress) {
         OtherOrderRun otherOrder = new OtherOrderRun(subject, checks, killSwitch);
-        Binding binding = ofSteps.orElseGet(() -> new Binding(subject, null, otherOrder.newSample()));
+        Binding binding = ofSteps.orElseGet(() -> new Binding(subject, null, otherOrder.newSample(), new SharedRuns()));
         SuiteRun run = new SuiteRun(checks, settings, progress, subject, binding.sample());
         binding.bind(seed);
         run.runAll(killSwitch, hangs);
