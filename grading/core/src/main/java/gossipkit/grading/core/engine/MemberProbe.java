@@ -35,6 +35,14 @@ final class MemberProbe {
     /** Bounds the time and the memory that the answers of one object cost. */
     private static final int CHARS_IN_ALL_MAX = 5_000_000;
 
+    /** The JDK looks them up anew each time, and a long run has many thousands of rows. */
+    private static final ClassValue<RecordComponent[]> FIELDS = new ClassValue<>() {
+        @Override
+        protected RecordComponent[] computeValue(Class<?> type) {
+            return type.getRecordComponents();
+        }
+    };
+
     private final int id;
     private final Part part;
     private final InvocationHandler object;
@@ -133,7 +141,7 @@ final class MemberProbe {
 
     private static Map<String, String> fields(Object value) {
         Map<String, String> fields = new LinkedHashMap<>();
-        for (RecordComponent field : value.getClass().getRecordComponents()) {
+        for (RecordComponent field : FIELDS.get(value.getClass())) {
             // The diagram tells when. A time stamp would make equal beliefs of two members look different.
             if (field.getType() != Instant.class || fields.isEmpty()) {
                 fields.put(field.getName(), text(ReflectionSupport.invokeMethod(field.getAccessor(), value)));

@@ -90,8 +90,7 @@ public sealed interface Subject {
 
         @Override
         public SubjectSources sources() throws Ungradable {
-            SubjectSources sources = catalogue.sources(mutant);
-            return mutant.bonus() ? sources : sources.base();
+            return catalogue.gradedSources(mutant);
         }
     }
 

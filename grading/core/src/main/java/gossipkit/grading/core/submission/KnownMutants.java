@@ -20,6 +20,7 @@ public final class KnownMutants {
 
     private final KitFolder kit;
     private final Optional<MutantModule> module;
+    private final SourceScans scans = new SourceScans();
 
     /** The mutants on the class path, of the reference in that kit. */
     public KnownMutants(KitFolder kit) {
@@ -86,6 +87,12 @@ public final class KnownMutants {
             List<String> ids = all.stream().map(KnownMutant::id).toList();
             return new UsageError("no mutant \"" + id + "\"" + NearestNames.suggest(id, ids));
         });
+    }
+
+    /** As {@link #sources}, but with a bonus only if the mistake is there. */
+    public SubjectSources gradedSources(KnownMutant mutant) throws Ungradable {
+        SubjectSources sources = sources(mutant);
+        return mutant.bonus() ? sources : sources.base(scans);
     }
 
     /**

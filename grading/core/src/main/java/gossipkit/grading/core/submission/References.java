@@ -26,6 +26,7 @@ public final class References {
     private final Set<String> qualified = new HashSet<>();
     private final Set<String> importedPackages = new TreeSet<>();
     private final Set<String> importedTypes = new HashSet<>();
+    private final Set<String> simple;
     private int depth;
     private boolean mayDeclareTests;
 
@@ -50,11 +51,12 @@ public final class References {
         while (depth > 0) {
             closeBlock();
         }
+        simple = scopes.getLast().undeclared();
     }
 
     /** The simple names that the file neither declares nor imports one by one. */
     public Set<String> simple() {
-        return scopes.getLast().undeclared();
+        return simple;
     }
 
     /** Each name with dots in it, and each beginning of such a name. */

@@ -1,16 +1,19 @@
 package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.base.FileSelection;
+import gossipkit.grading.core.base.Reachable;
 import gossipkit.grading.core.base.SourceCode;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.remote.host.StarterTodo;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * A subject as its author wrote it: the Java files that are compiled.
@@ -39,6 +42,10 @@ public record SubjectSources(String name, Lab lab, SortedMap<String, String> fil
 
     /** The same without the bonus, and without the helpers that only the bonus uses. */
     public SubjectSources base() {
+        return base(new SourceScans());
+    }
+
+    SubjectSources base(SourceScans scans) {
         if (!hasBonus()) {
             return this;
         }
@@ -46,9 +53,10 @@ public record SubjectSources(String name, Lab lab, SortedMap<String, String> fil
         TreeMap<String, String> others = new TreeMap<>(files);
         others.remove(bonus);
         TypeIndex<String> helpers = new TypeIndex<>(lab);
-        others.forEach((file, text) -> helpers.add(file, Outline.of(text)));
-        Set<String> ofBase = helpers.reachedFrom(List.of(lab.exercise().file()), files);
-        helpers.reachedFrom(List.of(bonus), files).stream()
+        others.forEach((file, text) -> helpers.add(file, scans.outline(text)));
+        Function<String, Collection<String>> uses = file -> helpers.filesUsedBy(files.getOrDefault(file, ""), scans);
+        Set<String> ofBase = Reachable.from(List.of(lab.exercise().file()), uses);
+        Reachable.from(List.of(bonus), uses).stream()
                 .filter(file -> !ofBase.contains(file))
                 .forEach(others::remove);
         return new SubjectSources(name, lab, others, selection);

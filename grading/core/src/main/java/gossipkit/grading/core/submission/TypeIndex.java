@@ -44,7 +44,11 @@ public final class TypeIndex<F> {
 
     /** The files that declare a type which that source uses. */
     public List<F> filesUsedBy(String source) {
-        return usedBy(Outline.of(source).packageName(), new References(source)).stream()
+        return filesUsedBy(source, new SourceScans());
+    }
+
+    List<F> filesUsedBy(String source, SourceScans scans) {
+        return usedBy(scans.outline(source).packageName(), scans.references(source)).stream()
                 .flatMap(type -> declaring(type).stream())
                 .toList();
     }
