@@ -63,6 +63,13 @@ final class Markdown {
         return found;
     }
 
+    /** The blocks between the heading with this anchor and the next heading. */
+    List<Node> section(String anchor) {
+        Node heading = all(Heading.class).get(headingAnchors().indexOf(anchor));
+        return Stream.iterate(heading.getNext(), node -> node != null && !(node instanceof Heading), Node::getNext)
+                .toList();
+    }
+
     /** Where each link leads to, in the order of the text. */
     List<String> links() {
         return all(Link.class).stream().map(Link::getDestination).toList();

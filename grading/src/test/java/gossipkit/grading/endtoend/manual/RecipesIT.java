@@ -1,0 +1,132 @@
+package gossipkit.grading.endtoend.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.fixtures.Checkout;
+import gossipkit.grading.core.fixtures.Programs;
+import gossipkit.grading.endtoend.install.Machine;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.commonmark.node.Code;
+import org.commonmark.node.FencedCodeBlock;
+import org.commonmark.node.Link;
+import org.commonmark.node.Node;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The sections that "How do I" links to work as they are written, with the zip of this build. An {@code sh} block is
+ * run. A {@code text} block quotes the file that the paragraph before it names last, or else the screen. Any other
+ * block is saved as that file.
+ */
+@Tag("exhaustive")
+@EnabledOnOs(OS.LINUX)
+class RecipesIT {
+
+    private static final Path DOCS = Checkout.path("grading/docs");
+    private static final Map<String, String> PREREQUISITES =
+            Map.of("YOUR-COURSE.md#update-a-handout", "YOUR-COURSE.md#handouts");
+
+    @TempDir
+    private static Path shared;
+
+    @TempDir
+    private Path folder;
+
+    @BeforeAll
+    static void installTheKitAndGradeTheSamples() throws Exception {
+        Stream.of("unzip", "git").forEach(Programs::require);
+        Programs.requireSandbox();
+        run("unzip -q '" + Checkout.path(Machine.ZIP).toAbsolutePath() + "'", shared, 0);
+        String samples = Files.readString(Checkout.path("grading/src/test/resources/manual/samples.sh"));
+        run(samples, Files.createDirectory(shared.resolve("samples")), 0);
+    }
+
+    static List<String> commonRecipes() {
+        return List.of(
+                "GRADEBOOKS.md#one-learner-or-team",
+                "SUBMISSIONS.md#git-clones",
+                "YOUR-COURSE.md#a-dropped-check",
+                "IMPORTING.md#what-becomes-of-your-files");
+    }
+
+    static Stream<String> otherRecipes() {
+        Markdown index = Markdown.read(DOCS.resolve("HOW-DO-I.md"));
+        return Stream.of("prepare-a-lab", "grade", "give-marks")
+                .flatMap(anchor -> index.section(anchor).stream())
+                .flatMap(list -> Markdown.below(list, Link.class).stream())
+                .map(Link::getDestination)
+                .filter(link -> !commonRecipes().contains(link));
+    }
+
+    @ParameterizedTest
+    @MethodSource("commonRecipes")
+    void aCommonRecipeGivesTheResultThatItShows(String link) throws Exception {
+        follow(link, copyOfSamples());
+    }
+
+    @ParameterizedTest
+    @MethodSource("otherRecipes")
+    @Tag("weekly")
+    void everyOtherRecipeGivesTheResultThatItShows(String link) throws Exception {
+        follow(link, copyOfSamples());
+    }
+
+    private Path copyOfSamples() throws Exception {
+        run("cp -a '" + shared.resolve("samples") + "/.' .", folder, 0);
+        return folder.resolve("term");
+    }
+
+    private static void follow(String link, Path term) throws Exception {
+        if (PREREQUISITES.containsKey(link)) {
+            follow(PREREQUISITES.get(link), term);
+        }
+        String[] pageAndAnchor = link.split("#");
+        String screen = "";
+        for (Node node : Markdown.read(DOCS.resolve(pageAndAnchor[0])).section(pageAndAnchor[1])) {
+            if (node instanceof FencedCodeBlock block) {
+                String text = block.getLiteral();
+                Optional<Path> file = fileNamedBefore(block).map(term::resolve);
+                switch (block.getInfo()) {
+                    case "sh" -> screen = run(text, term, exitCodeNamedAfter(block));
+                    case "text" ->
+                        assertThat(file.isPresent() ? Files.readString(file.get()) : screen)
+                                .as(link)
+                                .containsSubsequence(text.lines().toList());
+                    default -> Files.writeString(file.orElseThrow(), text);
+                }
+            }
+        }
+        assertThat(screen).as("the output of " + link).isNotBlank();
+    }
+
+    private static Optional<String> fileNamedBefore(Node block) {
+        return Markdown.below(block.getPrevious(), Code.class).stream()
+                .map(Code::getLiteral)
+                .reduce((earlier, later) -> later);
+    }
+
+    private static int exitCodeNamedAfter(Node block) {
+        return Markdown.textOf(block.getNext()).contains("the exit code is 1") ? 1 : 0;
+    }
+
+    private static String run(String script, Path directory, int exitCode) throws Exception {
+        Path kit = shared.resolve("gossip-kit-" + KitVersion.text());
+        ProcessBuilder bash = new ProcessBuilder("bash", "-ec", script).directory(directory.toFile());
+        bash.environment().put("KIT_FOLDER", kit.toString());
+        bash.environment().put("PATH", kit + ":" + System.getenv("PATH"));
+        bash.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        bash.environment().put("XDG_CACHE_HOME", shared.resolve("cache").toString());
+        return Machine.outputOf(bash, exitCode);
+    }
+}
