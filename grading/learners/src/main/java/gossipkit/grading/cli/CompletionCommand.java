@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Print a script with which the Tab key completes commands and options.",
             "Put this line into ~/.bashrc or ~/.zshrc: source <(kit completion)",
-            "That starts Java with each shell. Or save the output in a file, and again after an upgrade."
+            "That line starts Java in each new shell. To avoid the wait, save the script in a file and source that. Save it again after an upgrade."
         })
 final class CompletionCommand extends Subcommand {
 

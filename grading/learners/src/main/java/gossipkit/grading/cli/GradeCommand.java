@@ -48,7 +48,7 @@ import picocli.CommandLine.Parameters;
         name = "grade",
         description = "Grade a submission: show the points and failures of each task, and what to do next.",
         exitCodeList = {
-            "0:passed; with --task, the pass mark applies to its points, even if it is not done",
+            "0:passed; with --task: the task's share of points reaches the pass mark, even if a check fails",
             "1:not passed: too few points, a classic mistake, or a guarantee that is not met",
             "2:wrong usage",
             "3:cannot be graded: score 0 or no score, with the reason",
@@ -64,10 +64,13 @@ final class GradeCommand extends Subcommand {
             arity = "0..1",
             description = {
                 "A lab, exercise (the default), ${bundle:subjects}or the path of a folder, archive or .java file.",
-                "A lab means your code in that lab; exercise means the lab ${bundle:firstLab}.",
-                "A path runs in a sandbox, without files or network. The name of its Java class selects the lab."
+                "The name of a lab means your code in that lab. The word exercise means your code in ${bundle:firstLab}, or in the lab that --lab names.",
+                "A path runs in a sandbox, without files or network. Without --lab, the name of its Java class selects the lab."
             })
     private Optional<String> argument = Optional.empty();
+
+    @Mixin
+    private Options.WhichLab labOption;
 
     @Mixin
     private Options.AnySeed seedOption;
@@ -88,8 +91,8 @@ final class GradeCommand extends Subcommand {
             names = {"--task", "--item"},
             paramLabel = "ID",
             description = {
-                "Grade only this task, such as ${bundle:firstTask} or 1, and no guarantees. It is done when all its checks pass.",
-                "Without SUBJECT, the task's name selects the lab."
+                "Grade only this task, such as ${bundle:firstTask} or 1, and skip the guarantees (end-to-end checks). A task is done when all its checks pass.",
+                "Without SUBJECT or --lab, the task's name selects the lab."
             })
     private String itemId;
 
@@ -105,8 +108,7 @@ final class GradeCommand extends Subcommand {
     @Override
     protected ExitStatus execute() throws Ungradable, IOException {
         LabChoice labs = new LabChoice(equipment, terminal.err());
-        Subject subject = argument.map(equipment.subjects()::parse)
-                .orElseGet(() -> itemId == null ? labs.usual() : labs.forItem(itemId));
+        Subject subject = subject(labs);
         Lab lab = subject.lab();
         hintSteps = hint.steps(lab);
         Optional<Item> item = Optional.ofNullable(itemId).map(id -> item(lab, id));
@@ -133,10 +135,18 @@ final class GradeCommand extends Subcommand {
             terminal.print(item.isEmpty() ? new Debrief(lab).pointer(equipment.kit(), report) : "");
             folder.ifPresent(files -> terminal.print("written: " + out.resolve("report.html") + "\n"));
         }
-        if (argument.isEmpty() && item.isEmpty() && !json) {
+        if (argument.isEmpty() && !labOption.isGiven() && item.isEmpty() && !json) {
             terminal.print(labs.begunInstead(lab));
         }
         return ExitStatus.of(report);
+    }
+
+    private Subject subject(LabChoice labs) {
+        Optional<Subject> named = argument.map(equipment.subjects()::parse);
+        if (labOption.isGiven()) {
+            return labs.forLab(labOption.one(), named);
+        }
+        return named.orElseGet(() -> itemId == null ? labs.usual() : labs.forItem(itemId));
     }
 
     private void write(OutputFolder folder, GradeReport report, Subject subject) throws IOException {

@@ -130,7 +130,7 @@ public final class Kit implements Runnable {
                 .ifPresent(one -> one.getCommandSpec().usageMessage().hidden(hidden.getAsBoolean()));
     }
 
-    /** A new command for learners is one more line here. */
+    /** A new command for learners is one more line here, and one in {@link HelpExamples}. */
     private static List<Subcommand> commands(Equipment equipment) {
         Stream<Subcommand> ofLearners = Stream.of(
                 new GradeCommand(),

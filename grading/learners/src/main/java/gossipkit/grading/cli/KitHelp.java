@@ -32,11 +32,20 @@ final class KitHelp implements IHelpSectionRenderer {
 
     static void addTo(CommandLine kit, KitFolder folder) {
         kit.setResourceBundle(words(folder));
+        Map<String, IHelpSectionRenderer> sections = new LinkedHashMap<>(kit.getHelpSectionMap());
+        sections.put(UsageMessageSpec.SECTION_KEY_SYNOPSIS, OptionGroups::synopsis);
+        sections.put(UsageMessageSpec.SECTION_KEY_DESCRIPTION, help -> help.description() + HelpExamples.render(help));
+        sections.put(
+                UsageMessageSpec.SECTION_KEY_PARAMETER_LIST_HEADING,
+                help -> help.parameterList().isEmpty() ? "" : help.createHeading("%nArguments:%n"));
+        sections.put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, OptionGroups::render);
+        // Each subcommand gets a copy, so the next line changes only kit -h.
+        kit.setHelpSectionMap(sections);
         kit.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new KitHelp());
         kit.getSubcommands().values().stream()
                 .map(command -> command.getCommandSpec().usageMessage())
                 .filter(usage -> !usage.exitCodeList().isEmpty())
-                .forEach(usage -> usage.exitCodeListHeading("Exit codes:%n"));
+                .forEach(usage -> usage.exitCodeListHeading("%nExit codes:%n").commandListHeading("%nCommands:%n"));
     }
 
     /** What help says of this kit: {@code ${bundle:subjects}} are the subjects that learners do not have. */
@@ -47,6 +56,7 @@ final class KitHelp implements IHelpSectionRenderer {
                 return new Object[][] {
                     {"subjects", folder.isLearners() ? "" : "mutant:ID, the reference (solution, solution:LAB), "},
                     // For picocli, the key COMMAND.OPTION replaces the description of that option.
+                    {"kit.grade.lab", "The lab to grade. Use it without SUBJECT, or if SUBJECT has several labs."},
                     {"kit.verify.lab", "Check only this lab (default: all)."},
                     {"kit.mutants.lab", "Only this lab (default: all; with --new, ${bundle:firstLab})."},
                     {"kit.batch.lab", "Name of the lab (default: the lab that the submissions are for)."},

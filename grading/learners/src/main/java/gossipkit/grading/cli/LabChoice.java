@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Finds the learner's class that a command means when it names no subject.
+ * Finds the learner's class that a command means when it names no subject, and the lab where a subject has several.
  *
  * @param err is told which lab was chosen, if several fit
  */
@@ -49,6 +49,48 @@ record LabChoice(Equipment equipment, PrintWriter err) {
     /** The learner's class of the default lab. */
     Subject usual() {
         return ownClass(Labs.flagship());
+    }
+
+    /** @throws UsageError if the named subject has no code of that lab, but of another */
+    Subject forLab(Lab lab, Optional<Subject> named) {
+        Subject subject = named.map(one -> inLab(one, lab)).orElseGet(() -> ownClass(lab));
+        if (!subject.lab().equals(lab)) {
+            throw new UsageError("\"" + subject.argument() + "\" has code of the lab " + subject.lab()
+                    + ", but none of the lab " + lab + ": leave out --lab, or name other code");
+        }
+        return subject;
+    }
+
+    /** A path may hold several labs. This is the one that was graded there last. */
+    Subject asLastGraded(Subject named) {
+        return named.isOfKit()
+                ? named
+                : lastGraded(Labs.all(), grade -> grade.isAt(named))
+                        .map(lab -> inLab(named, lab))
+                        .orElse(named);
+    }
+
+    /** Of the labs at a path, the one with that check. If several have it, the one in which it failed there. */
+    Subject forRun(Subject named, String checkId, Optional<Token> token) {
+        if (named.isOfKit()) {
+            return named;
+        }
+        List<Lab> labs = prefer(withCheck(checkId), lab -> token.isEmpty() || fits(token.get(), lab));
+        Predicate<Token> isRun = failed -> token.isEmpty() || token.get().equals(failed);
+        Optional<Lab> graded = lastGraded(
+                labs,
+                grade -> grade.isAt(named) && grade.failure(checkId).filter(isRun).isPresent());
+        for (Lab lab : graded.map(List::of).orElseGet(() -> prefer(labs, named.lab()::equals))) {
+            Subject part = inLab(named, lab);
+            if (part.lab().equals(lab)) {
+                return part;
+            }
+        }
+        return named;
+    }
+
+    private Subject inLab(Subject subject, Lab lab) {
+        return equipment.subjects().inLab(subject, lab);
     }
 
     Subject forItem(String itemId) {

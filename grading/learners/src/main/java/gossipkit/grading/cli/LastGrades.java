@@ -51,6 +51,11 @@ public record LastGrades(Path file) {
         }
 
         boolean isOf(Subject other) {
+            return isAt(other) && lab.equals(other.lab());
+        }
+
+        /** Whether it has the same name or path. A path may hold several labs. */
+        boolean isAt(Subject other) {
             return subject.equals(argumentFor(other));
         }
     }
@@ -123,8 +128,9 @@ public record LastGrades(Path file) {
     private boolean store(Grade grade) {
         List<Grade> before = all();
         Stream<Grade> older = before.stream()
-                .filter(old ->
-                        !old.subject().equals(grade.subject()) || !grade.items().containsAll(old.items()));
+                .filter(old -> !old.subject().equals(grade.subject())
+                        || !old.lab().equals(grade.lab())
+                        || !grade.items().containsAll(old.items()));
         List<Grade> grades =
                 Stream.concat(Stream.of(grade), older).limit(GRADES_MAX).toList();
         try {

@@ -93,7 +93,7 @@ final class NodeCommand extends Subcommand {
     @Option(
             names = "--cluster",
             paramLabel = "N",
-            description = "Instead, start N members on this computer, each in a process of its own.")
+            description = "Start N members instead of one, all on this computer, each in a process of its own.")
     private Integer clusterSize;
 
     @Option(

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         name = "quiz",
         description = {
             "Grade your answers to a lab's QUIZ.md, and explain them.",
-            "In a longer quiz, your instructor keeps the answers after the fifth question."
+            "A handout has the answers to the first five questions. Only your instructor has the others."
         },
         exitCodeList = {
             "0:passed; if this kit lacks some answers: you have answered all questions",
@@ -40,7 +40,7 @@ final class QuizCommand extends Subcommand {
             index = "1",
             paramLabel = "FILE",
             arity = "0..1",
-            description = "The file with your answers (default: exercise/LAB/quiz.txt). It may come without LAB.")
+            description = "The file with your answers (default: exercise/LAB/quiz.txt). You can give FILE without LAB.")
     private Path file;
 
     @Option(names = "--json", description = "Print only JSON.")

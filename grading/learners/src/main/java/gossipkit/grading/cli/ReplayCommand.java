@@ -49,9 +49,9 @@ final class ReplayCommand extends Subcommand {
             index = "0",
             paramLabel = "RUN",
             description = {
-                "last: the failures of the last grade, or of the last red tests.",
+                "last: the failures of the last grade, or of the last failed run of the JUnit tests.",
                 "The name of a check: its failure in the last grade, or else a new run.",
-                "A token from a report: exactly that run."
+                "A token (the long word in a report's replay command): exactly that run."
             })
     private String run;
 
@@ -72,7 +72,7 @@ final class ReplayCommand extends Subcommand {
             names = "--debug-port",
             paramLabel = "N",
             description =
-                    "Then wait for a debugger on 127.0.0.1:N, and stop it in the failing call. 0 picks a free port.")
+                    "After the replay, wait for a debugger on 127.0.0.1:N, and stop it in the failing call. 0 picks a free port.")
     private Optional<Integer> debugPort = Optional.empty();
 
     @Option(

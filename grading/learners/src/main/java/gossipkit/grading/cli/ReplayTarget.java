@@ -36,11 +36,13 @@ record ReplayTarget(
     static ReplayTarget of(LabChoice labs, String run, Optional<Subject> named, boolean ownSeed) {
         Equipment equipment = labs.equipment();
         if (run.equals(LAST)) {
-            return last(equipment, named);
+            return last(equipment, named.map(labs::asLastGraded));
         }
         Optional<Token> given = run.indexOf(Token.SEPARATOR) < 0 ? Optional.empty() : Optional.of(Token.parse(run));
-        Subject subject = named.orElseGet(() -> given.map(labs::forToken).orElseGet(() -> labs.forCheck(run)));
-        requireItem(subject.lab(), given.map(Token::checkId).orElse(run), run);
+        String checkId = given.map(Token::checkId).orElse(run);
+        Subject subject = named.map(one -> labs.forRun(one, checkId, given))
+                .orElseGet(() -> given.map(labs::forToken).orElseGet(() -> labs.forCheck(run)));
+        requireItem(subject.lab(), checkId, run);
         Optional<EarlierRun> earlier = EarlierRun.of(run, equipment.checks().apply(subject.lab()));
         if (earlier.isPresent()) {
             ErrorLine.notice(earlier.get().notice(), labs.err());
@@ -95,7 +97,8 @@ record ReplayTarget(
         if (tokens.isEmpty()) {
             throw new UsageError("nothing to replay: the last grade of " + grade.subject() + " shows no failing run");
         }
-        Subject subject = named.orElseGet(() -> equipment.subjects().parse(grade.subject()));
+        Subject subject = named.orElseGet(
+                () -> equipment.subjects().inLab(equipment.subjects().parse(grade.subject()), grade.lab()));
         return new ReplayTarget(subject, tokens, Optional.empty(), grade.isOf(subject));
     }
 }

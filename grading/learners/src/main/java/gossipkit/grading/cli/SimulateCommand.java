@@ -57,7 +57,7 @@ final class SimulateCommand extends Subcommand {
             names = "--scenario",
             paramLabel = "FILE",
             description = "Read options from a YAML file: the options below, one per line, without the dashes."
-                    + " An option on the command line replaces that of the file; only faults add up.")
+                    + " An option on the command line replaces the one in the file, but the faults of both apply.")
     private Path file;
 
     @Option(names = "--html", paramLabel = "FILE", description = "Also write an HTML page that plays the run.")
@@ -81,11 +81,11 @@ final class SimulateCommand extends Subcommand {
             paramLabel = "KEY=VALUE,...",
             arity = "0..1",
             fallbackValue = "",
-            description = "Instead, run with each of these values of an option, with the same seeds, and compare: "
+            description = "Run with each of these values of an option, with the same seeds, and compare: "
                     + "fanout=1,3,5. With --sites and no value: topology=flat,pools.")
     private Optional<String> compared = Optional.empty();
 
-    @Option(names = "--claims", description = "Instead, measure common claims about gossip.")
+    @Option(names = "--claims", description = "Measure common claims about gossip, instead of showing one run.")
     private boolean claims;
 
     @Option(

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "watch",
         description = {
-            "Grade your code again after each save. The task of the failure on the screen comes first.",
+            "Grade your code again after each save. The task whose failure is shown is graded first.",
             "The screen lists its keys. Without a terminal, it prints plain lines, reads no keys, and runs until you stop it."
         },
         exitCodeList = {

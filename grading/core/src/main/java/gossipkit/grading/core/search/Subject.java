@@ -98,15 +98,12 @@ public sealed interface Subject {
     /**
      * A folder, an archive or a file. Only its content tells the lab, so it is read when the argument is parsed.
      *
+     * @param lab that of the sources; if there are none, the one that was asked for, or else the flagship
      * @param found what was there at that time
-     * @param problem otherwise, why it cannot be graded; the lab is the flagship then
+     * @param problem otherwise, why it cannot be graded
      */
-    record AtPath(String argument, Optional<SubjectSources> found, Optional<Ungradable> problem) implements Subject {
-
-        @Override
-        public Lab lab() {
-            return found.map(SubjectSources::lab).orElseGet(Labs::flagship);
-        }
+    record AtPath(String argument, Lab lab, Optional<SubjectSources> found, Optional<Ungradable> problem)
+            implements Subject {
 
         @Override
         public SubjectSources sources() throws Ungradable {

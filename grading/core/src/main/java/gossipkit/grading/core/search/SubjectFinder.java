@@ -5,6 +5,7 @@ import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.NearestNames;
 import gossipkit.grading.core.base.OperatingSystem;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.search.Subject.AtPath;
@@ -55,7 +56,7 @@ public final class SubjectFinder {
     /** @throws UsageError if there is no such lab, mutant or path */
     Subject parse(String argument) {
         if (!isOfKit(argument)) {
-            return read(argument);
+            return read(argument, flagshipFirst());
         }
         if (argument.startsWith(KnownMutant.PREFIX)) {
             return new Mutant(mutants.known(argument.substring(KnownMutant.PREFIX.length())), mutants);
@@ -70,11 +71,32 @@ public final class SubjectFinder {
         return new Starter(argument, lab, unambiguous(argument, kit.exercise(lab)), kit);
     }
 
-    private Subject read(String argument) {
+    /** See {@link Subjects#inLab}. */
+    Subject inLab(Subject subject, Lab lab) {
+        if (subject instanceof AtPath whole) {
+            if (whole.found().isPresent() && whole.lab().equals(lab)) {
+                return whole;
+            }
+            AtPath part = read(whole.argument(), List.of(lab));
+            boolean absent = part.problem()
+                    .filter(why -> why.verdict() == Verdict.NOT_FOUND)
+                    .isPresent();
+            return absent && whole.found().isPresent() ? whole : part;
+        }
+        return switch (subject.argument()) {
+            case Starter.OF_FLAGSHIP -> parse(Starter.argumentFor(lab));
+            case Reference.OF_FLAGSHIP -> parse(Reference.argumentFor(lab));
+            default -> subject;
+        };
+    }
+
+    private AtPath read(String argument, List<Lab> labs) {
+        Path path = path(argument);
         try {
-            return new AtPath(argument, Optional.of(at(path(argument))), Optional.empty());
+            SubjectSources found = search(nameOf(path), labs, path);
+            return new AtPath(argument, found.lab(), Optional.of(found), Optional.empty());
         } catch (Ungradable why) {
-            return new AtPath(argument, Optional.empty(), Optional.of(why));
+            return new AtPath(argument, labs.get(0), Optional.empty(), Optional.of(why));
         }
     }
 
@@ -128,11 +150,14 @@ public final class SubjectFinder {
 
     /** The sources at that path. */
     public static SubjectSources at(Path path) throws Ungradable {
-        // Whoever hands in several labs, or nothing, means the flagship.
-        List<Lab> labs = Stream.concat(Stream.of(Labs.flagship()), Labs.all().stream())
+        return search(nameOf(path), flagshipFirst(), path);
+    }
+
+    /** Whoever hands in several labs, or nothing, means the flagship. */
+    private static List<Lab> flagshipFirst() {
+        return Stream.concat(Stream.of(Labs.flagship()), Labs.all().stream())
                 .distinct()
                 .toList();
-        return search(nameOf(path), labs, path);
     }
 
     /** The last part of a path. */

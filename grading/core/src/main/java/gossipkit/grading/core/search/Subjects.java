@@ -66,6 +66,14 @@ public final class Subjects implements SubjectLoader {
         return new SubjectFinder(kit(), mutants(), Path.of("")).parse(argument);
     }
 
+    /**
+     * The code of that lab in a subject that can hold several labs: {@code exercise}, {@code solution} or a path. A
+     * subject that has only another lab's code is returned as it is.
+     */
+    public Subject inLab(Subject subject, Lab lab) {
+        return new SubjectFinder(kit(), mutants(), Path.of("")).inLab(subject, lab);
+    }
+
     /** The learner's class of that lab. */
     public Subject starter(Lab lab) {
         return new Subject.Starter(Subject.Starter.argumentFor(lab), lab, kit().exercise(lab), kit());

@@ -33,7 +33,7 @@ final class CourseCommand extends Subcommand {
 
     @Command(
             name = "new",
-            description = "Write a course that changes nothing yet. Its comments say what you can change.")
+            description = "Write a course folder with the default settings. Its comments say what you can change.")
     int write(@Parameters(paramLabel = "DIR", description = "A new or empty folder outside the kit.") Path folder) {
         CourseFolder course = new CourseFolder(folder);
         NewCourse.write(course, equipment.kit());
@@ -44,7 +44,7 @@ final class CourseCommand extends Subcommand {
     }
 
     /** A course with a mistake does not get as far as any command. */
-    @Command(name = "check", description = "Read the course of --course, and list what it changes in each lab.")
+    @Command(name = "check", description = "Read the course that --course names, and list what it changes in each lab.")
     int check() {
         CourseFolder course = ActiveCourse.folder()
                 .orElseThrow(() -> new UsageError("name the course with --course DIR, or in GOSSIPKIT_COURSE"));

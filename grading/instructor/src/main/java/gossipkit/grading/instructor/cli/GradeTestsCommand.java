@@ -47,7 +47,7 @@ final class GradeTestsCommand extends Subcommand {
             paramLabel = "PATH",
             arity = "0..1",
             description = {
-                "The folder, zip or .java file of the tests. Their package tells the lab.",
+                "The folder, zip or .java file of the tests. Their package selects the lab.",
                 "The name of a lab means exercise/src/test/java/gossipkit/exercise/LAB (default: " + Labs.FLAGSHIP
                         + ")."
             })

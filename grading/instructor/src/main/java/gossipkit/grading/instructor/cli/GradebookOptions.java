@@ -45,12 +45,12 @@ final class GradebookOptions {
     @Option(
             names = "--column",
             paramLabel = "NAME",
-            description = "The roster's column for the marks. In an export, whole words of its name are enough.")
+            description = "The roster's column for the marks. In a platform's export, some whole words of the column's name are enough.")
     private Optional<String> column = Optional.empty();
 
     @Option(
             names = "--overwrite",
-            description = "Also replace marks that the kit has not exported, but never EX (excused).")
+            description = "Also replace marks in the roster that did not come from the kit. EX (excused) always stays.")
     private boolean overwrite;
 
     @Option(
@@ -65,7 +65,7 @@ final class GradebookOptions {
     @Option(
             names = "--late-from-roster",
             description = "Take the late days from Moodle's worksheet. A day that has begun counts as a whole one."
-                    + " A line of --late counts instead.")
+                    + " If the table of --late lists a learner, that line is used.")
     private boolean lateFromRoster;
 
     @Option(
@@ -78,7 +78,7 @@ final class GradebookOptions {
             names = "--adjust",
             paramLabel = "FILE",
             description = "Adjustments for single learners: a table with name, reason, and any of points, mark, days,"
-                    + " until, and the course's parts. Points and marks are out of 100."
+                    + " until, and a column for each part of the mark in course.yaml. Points and marks are out of 100."
                     + " Learners see the reason. Later runs use a saved copy.")
     private Optional<Path> adjust = Optional.empty();
 
@@ -86,7 +86,7 @@ final class GradebookOptions {
             names = "--forget",
             paramLabel = "OPTION",
             split = ",",
-            description = "Drop options that the results folder has kept, as in --forget adjust,show-hidden.")
+            description = "Stop using options that the results folder remembers from earlier runs, as in --forget adjust,show-hidden.")
     private List<String> forgotten = new ArrayList<>();
 
     /** What that results folder keeps, less what this run drops. */

@@ -62,7 +62,7 @@ final class LabCommand extends Subcommand {
                             paramLabel = "CLASS",
                             description =
                                     "A class that learners write; may be repeated (default: each class with logic that the tests use)."
-                                            + " The other classes are then given, and test classes that use no named class are left out.")
+                                            + " Learners then get the other classes, and test classes that use no named class are left out.")
                     List<String> classes,
             @Option(
                             names = "--given",
@@ -94,14 +94,14 @@ final class LabCommand extends Subcommand {
             @Option(
                             names = "--solution",
                             paramLabel = "DIR",
-                            description = "The folder with the reference, if the exercise holds your starter.")
+                            description = "The folder with the reference, if the imported folder has only your starter.")
                     Optional<Path> solution,
             @Option(
                             names = "--starter",
                             paramLabel = "DIR",
                             description =
-                                    "Your own starter (default: a generated one). A class with the same code there is given;"
-                                            + " learners write those that differ.")
+                                    "Your own starter (default: a generated one). Learners get each class that is the same there and in the reference,"
+                                            + " and write those that differ.")
                     Optional<Path> starter,
             @Option(
                             names = "--include-disabled",
@@ -148,7 +148,8 @@ final class LabCommand extends Subcommand {
             description = {
                 "Write a small, complete lab: two tasks, a model with histories, a reference, a variant, two mutants,"
                         + " instructions, a debrief and a quiz.",
-                "It passes kit verify. Then change one thing at a time: see grading/docs/WRITING-A-LAB.md."
+                "The files go into this checkout of the kit, even with --course. For a lab in your course, use kit lab import.",
+                "The new lab passes kit verify. Then change one thing at a time: see grading/docs/WRITING-A-LAB.md."
             })
     int write(
             @Parameters(paramLabel = "NAME", description = "Name of the lab: 2 to 16 lower-case letters.") String name,

@@ -60,7 +60,7 @@ final class ReportCommand extends Subcommand {
 
     @Option(
             names = "--with-pit",
-            description = "First run PIT on each reference and correct variant that has no current results.")
+            description = "First run PIT, a tool that generates mutants, on each reference and correct variant that has no current results.")
     private boolean withPit;
 
     @Option(
@@ -73,8 +73,8 @@ final class ReportCommand extends Subcommand {
     @Option(
             names = "--min-score",
             paramLabel = "P",
-            description = "End with exit code 1 if a score of a lab is below P percent, if PIT has not run on its"
-                    + " reference, or if results are stale. It judges the scores without excluded mutants.")
+            description = "End with exit code 1 if a lab's mutation score is below P percent, if PIT has not run on its"
+                    + " reference, or if results are stale. Excluded mutants do not count.")
     private BigDecimal minScore;
 
     @Mixin

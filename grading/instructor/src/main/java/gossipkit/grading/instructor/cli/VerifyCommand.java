@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "verify",
         description =
-                "Check the labs: the reference gets 100 points, each mutant is caught, the instructions fit, and more.",
+                "Check the labs: the reference gets 100 points, each mutant is caught, the instructions match lab.yaml, and more.",
         exitCodeList = {"0:everything is ok", "1:something is BROKEN", "2:wrong usage", "4:the grader itself failed"})
 final class VerifyCommand extends Subcommand {
 
@@ -40,7 +40,7 @@ final class VerifyCommand extends Subcommand {
 
     @Option(
             names = "--quick",
-            description = "Only the references, starters and classic mistakes, and the sandbox: under a minute.")
+            description = "Check only the references, starters, classic mistakes and the sandbox. This takes under a minute.")
     private boolean quick;
 
     @Mixin
@@ -49,7 +49,7 @@ final class VerifyCommand extends Subcommand {
     @Option(
             names = "--pack",
             paramLabel = "FILE",
-            description = "Instead, check that an exercise card from kit pack is true.")
+            description = "Only check that this exercise card from kit pack is true.")
     private Path card;
 
     @Override

@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "viva",
         description = {
-            "Make five questions on what a submission does, and where: does its author understand it?",
+            "Write five questions about a submission's code, to see whether its author understands it.",
             "Prints them with the answers, for an oral exam."
         },
         exitCodeList = {
