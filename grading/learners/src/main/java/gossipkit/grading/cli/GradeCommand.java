@@ -48,7 +48,7 @@ import picocli.CommandLine.Parameters;
         name = "grade",
         description = "Grade a submission: show the points and failures of each task, and what to do next.",
         exitCodeList = {
-            "0:passed; with --task: the task's share of points reaches the pass mark, even if a check fails",
+            "0:passed; with --task: the task's share of points reaches the pass mark, even if it is not done",
             "1:not passed: too few points, a classic mistake, or a guarantee that is not met",
             "2:wrong usage",
             "3:cannot be graded: score 0 or no score, with the reason",

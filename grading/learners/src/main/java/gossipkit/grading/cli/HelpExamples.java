@@ -27,14 +27,14 @@ final class HelpExamples {
             node --name web-1 --bind 127.0.0.1:7950 --join 127.0.0.1:7946
             simulate --nodes 20 --crash 3@10s --for 45s --html run.html
             simulate --compare nodes=10,20 --seeds 3
-            course new course
-            course check --course course
-            handout handout --lab {lab}
-            handout handout --update
+            course new ../course
+            course check --course ../course
+            handout ../handout --lab {lab}
+            handout ../handout --update
             hidden-seed --out seed.txt
             batch submissions --out grades
             batch submissions --roster roster.csv --adjust adjust.csv
-            batch clones --at-deadline --course course
+            batch clones --at-deadline --course ../course
             compare old-grades new-grades
             viva submissions/alice
             viva --class submissions --lab {lab} --out viva
@@ -44,11 +44,11 @@ final class HelpExamples {
             pack --lab {lab} --out card.json
             worker --queue jdbc:postgresql://host/database?user=name
             report --lab {lab} --out report
-            lab import bank ../bank --course course
-            lab import bank ../bank --update --hidden FeeTest --course course
+            lab import bank ../bank --course ../course
+            lab import bank --update --hidden FeeTest --course ../course
             lab new counters --class Counter
             mutants --lab {lab}
-            mutants --lab {lab} --new my-bug --course course
+            mutants --lab {lab} --new my-bug --course ../course
             verify --quick
             verify --lab {lab} --seeds 1
             upgrade --dry-run
@@ -87,7 +87,7 @@ final class HelpExamples {
         }
         if (System.getProperty(KitCommand.COURSE) != null) {
             // KitCommand adds the user's own course, and a command takes only one.
-            line = line.replace(" --course course", "");
+            line = line.replace(" --course ../course", "");
         }
         return KitCommand.of((Object[]) line.split(" "));
     }

@@ -29,7 +29,7 @@ class HelpTest {
                     .lines()
                     .filter(line -> line.startsWith(launcher))
                     // The kit takes --course out of a command line before it parses that.
-                    .map(line -> line.substring(launcher.length()).replace(" --course course", ""))
+                    .map(line -> line.substring(launcher.length()).replace(" --course ../course", ""))
                     .toList();
 
             assertThat(examples).as(command.getCommandName()).isNotEmpty();
