@@ -85,7 +85,7 @@ build_labs() {
 }
 
 build_all() {
-  [ -t 2 ] && echo "Building the kit (the first time: about a minute)..." >&2
+  echo "Building the kit (the first time: about a minute)..." >&2 || true
   if ! maven >"$log" 2>&1; then
     cat "$log" >&2
     require_writable_target
@@ -108,6 +108,4 @@ build() {
 }
 
 libraries="$target/lib"
-built=$stamp
-[ -f "$stamp" ] || first_build=yes
 up_to_date || build

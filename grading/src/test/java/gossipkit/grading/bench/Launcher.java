@@ -77,8 +77,9 @@ record Launcher(String name, Path root) {
         return new Launcher(name, folder);
     }
 
-    /** After a build, the script writes the archives when it is asked to grade for the second time. */
+    /** Has the archives written. Releases up to 1.4.0 refuse the first command, and write them at the second grade. */
     Launcher prepared() throws IOException, InterruptedException {
+        run("archive");
         for (int call = 0; call < 2; call++) {
             MeasuredCommand help = run("grade", "--help");
             assertThat(help.status()).as(help.output()).isZero();

@@ -33,6 +33,7 @@ class ClassArchivesTest {
         String without = grade();
         assertThat(without).startsWith("status 1").contains("not passed: 0.0 of 100");
         assertThat(wasArchiveUsed()).isFalse();
+        assertThat(kit(Map.of(), "archive")).isEqualTo("status 0\n");
         assertThat(grade()).isEqualTo(without);
         assertThat(wasArchiveUsed()).isTrue();
 
@@ -51,7 +52,6 @@ class ClassArchivesTest {
         assertThat(wasArchiveUsed()).as(name).isFalse();
 
         Files.move(aside, file, StandardCopyOption.REPLACE_EXISTING);
-        Files.delete(file(".*\\.wanted"));
     }
 
     private Path file(String name) throws IOException {

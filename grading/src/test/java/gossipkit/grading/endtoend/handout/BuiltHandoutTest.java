@@ -151,8 +151,6 @@ class BuiltHandoutTest {
         Files.move(own, starters);
         copyReference(Files.createDirectory(own));
         try {
-            // A second grade would write archives of classes, which have a test of their own.
-            new TemporaryFolder(handout.resolve("grading/target/archives")).close();
             Ran reference = run("grading/kit", "grade", "--json");
             assertThat(reference.status()).as(reference.err()).isZero();
             assertThat(score(reference)).isEqualTo("100.0");

@@ -1,6 +1,7 @@
 package gossipkit.grading.endtoend.platforms;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -193,10 +194,75 @@ class ScriptStatusTest {
                 esac
                 """ + ANSWERS_CHECKS + "echo \"$*\"");
         Files.setLastModifiedTime(folder.resolve("grading/jars/kit.jar"), FileTime.fromMillis(0));
-        run(KIT, "grade", Map.of("JDK", "25"));
+        shell("JDK=25 grading/kit archive");
 
         assertThat(run(KIT, "grade", Map.of("JDK", "25")).lines()).anyMatch(line -> line.contains("AOTCache"));
         assertThat(run(KIT, "labs", Map.of("JDK", "17")).lines()).noneMatch(line -> line.contains("AOTCache"));
+    }
+
+    @Test
+    void aBuildIsAnnouncedOnStandardErrorWithoutATerminal() throws Exception {
+        java(ANSWERS_CHECKS);
+        install("bin/mvn", "#!/bin/sh\n");
+        Files.delete(folder.resolve("grading/jars/kit.jar"));
+        install("grading/checkout.sh", Files.readString(Path.of("checkout.sh")));
+
+        Script said = shell("grading/kit grade >/dev/null");
+
+        assertThat(said.lines()).singleElement().asString().startsWith("Building the kit");
+    }
+
+    /** The writer inherits descriptor 7, so {@code cat} ends only after it. */
+    @Test
+    void onlyATerminalOutsideOfCiStartsAWriterAndNoGradeWaitsForIt() throws Exception {
+        assumeTrue(shell("command -v script").status() == 0, "needs the program script");
+        String onTerminal = "script -qec 'grading/kit grade' /dev/null </dev/null";
+        javaThatArchives(":");
+
+        shell("{ grading/kit grade; grading/kit grade; CI=true " + onTerminal + "; } 7>&1 | cat");
+        assertThat(folder.resolve("grading/target/archives")).doesNotExist();
+
+        javaThatArchives("read -r -t 60 <&6 || exit 3");
+        shell("mkfifo graded; { " + onTerminal + "; echo >&6; } 6<>graded 7>&1 | cat");
+        assertThat(usesArchives()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"echo rebuilt >grading/jars/kit.jar", "kill -KILL $$", "rm -r grading/target", "exit 3"})
+    void archivesOfADisturbedWriterAreDroppedAndWrittenAgain(String disturbance) throws Exception {
+        javaThatArchives(disturbance);
+        assertThat(shell("grading/kit archive").status()).isEqualTo(4);
+        assertThat(usesArchives()).isFalse();
+
+        javaThatArchives(":");
+        assertThat(shell("grading/kit archive").status()).isZero();
+        assertThat(usesArchives()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"now,4", "yesterday,0"})
+    void aSecondWriterYieldsUnlessTheFirstBeganLongAgo(String began, String statusOfSecond) throws Exception {
+        javaThatArchives("mkdir first || exit 0; touch -d " + began
+                + " grading/target/archives/*.writing; grading/kit archive; echo $? >second");
+
+        shell("grading/kit archive");
+
+        assertThat(folder.resolve("second")).hasContent(statusOfSecond);
+        assertThat(usesArchives()).isTrue();
+    }
+
+    private void javaThatArchives(String afterwards) throws IOException {
+        java(ANSWERS_CHECKS + "echo \"$*\"; [[ $* = *' archive '* ]] || exit 0; touch \"${*: -1}/kit.aot\"; "
+                + afterwards);
+    }
+
+    private boolean usesArchives() throws Exception {
+        return run(KIT, "labs").lines().stream().anyMatch(line -> line.contains("AOTCache"));
+    }
+
+    private Script shell(String commands) throws Exception {
+        install("commands", "#!/usr/bin/env bash\n" + commands + "\n");
+        return run("commands", "");
     }
 
     @Test
