@@ -1,8 +1,8 @@
 package gossipkit.grading.endtoend.platforms;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import gossipkit.grading.core.fixtures.Programs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -215,7 +215,7 @@ class ScriptStatusTest {
     /** The writer inherits descriptor 7, so {@code cat} ends only after it. */
     @Test
     void onlyATerminalOutsideOfCiStartsAWriterAndNoGradeWaitsForIt() throws Exception {
-        assumeTrue(shell("command -v script").status() == 0, "needs the program script");
+        Programs.require("script");
         String onTerminal = "script -qec 'grading/kit grade' /dev/null </dev/null";
         javaThatArchives(":");
 
