@@ -67,6 +67,11 @@ maven() (
     export "$variable=$(sed -E 's/-XX:\+Use[A-Za-z0-9]*GC//g' <<<"${!variable}")"
   done
   [ -z "$limit" ] || export MAVEN_OPTS="${common_flags[*]} ${MAVEN_OPTS:-}"
+  if [ -z "$tuning${MAVEN_OPTS:-}" ]; then
+    # A larger heap from the start saves collections while javac runs.
+    export MAVEN_OPTS="-XX:InitialRAMPercentage=5 -XX:MetaspaceSize=128m"
+    ! has_huge_pages || MAVEN_OPTS+=" -XX:+UseTransparentHugePages"
+  fi
   cd "$root" && mvn -q -B -Dmaven.test.skip=true -Dspotless.check.skip=true -Dzip.skip=true \
     "-Dstarter.excluded=gossipkit/exercise/**" -pl grading -am package
 )
