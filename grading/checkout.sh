@@ -67,6 +67,11 @@ maven() (
     export "$variable=$(sed -E 's/-XX:\+Use[A-Za-z0-9]*GC//g' <<<"${!variable}")"
   done
   [ -z "$limit" ] || export MAVEN_OPTS="${common_flags[*]} ${MAVEN_OPTS:-}"
+  if [ -z "$tuning${MAVEN_OPTS:-}" ]; then
+    # A larger heap from the start saves collections while javac runs.
+    export MAVEN_OPTS="-XX:InitialRAMPercentage=5 -XX:MetaspaceSize=128m"
+    ! has_huge_pages || MAVEN_OPTS+=" -XX:+UseTransparentHugePages"
+  fi
   cd "$root" && mvn -q -B -Dmaven.test.skip=true -Dspotless.check.skip=true -Dzip.skip=true \
     "-Dstarter.excluded=gossipkit/exercise/**" -pl grading -am package
 )
@@ -85,7 +90,7 @@ build_labs() {
 }
 
 build_all() {
-  [ -t 2 ] && echo "Building the kit (the first time: about a minute)..." >&2
+  echo "Building the kit (the first time: about a minute)..." >&2 || true
   if ! maven >"$log" 2>&1; then
     cat "$log" >&2
     require_writable_target
@@ -108,6 +113,4 @@ build() {
 }
 
 libraries="$target/lib"
-built=$stamp
-[ -f "$stamp" ] || first_build=yes
 up_to_date || build
