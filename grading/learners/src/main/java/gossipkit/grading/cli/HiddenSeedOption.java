@@ -37,7 +37,8 @@ public final class HiddenSeedOption {
             defaultValue = "${sys:gossipkit.hiddenSeed}",
             description =
                     "Grade with a hidden seed, which no report shows. kit hidden-seed makes such a file; it has at"
-                            + " least " + CHARS_MIN + " characters. You can also put the seed into the environment variable "
+                            + " least " + CHARS_MIN
+                            + " characters. You can also put the seed into the environment variable "
                             + VARIABLE
                             + ".")
     private Path file;

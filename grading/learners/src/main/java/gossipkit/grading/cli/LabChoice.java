@@ -79,7 +79,8 @@ record LabChoice(Equipment equipment, PrintWriter err) {
         Predicate<Token> isRun = failed -> token.isEmpty() || token.get().equals(failed);
         Optional<Lab> graded = lastGraded(
                 labs,
-                grade -> grade.isAt(named) && grade.failure(checkId).filter(isRun).isPresent());
+                grade -> grade.isAt(named)
+                        && grade.failure(checkId).filter(isRun).isPresent());
         for (Lab lab : graded.map(List::of).orElseGet(() -> prefer(labs, named.lab()::equals))) {
             Subject part = inLab(named, lab);
             if (part.lab().equals(lab)) {
@@ -126,8 +127,10 @@ record LabChoice(Equipment equipment, PrintWriter err) {
     }
 
     private List<Lab> withCheck(String checkId) {
-        return prefer(withItem(itemOf(checkId)), lab -> check(lab, checkId).isPresent()
-                || lab.terms().droppedChecks().contains(checkId));
+        return prefer(
+                withItem(itemOf(checkId)),
+                lab -> check(lab, checkId).isPresent()
+                        || lab.terms().droppedChecks().contains(checkId));
     }
 
     private Optional<CheckInfo> check(Lab lab, String checkId) {

@@ -29,7 +29,10 @@ final class SurvivorsCommand extends Subcommand {
     private static final String REPORTS = "exercise/target/pit-reports/";
     private static final String RUN_PIT = "run mvn -Pmutation verify";
 
-    @Parameters(paramLabel = "LAB", arity = "0..1", description = "Only this lab (default: each lab whose code your tests run).")
+    @Parameters(
+            paramLabel = "LAB",
+            arity = "0..1",
+            description = "Only this lab (default: each lab whose code your tests run).")
     private String named;
 
     @Override

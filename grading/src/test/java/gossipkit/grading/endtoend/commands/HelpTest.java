@@ -35,7 +35,8 @@ class HelpTest {
             assertThat(examples).as(command.getCommandName()).isNotEmpty();
             for (String example : examples) {
                 assertThat(example).doesNotContain("{");
-                assertThat(kit.parseArgs(example.split(" ")).asCommandLineList()).contains(command);
+                assertThat(kit.parseArgs(example.split(" ")).asCommandLineList())
+                        .contains(command);
             }
         });
     }

@@ -56,8 +56,9 @@ final class BonusRun {
             if (isUntouched(essential.checks())) {
                 return Result.NONE;
             }
-            List<CheckInfo> rest =
-                    catalogue.bonus().stream().filter(check -> !check.essential()).toList();
+            List<CheckInfo> rest = catalogue.bonus().stream()
+                    .filter(check -> !check.essential())
+                    .toList();
             before += catalogue.bonus().size() - rest.size();
             SuiteResult others = suite.run(subject, seed, rest, after(before, progress));
             Optional<String> impure =

@@ -66,10 +66,12 @@ public final class CheckCatalogue {
                 .filter(check -> check.item().bonus() && check.essential())
                 .toList();
         // Only after the renaming, so that dropping a check changes no other check's id.
-        List<CheckInfo> graded =
-                all.stream().filter(check -> !lab.terms().dropsCheck(check.id())).toList();
+        List<CheckInfo> graded = all.stream()
+                .filter(check -> !lab.terms().dropsCheck(check.id()))
+                .toList();
         checks = graded.stream().filter(check -> !check.isGuarantee()).toList();
-        guarantees = inOrderOfCard(graded.stream().filter(CheckInfo::isGuarantee).toList());
+        guarantees =
+                inOrderOfCard(graded.stream().filter(CheckInfo::isGuarantee).toList());
     }
 
     private List<CheckInfo> inOrderOfCard(List<CheckInfo> found) {

@@ -28,7 +28,17 @@ final class LabSettings {
     private static final String AUTOGRADER = "autograderPoints";
 
     static final List<String> KEYS = List.of(
-            DEADLINE, PASS_MARK, POINTS, HINTS, GUARANTEES, MISTAKES, LATE, PARTS, CAP, AUTOGRADER, JavaSetting.KEY,
+            DEADLINE,
+            PASS_MARK,
+            POINTS,
+            HINTS,
+            GUARANTEES,
+            MISTAKES,
+            LATE,
+            PARTS,
+            CAP,
+            AUTOGRADER,
+            JavaSetting.KEY,
             DroppedChecks.KEY);
 
     private static final int FULL = 100;
@@ -172,8 +182,10 @@ final class LabSettings {
         // Here, 0 would drop a task that the card keeps without points.
         lab.items().stream().filter(item -> item.points() > 0).forEach(item -> points.put(item.id(), item.points()));
         terms.dropped().stream()
-                .filter(item -> !item.equals(Item.GUARANTEES.id()) && !terms.droppedChecks().contains(item))
+                .filter(item -> !item.equals(Item.GUARANTEES.id())
+                        && !terms.droppedChecks().contains(item))
                 .forEach(item -> points.put(item, 0));
-        terms.droppedChecks().forEach(id -> settings.withArrayProperty(DroppedChecks.KEY).add(id));
+        terms.droppedChecks()
+                .forEach(id -> settings.withArrayProperty(DroppedChecks.KEY).add(id));
     }
 }

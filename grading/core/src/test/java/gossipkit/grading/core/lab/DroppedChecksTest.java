@@ -59,7 +59,9 @@ class DroppedChecksTest {
 
         assertThat(dropping(guarantee).terms().droppedChecks()).contains(further);
         assertThat(checks(dropping(guarantee), Item.GUARANTEES)).isNotEmpty().noneMatch(id -> id.startsWith(guarantee));
-        assertThat(checks(dropping(further), Item.GUARANTEES)).contains(guarantee).doesNotContain(further);
+        assertThat(checks(dropping(further), Item.GUARANTEES))
+                .contains(guarantee)
+                .doesNotContain(further);
     }
 
     @Test
@@ -94,7 +96,9 @@ class DroppedChecksTest {
 
         assertThatThrownBy(() -> dropping(ofTask)).hasMessageContaining("\"restart: 0\"");
         assertThatThrownBy(() -> dropping(guarantees)).hasMessageContaining("\"guarantees: false\"");
-        assertThat(dropping(ofTask + ", points: {merge: 35, restart: 0}").terms().dropped())
+        assertThat(dropping(ofTask + ", points: {merge: 35, restart: 0}")
+                        .terms()
+                        .dropped())
                 .containsExactly("restart");
     }
 }

@@ -66,7 +66,8 @@ public record CourseSummary(Lab lab, Lab card) {
                         + ", so learners may still have to write it. The instructions tell them");
             }
         }
-        if (lab.terms().droppedChecks().stream().anyMatch(id -> card.guarantee(id).isEmpty())) {
+        if (lab.terms().droppedChecks().stream()
+                .anyMatch(id -> card.guarantee(id).isEmpty())) {
             lines.add("a task's other checks share the points of a dropped check, so a learner who passed it"
                     + " and fails another may lose points");
         }

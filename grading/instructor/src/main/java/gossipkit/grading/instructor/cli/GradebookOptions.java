@@ -45,7 +45,8 @@ final class GradebookOptions {
     @Option(
             names = "--column",
             paramLabel = "NAME",
-            description = "The roster's column for the marks. In a platform's export, some whole words of the column's name are enough.")
+            description =
+                    "The roster's column for the marks. In a platform's export, some whole words of the column's name are enough.")
     private Optional<String> column = Optional.empty();
 
     @Option(
@@ -86,7 +87,8 @@ final class GradebookOptions {
             names = "--forget",
             paramLabel = "OPTION",
             split = ",",
-            description = "Stop using options that the results folder remembers from earlier runs, as in --forget adjust,show-hidden.")
+            description =
+                    "Stop using options that the results folder remembers from earlier runs, as in --forget adjust,show-hidden.")
     private List<String> forgotten = new ArrayList<>();
 
     /** What that results folder keeps, less what this run drops. */

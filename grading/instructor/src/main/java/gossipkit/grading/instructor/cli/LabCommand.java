@@ -94,7 +94,8 @@ final class LabCommand extends Subcommand {
             @Option(
                             names = "--solution",
                             paramLabel = "DIR",
-                            description = "The folder with the reference, if the imported folder has only your starter.")
+                            description =
+                                    "The folder with the reference, if the imported folder has only your starter.")
                     Optional<Path> solution,
             @Option(
                             names = "--starter",

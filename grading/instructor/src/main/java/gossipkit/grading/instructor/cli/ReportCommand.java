@@ -60,7 +60,8 @@ final class ReportCommand extends Subcommand {
 
     @Option(
             names = "--with-pit",
-            description = "First run PIT, a tool that generates mutants, on each reference and correct variant that has no current results.")
+            description =
+                    "First run PIT, a tool that generates mutants, on each reference and correct variant that has no current results.")
     private boolean withPit;
 
     @Option(

@@ -40,7 +40,8 @@ final class VerifyCommand extends Subcommand {
 
     @Option(
             names = "--quick",
-            description = "Check only the references, starters, classic mistakes and the sandbox. This takes under a minute.")
+            description =
+                    "Check only the references, starters, classic mistakes and the sandbox. This takes under a minute.")
     private boolean quick;
 
     @Mixin

@@ -36,7 +36,10 @@ public final class JsonReport {
         root.put("subject", report.subject());
         root.put("exercise", report.lab().id());
         report.lab().terms().forEachField(root::put);
-        report.lab().terms().droppedChecks().forEach(id -> root.withArrayProperty("droppedChecks").add(id));
+        report.lab()
+                .terms()
+                .droppedChecks()
+                .forEach(id -> root.withArrayProperty("droppedChecks").add(id));
         root.set("seed", JsonText.seed(report.header().seed()));
         root.put("isolation", report.header().isolation().mode());
         putIfPresent(root, "box", report.header().isolation().box());

@@ -59,7 +59,9 @@ record Listings(String screen, Path out) {
         assertThat(onPage()).as("class.html").isEqualTo(all);
         assertThat(inTable()).as("final.csv").hasSameElementsAs(all);
         assertThat(onScreen()).as(screen).isEqualTo(shown);
-        assertThat(find("(?m)^(?:check|no mark for) .*\\R\\.\\.\\. and (\\d+) more", screen).stream().mapToInt(Integer::parseInt).sum())
+        assertThat(find("(?m)^(?:check|no mark for) .*\\R\\.\\.\\. and (\\d+) more", screen).stream()
+                        .mapToInt(Integer::parseInt)
+                        .sum())
                 .as(screen)
                 .isEqualTo(all.size() - shown.size());
     }
