@@ -251,6 +251,24 @@ class ScriptStatusTest {
         assertThat(usesArchives()).isTrue();
     }
 
+    @Test
+    void theCommandTriesAgainAfterJavaCouldNotWriteArchives() throws Exception {
+        javaThatArchives("exit 4");
+        assertThat(shell("grading/kit archive").status()).isEqualTo(4);
+
+        assertThat(shell("grading/kit archive").status()).isEqualTo(4);
+    }
+
+    @Test
+    void theCommandNamesTheSettingThatRulesOutArchives() throws Exception {
+        java(ANSWERS_CHECKS);
+
+        Script said = shell("JDK_JAVA_OPTIONS=-Xmx1g grading/kit archive");
+
+        assertThat(said.status()).isZero();
+        assertThat(said.lines()).singleElement().asString().contains("no class archives", "JDK_JAVA_OPTIONS");
+    }
+
     private void javaThatArchives(String afterwards) throws IOException {
         java(ANSWERS_CHECKS + "echo \"$*\"; [[ $* = *' archive '* ]] || exit 0; touch \"${*: -1}/kit.aot\"; "
                 + afterwards);
