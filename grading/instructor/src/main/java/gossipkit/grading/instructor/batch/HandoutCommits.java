@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 /** The part of a clone's history that is the handout: the kit's commits, and the instructor's that an update follows. */
 final class HandoutCommits {
 
+    private final GitHistory git;
     private final CodeHistory history;
     private final Predicate<Commit> mayBeLearners;
     private final Set<Commit> commits;
@@ -22,6 +23,7 @@ final class HandoutCommits {
     HandoutCommits(GitHistory git, CodeHistory history, Collection<Commit> tips, Predicate<Commit> mayBeLearners)
             throws IOException {
         this.mayBeLearners = mayBeLearners;
+        this.git = git;
         this.history = history;
         commits = upToLastUpdate(git, tips);
         pulled = git.lastWhere(tips, commits::contains);
@@ -29,7 +31,7 @@ final class HandoutCommits {
     }
 
     /** The kit's commits and all before them. */
-    static Set<Commit> upToLastUpdate(GitHistory git, Collection<Commit> tips) throws IOException {
+    private static Set<Commit> upToLastUpdate(GitHistory git, Collection<Commit> tips) throws IOException {
         return git.ancestorsOf(git.lastWhere(tips, commit -> commit.kind() == Commit.Kind.BY_KIT));
     }
 
@@ -48,7 +50,17 @@ final class HandoutCommits {
             return false;
         }
         Commit origin = history.originOf(commit);
-        return origin.kind() != Commit.Kind.BY_KIT && !isStarter(origin) && mayBeLearners.test(origin);
+        // What continues a learner's work was written in the same repository, however late.
+        return isEdit(origin)
+                && !git.lastWhere(
+                                List.of(origin),
+                                earlier ->
+                                        isEdit(earlier) && mayBeLearners.test(earlier) && history.changesCode(earlier))
+                        .isEmpty();
+    }
+
+    private static boolean isEdit(Commit commit) {
+        return commit.kind() != Commit.Kind.BY_KIT && !isStarter(commit);
     }
 
     private boolean hasPulledCode(Commit commit) throws IOException {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The handout's commits that several clones of a batch have. Most batches never ask, so the clones are read on demand. */
+/** The commits that several clones of a batch have. Most batches never ask, so the clones are read on demand. */
 final class SharedCommits {
 
     private final List<Submission> submissions;
@@ -30,7 +30,7 @@ final class SharedCommits {
 
     private static Set<Commit> commitsOf(Submission clone) {
         try (GitHistory git = new GitHistory(CloneFolder.gitFolderOf(clone))) {
-            return HandoutCommits.upToLastUpdate(git, List.of(git.head()));
+            return git.ancestorsOf(List.of(git.head()));
         } catch (IOException | RuntimeException reportedWhenThatCloneIsRead) {
             return Set.of();
         }

@@ -304,6 +304,32 @@ class ClonesTest {
     }
 
     @Test
+    void lateWorkBeforeAnUpdateIsTheLearnersIfItContinuesPunctualWork() throws Exception {
+        handOut("ann", "bob");
+        commit("ann", 60, IN_TIME);
+        commit("ann", 90, LATE);
+        commitAsKit("ann");
+
+        assertThat(mark(COURSE)).contains("so it counts as the learner's");
+        assertThat(marks()).containsExactly("80.0", "10.0");
+        mark(COURSE, "--at-deadline", adjust("name,until\nann,2027-03-09\n"));
+        assertThat(marks()).containsExactly("90.0", "10.0");
+    }
+
+    @Test
+    void anAnswerAfterACorrectedStarterIsNotTheWorkOfTheOnlyLearnerWhoPullsIt() throws Exception {
+        handOut("ann", "bob");
+        commit("../handout", 20, IN_TIME);
+        git("bob", LATER, "pull");
+        commit("../handout", 100, LATE);
+        commitAsKit("../handout");
+        git("ann", LATER, "pull");
+
+        assertThat(mark(COURSE)).contains("came with the handout");
+        assertThat(marks()).startsWith("10.0");
+    }
+
+    @Test
     void anAnswerThatNoUpdateFollowsIsListedIfSeveralHavePulledIt() throws Exception {
         handOut("ann", "bob");
         commit("../handout", 100, LATE);
