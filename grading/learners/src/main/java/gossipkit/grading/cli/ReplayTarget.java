@@ -4,8 +4,10 @@ import gossipkit.grading.compat.EarlierRun;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Replay;
+import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.search.Subject;
 import java.util.List;
@@ -58,10 +60,9 @@ record ReplayTarget(
         if (given.isPresent()) {
             return new ReplayTarget(subject, List.of(given.get()), Optional.empty(), false);
         }
-        CheckInfo check = equipment
-                .checks()
-                .apply(subject.lab())
-                .check(run)
+        CheckCatalogue checks = equipment.checks().apply(subject.lab());
+        CheckInfo check = checks.check(run)
+                .or(() -> LearnersView.hiddenCheck(run, checks))
                 .orElseThrow(() -> new UsageError("the lab " + subject.lab() + " has no check " + run
                         + ": name a check as a report shows it, a token, or last"));
         return LastGrades.of(equipment.kit())

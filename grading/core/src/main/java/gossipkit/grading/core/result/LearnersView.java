@@ -7,6 +7,7 @@ import gossipkit.grading.core.lab.Item;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -66,6 +67,14 @@ public record LearnersView(boolean hiddenChecks, boolean seed) {
                 .forEach((CheckInfo check) ->
                         names.put(check.id(), name(check.item(), hidden.merge(check.item(), 1, Integer::sum))));
         return names;
+    }
+
+    /** The hidden check that learners know by that name. */
+    public static Optional<CheckInfo> hiddenCheck(String name, CheckCatalogue catalogue) {
+        Map<String, String> names = new LearnersView(false, false).names(catalogue);
+        return catalogue.checks().stream()
+                .filter(check -> name.equals(names.get(check.id())))
+                .findFirst();
     }
 
     private static String name(Item item, int number) {

@@ -77,6 +77,18 @@ class HiddenChecksTest {
     }
 
     @Test
+    void theInstructorReplaysOneByTheNameInTheLearnersReport() {
+        StringWriter screen = new StringWriter();
+
+        int status = kit(CHECKS)
+                .setOut(new PrintWriter(screen))
+                .execute("replay", "bootstrap.hidden-1", submission, "--isolation", "none");
+
+        assertThat(status).isEqualTo(1);
+        assertThat(screen.toString()).contains("bootstrap.confidential-matter  FAILED");
+    }
+
+    @Test
     void theInstructorSeesThemLikeAllOthers() throws IOException {
         assertThat(grade(CHECKS, "--show-hidden"))
                 .contains("bootstrap.confidential-matter", "whispered once", "something else that is", "\"M5\"")
