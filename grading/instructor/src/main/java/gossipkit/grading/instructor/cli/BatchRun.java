@@ -79,7 +79,7 @@ final class BatchRun {
             return status;
         }
         terminal.notice(
-                "the grader itself failed on the tests of " + result.faults() + " submissions: run the command again");
+                "the grader itself failed on the tests of " + count(result.faults()) + ": run the command again");
         return ExitStatus.FAULT;
     }
 
@@ -93,10 +93,14 @@ final class BatchRun {
         }
         show(result);
         if (result.faults() > 0) {
-            terminal.notice("the grader itself failed on " + result.faults()
-                    + " submissions: see GRADER_ERROR in grades.csv, and run the command again");
+            terminal.notice("the grader itself failed on " + count(result.faults())
+                    + ": see GRADER_ERROR in grades.csv, and run the command again");
         }
         return result.faults() == 0 ? ExitStatus.OK : ExitStatus.FAULT;
+    }
+
+    private static String count(long submissions) {
+        return submissions + (submissions == 1 ? " submission" : " submissions");
     }
 
     private Pipeline pipeline(Pipeline.Reports reports, ProgressLine line) {
@@ -105,7 +109,7 @@ final class BatchRun {
 
     private void show(BatchResult result) {
         boolean ofCode = gradebook.scheme().work() == MarkingScheme.Work.CODE;
-        String all = result.grades().size() + " submissions";
+        String all = count(result.grades().size());
         List<String> lines = new ArrayList<>();
         if (ofCode) {
             lines.add(all + ": " + result.counts());
@@ -117,7 +121,8 @@ final class BatchRun {
         order.lab().terms().noteOnDroppedChecks().ifPresent(lines::add);
         lines.add(submissions.naming());
         int others = result.grades().size() - result.gradedNow();
-        lines.add("graded now: " + result.gradedNow() + "; cached, identical to another or unreadable: " + others);
+        lines.add("graded now: " + result.gradedNow()
+                + "; not run, since they were graded before, are copies or cannot be read: " + others);
         lines.add("grades: " + order.out().resolve("grades.csv"));
         lines.add("reports: " + order.out().resolve("reports") + ", a folder for each");
         if (ofCode && order.seed().hidden()) {
