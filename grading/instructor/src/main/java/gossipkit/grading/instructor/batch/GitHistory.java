@@ -152,8 +152,8 @@ final class GitHistory implements AutoCloseable {
     Map<Commit, String> places() throws IOException {
         Map<Commit, String> places = new LinkedHashMap<>();
         try {
-            for (Map.Entry<ObjectId, String> place : new GitRefs(git).places().entrySet()) {
-                ObjectId id = place.getKey();
+            for (Map.Entry<String, String> place : new GitRefs(git).places().entrySet()) {
+                ObjectId id = ObjectId.fromString(place.getKey());
                 if (reader.has(id)) {
                     count(id, METADATA_BYTES_MAX);
                     if (reader.open(id).getType() == Constants.OBJ_COMMIT) {

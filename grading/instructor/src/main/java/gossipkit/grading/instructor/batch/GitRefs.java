@@ -56,7 +56,7 @@ final class GitRefs {
     }
 
     /** What branches point to, what was last fetched, and what branches once pointed to, each with its place in words. */
-    Map<ObjectId, String> places() throws IOException {
+    Map<String, String> places() throws IOException {
         Map<String, String> branches = new TreeMap<>();
         PACKED.matcher(text(git.resolve("packed-refs")))
                 .results()
@@ -66,7 +66,8 @@ final class GitRefs {
                 branches.put(folder.relativize(file).toString().replace('\\', '/'), text(file));
             }
         }
-        Map<ObjectId, String> places = new LinkedHashMap<>();
+        // The ids stay text: made-up ones can all have the same hash code as an ObjectId, which makes a map slow.
+        Map<String, String> places = new LinkedHashMap<>();
         branches.forEach((name, id) -> add(id, "on the branch " + Harmless.name(name), places));
         // A pull from a URL, which is how RepoBee clones, leaves no remote branch.
         add(text(git.resolve("FETCH_HEAD")), "fetched, but not checked out", places);
@@ -79,12 +80,12 @@ final class GitRefs {
         return places;
     }
 
-    private static void add(String lines, String place, Map<ObjectId, String> places) {
+    private static void add(String lines, String place, Map<String, String> places) {
         IDS.matcher(lines)
                 .results()
                 .flatMap(line -> Stream.of(line.group().split(" ")))
                 .takeWhile(any -> places.size() <= IDS_MAX)
-                .forEach(id -> places.putIfAbsent(ObjectId.fromString(id), place));
+                .forEach(id -> places.putIfAbsent(id, place));
     }
 
     private static List<Path> filesIn(Path folder) throws IOException {
