@@ -48,7 +48,7 @@
     <left.out/>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- For the JVMs of tests. Most grade many classes once: the second compiler costs them more than it saves. -->
-    <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Xmx2g</argLine>
+    <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -Xmx2g -XX:-UseDynamicNumberOfCompilerThreads -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
     <!-- Same sources, same jars: entries carry this time. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 

@@ -28,6 +28,7 @@ class ImportedMutantsTest {
     private Path folder;
 
     @Test
+    @Tag("weekly")
     void filesOfOneNameInSeveralPackagesEachGetMutantsAndSuggestedTests() throws Exception {
         Programs.requireSandbox();
         write("course/course.yaml", "");

@@ -52,8 +52,11 @@ class FairnessTest {
     private static final Predicate<String> CHOSEN =
             Pattern.compile(System.getProperty("designs", "")).asPredicate();
 
+    /** A fast idle timer makes a grade several times as long, so it is left to the weekly pairs. */
     static Stream<Arguments> eachOption() {
-        return withSeeds(Designs.withEachOption(Designs.ALL_TASKS).stream());
+        List<Map<Choice, String>> designs = Designs.withEachOption(Designs.ALL_TASKS);
+        designs.forEach(design -> design.replace(Choice.IDLE_TIMERS, "every-10ms", "none"));
+        return withSeeds(designs.stream());
     }
 
     static Stream<Arguments> eachPair() {

@@ -90,8 +90,14 @@ class PlantedSecretsTest {
         return secrets;
     }
 
+    @Test
+    void aMavenProjectWithAStarterKeepsItsSecrets() throws Exception {
+        learnersGetAllThatIsPublicAndNoSecret(projectsWithAllSecrets().get(2));
+    }
+
     @ParameterizedTest
     @MethodSource("projectsWithAllSecrets")
+    @Tag("weekly")
     void learnersGetAllThatIsPublicAndNoSecret(GeneratedProject project) throws Exception {
         handOutAndGrade(project);
 
