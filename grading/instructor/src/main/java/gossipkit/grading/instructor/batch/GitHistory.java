@@ -84,7 +84,14 @@ final class GitHistory implements AutoCloseable {
      * @param time the latest committer date of this commit and its ancestors, since it cannot be older than they are
      * @param written the author date, which a rebase keeps while it renews {@code time}
      */
-    record Commit(ObjectId id, ObjectId tree, Instant time, Instant written, List<ObjectId> parents, Kind kind) {
+    record Commit(
+            ObjectId id,
+            ObjectId tree,
+            Instant time,
+            Instant written,
+            String author,
+            List<ObjectId> parents,
+            Kind kind) {
 
         enum Kind {
             PLAIN,
@@ -96,7 +103,8 @@ final class GitHistory implements AutoCloseable {
 
         private Commit notBefore(Commit parent) {
             return time.isBefore(parent.time)
-                    ? new Commit(id, tree, parent.time, written, parents, kind == Kind.BY_KIT ? kind : Kind.MISDATED)
+                    ? new Commit(
+                            id, tree, parent.time, written, author, parents, kind == Kind.BY_KIT ? kind : Kind.MISDATED)
                     : this;
         }
 
@@ -238,7 +246,14 @@ final class GitHistory implements AutoCloseable {
         }
         Instant time = read.getCommitterIdent().getWhenAsInstant();
         Instant written = read.getAuthorIdent().getWhenAsInstant();
-        return new Commit(id, read.getTree().copy(), time, written, parents, kindOf(read));
+        return new Commit(
+                id,
+                read.getTree().copy(),
+                time,
+                written,
+                read.getAuthorIdent().getEmailAddress(),
+                parents,
+                kindOf(read));
     }
 
     /** The committer tells the kit's commits: one that a learner has amended keeps its author. */

@@ -50,13 +50,12 @@ final class HandoutCommits {
             return false;
         }
         Commit origin = history.originOf(commit);
-        // What continues a learner's work was written in the same repository, however late.
-        return isEdit(origin)
-                && !git.lastWhere(
-                                List.of(origin),
-                                earlier ->
-                                        isEdit(earlier) && mayBeLearners.test(earlier) && history.changesCode(earlier))
-                        .isEmpty();
+        // The same author's later commits are the learner's too, however late.
+        GitHistory.Condition beganTheWork = earlier -> isEdit(earlier)
+                && earlier.author().equals(origin.author())
+                && mayBeLearners.test(earlier)
+                && history.changesCode(earlier);
+        return isEdit(origin) && !git.lastWhere(List.of(origin), beganTheWork).isEmpty();
     }
 
     private static boolean isEdit(Commit commit) {

@@ -317,6 +317,18 @@ class ClonesTest {
     }
 
     @Test
+    void anAnswerThatIsCommittedOnTopOfPunctualWorkIsNotGraded() throws Exception {
+        handOut("ann");
+        commit("ann", 60, IN_TIME);
+        edit("ann", 100);
+        git("ann", LATE, "-c", "user.email=teacher@uni.example", "commit", "-am", "Answer");
+        commitAsKit("ann");
+
+        assertThat(mark(COURSE)).contains("came with the handout");
+        assertThat(marks()).containsExactly("60.0");
+    }
+
+    @Test
     void anAnswerAfterACorrectedStarterIsNotTheWorkOfTheOnlyLearnerWhoPullsIt() throws Exception {
         handOut("ann", "bob");
         commit("../handout", 20, IN_TIME);
