@@ -125,8 +125,7 @@ class LabUpdateTest {
     @CsvSource({"1.2.0, shelf", "1.3.0, till"})
     void aLabOfAnEarlierReleaseKeepsItsChecks(String release, String lab) throws IOException {
         CodeSources.write(
-                CodeSources.contents(
-                        Path.of("../src/test/resources/releases/" + release + "/imported.zip"), path -> true),
+                CodeSources.contents(Path.of("src/test/resources/releases/" + release + "/imported.zip"), path -> true),
                 folder);
         Path old = folder.resolve("course/labs/" + lab);
         SampleExercise exercise = new SampleExercise(folder);
