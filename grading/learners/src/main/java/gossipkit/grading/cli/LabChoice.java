@@ -3,10 +3,12 @@ package gossipkit.grading.cli;
 import gossipkit.grading.compat.EarlierRun;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.search.Subject;
 import java.io.PrintWriter;
@@ -133,8 +135,10 @@ record LabChoice(Equipment equipment, PrintWriter err) {
                         || lab.terms().droppedChecks().contains(checkId));
     }
 
-    private Optional<CheckInfo> check(Lab lab, String checkId) {
-        return equipment.checks().apply(lab).check(checkId);
+    /** The check with that id, or with that name in a learner's report. */
+    Optional<CheckInfo> check(Lab lab, String name) {
+        CheckCatalogue checks = equipment.checks().apply(lab);
+        return checks.check(name).or(() -> LearnersView.hiddenCheck(name, checks));
     }
 
     private boolean fits(Token token, Lab lab) {

@@ -4,10 +4,8 @@ import gossipkit.grading.compat.EarlierRun;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Replay;
-import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.search.Subject;
 import java.util.List;
@@ -60,9 +58,7 @@ record ReplayTarget(
         if (given.isPresent()) {
             return new ReplayTarget(subject, List.of(given.get()), Optional.empty(), false);
         }
-        CheckCatalogue checks = equipment.checks().apply(subject.lab());
-        CheckInfo check = checks.check(run)
-                .or(() -> LearnersView.hiddenCheck(run, checks))
+        CheckInfo check = labs.check(subject.lab(), run)
                 .orElseThrow(() -> new UsageError("the lab " + subject.lab() + " has no check " + run
                         + ": name a check as a report shows it, a token, or last"));
         return LastGrades.of(equipment.kit())
