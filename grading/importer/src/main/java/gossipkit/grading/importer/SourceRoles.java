@@ -165,11 +165,21 @@ final class SourceRoles {
         return exercise.used().stream()
                 .filter(twin -> !folder.isOfTests(twin) && exercise.hasLogic(twin))
                 .filter(twin -> !folder.reachedFrom(List.of(twin)).contains(source))
-                .filter(twin -> !Collections.disjoint(methodsOf(twin), methodsOf(source)))
+                .filter(twin ->
+                        !Collections.disjoint(methodsOf(twin), methodsOf(source)) || isNamedAfterStub(source, twin))
                 .anyMatch(twin -> isNamedAsModel(source) && !isNamedAsModel(twin)
                         || isSurelyInStarter(twin)
                                 && methodsOf(twin).containsAll(methodsOf(source))
                                 && Collections.disjoint(source.words(), Set.of("extends", "implements")));
+    }
+
+    /** Like {@code ReferenceStack} beside the stub of {@code Stack}, whatever its methods are called. */
+    private boolean isNamedAfterStub(Source source, Source twin) {
+        return folder.inStarter(source).isPresent()
+                && isSurelyInStarter(twin)
+                && isNamedAsModel(source)
+                && source.name().contains(twin.name())
+                && !source.uses(twin);
     }
 
     private boolean isPartOfStartersProgram(Source source) {
