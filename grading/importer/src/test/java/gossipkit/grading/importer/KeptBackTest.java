@@ -199,6 +199,19 @@ class KeptBackTest {
     }
 
     @Test
+    void aModelThatIsNamedAfterTheStubStaysPrivateWhateverItsMethodsAreCalled() throws IOException {
+        Path lab = toll("@Test void agrees() { ReferenceToll.due(1); }")
+                .with("in/src/Toll.java", BEGUN)
+                .with("in/solution/Toll.java", TOLL)
+                .with(
+                        "in/src/ReferenceToll.java",
+                        "class ReferenceToll { static int due(int axles) { return 907 * axles; } }")
+                .draft("");
+
+        assertThat(publicText(lab)).contains(BEGUN).doesNotContain("907");
+    }
+
+    @Test
     void aClassThatOnlyAHiddenTestUsesStaysPrivate() throws IOException {
         Path lab = toll("@Test void secret() { Toll.of(Cases.BUS); }")
                 .with("in/src/Cases.java", "class Cases { static int BUS = 907; }")

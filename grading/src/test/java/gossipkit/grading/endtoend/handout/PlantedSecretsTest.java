@@ -90,13 +90,17 @@ class PlantedSecretsTest {
         return secrets;
     }
 
+    static List<GeneratedProject> projectsWithoutMaven() {
+        return projectsWithAllSecrets().subList(0, 2);
+    }
+
     @Test
     void aMavenProjectWithAStarterKeepsItsSecrets() throws Exception {
         learnersGetAllThatIsPublicAndNoSecret(projectsWithAllSecrets().get(2));
     }
 
     @ParameterizedTest
-    @MethodSource("projectsWithAllSecrets")
+    @MethodSource("projectsWithoutMaven")
     @Tag("weekly")
     void learnersGetAllThatIsPublicAndNoSecret(GeneratedProject project) throws Exception {
         handOutAndGrade(project);
