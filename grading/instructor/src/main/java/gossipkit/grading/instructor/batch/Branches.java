@@ -1,7 +1,6 @@
 package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.search.GradedCode;
-import gossipkit.grading.instructor.batch.GitHistory.Commit;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -10,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** Finds a learner's work in all that a clone holds, checked out or not. */
 final class Branches {
@@ -21,14 +19,14 @@ final class Branches {
     private final Map<Commit, Optional<String>> places = new HashMap<>();
     private final HandoutCommits handout;
 
-    Branches(GitHistory git, CodeHistory history, Predicate<Commit> mayBeLearners) throws IOException {
+    Branches(GitHistory git, CodeHistory history, PublishedUpdates updates) throws IOException {
         this.git = git;
         this.history = history;
         add(git.head(), Optional.empty());
         for (Map.Entry<Commit, String> tip : git.places().entrySet()) {
             add(tip.getKey(), Optional.of(tip.getValue()));
         }
-        handout = new HandoutCommits(git, history, tips, mayBeLearners);
+        handout = new HandoutCommits(git, history, tips, updates);
     }
 
     private void add(Commit tip, Optional<String> place) throws IOException {

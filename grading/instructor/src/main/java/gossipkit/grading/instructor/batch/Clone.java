@@ -7,7 +7,6 @@ import gossipkit.grading.core.lab.Deadline;
 import gossipkit.grading.core.search.GradedCode;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.instructor.batch.GitHistory.Commit;
 import gossipkit.grading.instructor.batch.GitHistory.UnusableException;
 import gossipkit.grading.instructor.classroom.handin.HandIns;
 import gossipkit.grading.instructor.classroom.handin.Receipt;
@@ -70,6 +69,7 @@ record Clone(
         private final boolean atDeadline;
         private final Commit head;
         private final CodeHistory history;
+        private final PublishedUpdates updates;
         private final HandoutCommits handout;
 
         Choice(GitHistory git, boolean atDeadline) throws IOException {
@@ -77,7 +77,8 @@ record Clone(
             this.atDeadline = atDeadline;
             head = git.head();
             history = new CodeHistory(git, code);
-            handout = new HandoutCommits(git, history, List.of(head), this::mayBeLearners);
+            updates = new PublishedUpdates(git, history, shared, handIns, deadline());
+            handout = new HandoutCommits(git, history, List.of(head), updates);
         }
 
         Submission latest() throws IOException {
@@ -186,11 +187,6 @@ record Clone(
             }
         }
 
-        /** An instructor publishes an answer after the deadline, and to everybody. */
-        private boolean mayBeLearners(Commit commit) {
-            return commit.time().isBefore(deadline()) && !shared.contains(commit);
-        }
-
         private Instant deadline() {
             return new DueTime(course, course.due().map(Deadline::lastMinute)).end();
         }
@@ -203,7 +199,7 @@ record Clone(
         }
 
         private CloneNotices notices() {
-            return new CloneNotices(submission, handIns, due(), git, history, this::mayBeLearners);
+            return new CloneNotices(submission, handIns, due(), git, history, updates);
         }
     }
 }

@@ -2,7 +2,6 @@ package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.search.GradedCode;
 import gossipkit.grading.core.search.Submission;
-import gossipkit.grading.instructor.batch.GitHistory.Commit;
 import gossipkit.grading.instructor.batch.GitHistory.UnusableException;
 import gossipkit.grading.instructor.classroom.handin.HandIns;
 import gossipkit.grading.instructor.classroom.handin.Notice;
@@ -12,7 +11,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** Lists a clone in which another commit, or another date, could count. */
 record CloneNotices(
@@ -21,7 +19,7 @@ record CloneNotices(
         DueTime due,
         GitHistory git,
         CodeHistory history,
-        Predicate<Commit> mayBeLearners) {
+        PublishedUpdates updates) {
 
     private static final String UNSHALLOW = "run git fetch --unshallow in it";
 
@@ -30,10 +28,10 @@ record CloneNotices(
         try {
             boolean isLate = due.lateDays(graded.time()) > 0;
             boolean isExplained = isLate && checkLateDate(graded);
-            if (git.isShallow() && graded.kind() == Commit.Kind.BY_KIT) {
+            if (git.isShallow() && graded.isByKit()) {
                 otherWork("the graded code came with the handout, and a shallow clone does not show when", UNSHALLOW);
             }
-            Branches branches = new Branches(git, history, mayBeLearners);
+            Branches branches = new Branches(git, history, updates);
             String hash = history.codeOf(graded);
             if (isLate && !isExplained) {
                 checkSquash(graded, branches.find(hash, due.endOfGrace()));
@@ -68,7 +66,7 @@ record CloneNotices(
                             + " is also on time, but is not graded: its branch was merged after the deadline",
                     "to grade it, " + checkOut(punctual.get(1)));
         }
-        Branches branches = new Branches(git, history, mayBeLearners);
+        Branches branches = new Branches(git, history, updates);
         branches.newestOtherThan(hash, due.end())
                 .filter(work -> punctual.size() < 2 || branches.placeOf(work).isPresent())
                 .ifPresent(work -> leftOut(work, branches));
@@ -83,9 +81,7 @@ record CloneNotices(
     /** Lists the first of those late commits that was written on time and changes the code. */
     void checkRebased(List<Commit> later) throws IOException {
         for (Commit commit : later) {
-            if (commit.kind() != Commit.Kind.BY_KIT
-                    && commit.written().isBefore(due.end())
-                    && history.changesCode(commit)) {
+            if (!commit.isByKit() && commit.written().isBefore(due.end()) && history.changesCode(commit)) {
                 redated(commit);
                 return;
             }
@@ -93,9 +89,10 @@ record CloneNotices(
     }
 
     void published(Commit skipped) throws IOException {
+        Commit origin = history.originOf(skipped);
         otherWork(
-                "the code of " + due.text(history.originOf(skipped)) + " came with the handout, so it is not graded",
-                "if it is the learner's own, grade it with kit grade, and set mark in --adjust");
+                "the code of " + due.text(origin) + " probably came with the handout, so it is not graded",
+                "if it is the learner's own, " + checkOut(origin));
     }
 
     void precedesUpdate(Commit graded) throws IOException {
@@ -104,7 +101,8 @@ record CloneNotices(
                 new Notice(
                         Notice.Kind.VERSION,
                         "the graded code is from " + due.text(history.originOf(graded))
-                                + ", which an update of the handout follows. No other clone has it, so it counts as the learner's",
+                                + ". A later update of the handout probably ran in the learner's repository,"
+                                + " so the code counts as the learner's",
                         "if that commit is yours, set mark in --adjust"));
     }
 

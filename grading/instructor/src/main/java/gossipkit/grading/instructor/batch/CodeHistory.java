@@ -3,7 +3,6 @@ package gossipkit.grading.instructor.batch;
 import gossipkit.grading.core.archive.FileKinds;
 import gossipkit.grading.core.search.GradedCode;
 import gossipkit.grading.core.search.SourceTree;
-import gossipkit.grading.instructor.batch.GitHistory.Commit;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

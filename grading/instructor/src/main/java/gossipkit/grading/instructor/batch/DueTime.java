@@ -3,7 +3,6 @@ package gossipkit.grading.instructor.batch;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Deadline;
 import gossipkit.grading.core.lab.LatePolicy;
-import gossipkit.grading.instructor.batch.GitHistory.Commit;
 import gossipkit.grading.instructor.classroom.handin.HandIns;
 import gossipkit.grading.instructor.classroom.platform.PlatformDate;
 import java.time.Duration;

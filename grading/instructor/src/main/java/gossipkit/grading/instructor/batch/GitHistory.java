@@ -9,7 +9,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -58,9 +56,6 @@ final class GitHistory implements AutoCloseable {
     private static final int WORK_PER_COMMIT = 2_000;
     private static final int WORK_PER_FILE = 500;
 
-    /** The subjects that git and GitHub propose for a squash merge. */
-    private static final Pattern SQUASH = Pattern.compile("^Squashed commit |\\(#\\d{1,9}\\)$");
-
     static {
         SystemReader.setInstance(new NoGitConfig());
     }
@@ -77,46 +72,6 @@ final class GitHistory implements AutoCloseable {
 
         UnusableException(String cause) {
             super("the repository " + cause);
-        }
-    }
-
-    /**
-     * @param time the latest committer date of this commit and its ancestors, since it cannot be older than they are
-     * @param written the author date, which a rebase keeps while it renews {@code time}
-     */
-    record Commit(
-            ObjectId id,
-            ObjectId tree,
-            Instant time,
-            Instant written,
-            String author,
-            List<ObjectId> parents,
-            Kind kind) {
-
-        enum Kind {
-            PLAIN,
-            SQUASH,
-            BY_KIT,
-            /** Its own date is before a parent's. */
-            MISDATED
-        }
-
-        private Commit notBefore(Commit parent) {
-            return time.isBefore(parent.time)
-                    ? new Commit(
-                            id, tree, parent.time, written, author, parents, kind == Kind.BY_KIT ? kind : Kind.MISDATED)
-                    : this;
-        }
-
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Commit commit && id.equals(commit.id);
-        }
-
-        /** Does not visit the parents, of which there may be very many. */
-        @Override
-        public int hashCode() {
-            return id.hashCode();
         }
     }
 
@@ -156,6 +111,11 @@ final class GitHistory implements AutoCloseable {
         return new GitRefs(git).isDetached();
     }
 
+    /** The ids of the commits that the kit has made in this very folder. */
+    Set<String> updatesMadeHere() throws IOException {
+        return new GitRefs(git).checkedOutBy(KitVersion.COMMIT_MAIL);
+    }
+
     /** The commits of {@link GitRefs#places}, without tags and what git has pruned. */
     Map<Commit, String> places() throws IOException {
         Map<Commit, String> places = new LinkedHashMap<>();
@@ -178,7 +138,7 @@ final class GitHistory implements AutoCloseable {
     /** The first parent comes first. The oldest commits of a shallow clone have none. */
     List<Commit> parentsOf(Commit child) throws IOException {
         List<Commit> parents = new ArrayList<>();
-        for (ObjectId id : child.parents) {
+        for (ObjectId id : child.parents()) {
             parents.add(commit(id));
         }
         return parents;
@@ -222,13 +182,13 @@ final class GitHistory implements AutoCloseable {
                 open.pop();
             } else if (undated.containsKey(next)) {
                 Commit read = undated.remove(next);
-                if (!commits.keySet().containsAll(read.parents)) {
+                if (!commits.keySet().containsAll(read.parents())) {
                     throw new UnusableException("has a commit that is its own ancestor: clone it again");
                 }
-                commits.put(next, read.parents.stream().map(commits::get).reduce(read, Commit::notBefore));
+                commits.put(next, read.parents().stream().map(commits::get).reduce(read, Commit::notBefore));
             } else {
                 undated.put(next, parse(next));
-                undated.get(next).parents.forEach(open::push);
+                undated.get(next).parents().forEach(open::push);
             }
         }
         return commits.get(id);
@@ -244,24 +204,7 @@ final class GitHistory implements AutoCloseable {
                 parents.add(parent.copy());
             }
         }
-        Instant time = read.getCommitterIdent().getWhenAsInstant();
-        Instant written = read.getAuthorIdent().getWhenAsInstant();
-        return new Commit(
-                id,
-                read.getTree().copy(),
-                time,
-                written,
-                read.getAuthorIdent().getEmailAddress(),
-                parents,
-                kindOf(read));
-    }
-
-    /** The committer tells the kit's commits: one that a learner has amended keeps its author. */
-    private static Commit.Kind kindOf(RevCommit commit) {
-        if (commit.getCommitterIdent().getEmailAddress().equals(KitVersion.COMMIT_MAIL)) {
-            return Commit.Kind.BY_KIT;
-        }
-        return SQUASH.matcher(commit.getShortMessage()).find() ? Commit.Kind.SQUASH : Commit.Kind.PLAIN;
+        return Commit.of(id, read, parents);
     }
 
     /** Writes a commit as a zip, which is then read like any other. No path of the commit reaches the disk. */
@@ -286,8 +229,8 @@ final class GitHistory implements AutoCloseable {
     SortedMap<String, Optional<ObjectId>> filesOf(Commit commit) throws IOException {
         SortedMap<String, Optional<ObjectId>> files = new TreeMap<>();
         try (TreeWalk walk = new TreeWalk(reader)) {
-            long bytesLeft = BYTES_MAX - count(commit.tree, METADATA_BYTES_MAX);
-            walk.addTree(commit.tree);
+            long bytesLeft = BYTES_MAX - count(commit.tree(), METADATA_BYTES_MAX);
+            walk.addTree(commit.tree());
             for (int seen = 1; walk.next(); seen++) {
                 charge(WORK_PER_FILE);
                 if (seen > FILES_MAX || walk.getPathLength() > PATH_BYTES_MAX) {

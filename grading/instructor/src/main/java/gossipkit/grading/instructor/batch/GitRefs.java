@@ -11,9 +11,11 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.jgit.lib.ObjectId;
 
@@ -29,6 +31,9 @@ final class GitRefs {
 
     /** A line of a reflog begins with two ids. The rest may be a URL with a token in it, and is never shown. */
     private static final Pattern IDS = Pattern.compile("(?m)^\\p{XDigit}{40}(?: \\p{XDigit}{40})?");
+
+    private static final Pattern MOVE =
+            Pattern.compile("(?dm)^\\p{XDigit}{40} (\\p{XDigit}{40}) [^<\\n]*+<([^>\\n]*+)>");
 
     private final Path git;
     private long bytesRead;
@@ -78,6 +83,15 @@ final class GitRefs {
         }
         requireAtMost(places.size(), IDS_MAX);
         return places;
+    }
+
+    /** The ids to which somebody with that address has moved HEAD, by the reflog. Cloning does not copy a reflog. */
+    Set<String> checkedOutBy(String address) throws IOException {
+        return MOVE.matcher(text(git.resolve("logs/HEAD")))
+                .results()
+                .filter(move -> move.group(2).equals(address))
+                .map(move -> move.group(1))
+                .collect(Collectors.toSet());
     }
 
     private static void add(String lines, String place, Map<String, String> places) {

@@ -1,38 +1,32 @@
 package gossipkit.grading.instructor.batch;
 
-import gossipkit.grading.instructor.batch.GitHistory.Commit;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /** The part of a clone's history that is the handout: the kit's commits, and the instructor's that an update follows. */
 final class HandoutCommits {
 
     private final GitHistory git;
     private final CodeHistory history;
-    private final Predicate<Commit> mayBeLearners;
+    private final PublishedUpdates updates;
     private final Set<Commit> commits;
     private final List<Commit> pulled;
     private final boolean hasOnlyStarters;
     private final Set<String> pulledCode = new HashSet<>();
+    private Optional<Set<Commit>> published = Optional.empty();
 
-    /** @param mayBeLearners asked of a commit before an update, which may have been run in the learner's repository */
-    HandoutCommits(GitHistory git, CodeHistory history, Collection<Commit> tips, Predicate<Commit> mayBeLearners)
+    HandoutCommits(GitHistory git, CodeHistory history, Collection<Commit> tips, PublishedUpdates updates)
             throws IOException {
-        this.mayBeLearners = mayBeLearners;
         this.git = git;
         this.history = history;
-        commits = upToLastUpdate(git, tips);
+        this.updates = updates;
+        commits = git.ancestorsOf(git.lastWhere(tips, Commit::isByKit));
         pulled = git.lastWhere(tips, commits::contains);
-        hasOnlyStarters = commits.stream().allMatch(HandoutCommits::isStarter);
-    }
-
-    /** The kit's commits and all before them. */
-    private static Set<Commit> upToLastUpdate(GitHistory git, Collection<Commit> tips) throws IOException {
-        return git.ancestorsOf(git.lastWhere(tips, commit -> commit.kind() == Commit.Kind.BY_KIT));
+        hasOnlyStarters = commits.stream().allMatch(Commit::isStarter);
     }
 
     boolean isEmpty() {
@@ -50,16 +44,15 @@ final class HandoutCommits {
             return false;
         }
         Commit origin = history.originOf(commit);
-        // The same author's later commits are the learner's too, however late.
-        GitHistory.Condition beganTheWork = earlier -> isEdit(earlier)
-                && earlier.author().equals(origin.author())
-                && mayBeLearners.test(earlier)
-                && history.changesCode(earlier);
-        return isEdit(origin) && !git.lastWhere(List.of(origin), beganTheWork).isEmpty();
+        return origin.isEdit() && !isPublished(origin);
     }
 
-    private static boolean isEdit(Commit commit) {
-        return commit.kind() != Commit.Kind.BY_KIT && !isStarter(commit);
+    /** The answer needs all clones of the batch, so it is only sought on demand. */
+    private boolean isPublished(Commit commit) throws IOException {
+        if (published.isEmpty()) {
+            published = Optional.of(git.ancestorsOf(updates.lastBefore(pulled)));
+        }
+        return published.get().contains(commit);
     }
 
     private boolean hasPulledCode(Commit commit) throws IOException {
@@ -75,12 +68,6 @@ final class HandoutCommits {
 
     /** Whether the commit has the learner's code or the starter, and not what the instructor has published since. */
     boolean mayBeGraded(Commit commit) throws IOException {
-        return hasOnlyStarters || !gave(commit) || isStarter(history.originOf(commit));
-    }
-
-    /** A repository that was made from a template has the starter in a first commit by somebody else. */
-    private static boolean isStarter(Commit commit) {
-        return commit.parents().isEmpty()
-                || commit.kind() == Commit.Kind.BY_KIT && commit.parents().size() == 1;
+        return hasOnlyStarters || !gave(commit) || history.originOf(commit).isStarter();
     }
 }

@@ -1,31 +1,54 @@
 package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.search.Submission;
-import gossipkit.grading.instructor.batch.GitHistory.Commit;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The commits that several clones of a batch have. Most batches never ask, so the clones are read on demand. */
+/** Which clones of a batch have a commit. Most batches never ask, so the clones are read on demand. */
 final class SharedCommits {
 
     private final List<Submission> submissions;
-    private final Map<Commit, Integer> clonesByCommit = new HashMap<>();
+    private final Map<String, List<String>> clonesByCommit = new HashMap<>();
+    private final Map<String, Integer> clonesByKitTree = new HashMap<>();
 
     SharedCommits(List<Submission> submissions) {
         this.submissions = submissions;
     }
 
-    boolean contains(Commit commit) {
+    /** The names of the clones that have the commit in the history of what is checked out. */
+    List<String> clonesWith(Commit commit) {
+        readOnce();
+        return clonesByCommit.getOrDefault(commit.id().name(), List.of());
+    }
+
+    /** Compares the files, since the kit's commit has another id in each repository that was made from a template. */
+    int countClonesWithFilesOf(Commit ofKit) {
+        readOnce();
+        return clonesByKitTree.getOrDefault(ofKit.tree().name(), 0);
+    }
+
+    private void readOnce() {
         if (clonesByCommit.isEmpty()) {
-            submissions.stream()
-                    .filter(CloneFolder::isClone)
-                    .flatMap(clone -> commitsOf(clone).stream())
-                    .forEach(one -> clonesByCommit.merge(one, 1, Integer::sum));
+            submissions.stream().filter(CloneFolder::isClone).forEach(this::read);
         }
-        return clonesByCommit.getOrDefault(commit, 0) > 1;
+    }
+
+    private void read(Submission clone) {
+        Set<Commit> commits = commitsOf(clone);
+        for (Commit commit : commits) {
+            clonesByCommit
+                    .computeIfAbsent(commit.id().name(), first -> new ArrayList<>())
+                    .add(clone.name());
+        }
+        commits.stream()
+                .filter(Commit::isByKit)
+                .map(commit -> commit.tree().name())
+                .distinct()
+                .forEach(tree -> clonesByKitTree.merge(tree, 1, Integer::sum));
     }
 
     private static Set<Commit> commitsOf(Submission clone) {

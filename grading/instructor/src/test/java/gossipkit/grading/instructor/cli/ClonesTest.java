@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The repositories are made by git itself. Each commit's source says what it scores. */
 @Tag("long")
@@ -29,6 +31,10 @@ class ClonesTest {
     private static final String EARLY = "2027-02-20T10:00:00Z";
     private static final String LATER = "2027-03-04T10:00:00Z";
     private static final String LATE = "2027-03-01T23:00:00Z";
+
+    // All releases have committed with this address and date.
+    private static final String KIT_MAIL = "user.email=gossip-kit@example.invalid";
+    private static final String KIT_DATE = "2026-01-01T00:00:00Z";
 
     @TempDir
     private Path folder;
@@ -297,7 +303,7 @@ class ClonesTest {
         git("bob", LATER, "pull");
         git("cy", LATER, "pull");
 
-        assertThat(mark(COURSE)).contains("so it counts as the learner's");
+        assertThat(mark(COURSE)).contains("so the code counts as the learner's");
         assertThat(marks()).containsExactly("90.0", "10.0", "10.0");
         mark(COURSE, "--at-deadline");
         assertThat(marks()).containsExactly("90.0", "10.0", "10.0");
@@ -310,22 +316,99 @@ class ClonesTest {
         commit("ann", 90, LATE);
         commitAsKit("ann");
 
-        assertThat(mark(COURSE)).contains("so it counts as the learner's");
+        assertThat(mark(COURSE)).contains("so the code counts as the learner's");
         assertThat(marks()).containsExactly("80.0", "10.0");
         mark(COURSE, "--at-deadline", adjust("name,until\nann,2027-03-09\n"));
         assertThat(marks()).containsExactly("90.0", "10.0");
     }
 
     @Test
-    void anAnswerThatIsCommittedOnTopOfPunctualWorkIsNotGraded() throws Exception {
-        handOut("ann");
-        commit("ann", 60, IN_TIME);
-        edit("ann", 100);
-        git("ann", LATE, "-c", "user.email=teacher@uni.example", "commit", "-am", "Answer");
-        commitAsKit("ann");
+    void aPartnersLateCommitOnTopOfPunctualWorkCountsDespiteAnUpdate() throws Exception {
+        handOut("../ann");
+        commit("../ann", 60, IN_TIME);
+        commitAs("B <b@uni.example>", "../ann", 100, LATE);
+        update("../ann");
+        collect("ann");
 
-        assertThat(mark(COURSE)).contains("came with the handout");
-        assertThat(marks()).containsExactly("60.0");
+        assertThat(mark(COURSE)).contains("so the code counts as the learner's", "late code replaces");
+        assertThat(marks()).containsExactly("90.0");
+    }
+
+    @Test
+    void lateAndSharedWorkCountsIfTheUpdateRanInTheGradedClone() throws Exception {
+        handOut("ann", "bob");
+        commit("ann", 90, LATE);
+        git("bob", LATE, "pull", "../ann");
+        update("ann");
+        update("bob");
+
+        assertThat(mark(COURSE)).contains("so the code counts as the learner's");
+        assertThat(marks()).containsExactly("80.0", "80.0");
+        mark(COURSE, "--at-deadline", adjust("name,until\nann,2027-03-09\n"));
+        assertThat(marks()).containsExactly("90.0", "10.0");
+    }
+
+    @Test
+    void lateWorkCountsIfOthersGotTheSameUpdateWithoutIt() throws Exception {
+        handOut("../ann", "../bob");
+        commit("../ann", 90, LATE);
+        update("../ann");
+        update("../bob");
+        collect("ann", "bob");
+
+        assertThat(mark(COURSE)).contains("so the code counts as the learner's");
+        assertThat(marks()).containsExactly("80.0", "10.0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Lee Ann <me@home.example>",
+                "Me <A.Lee@uni.example>",
+                "alee <me@home.example>",
+                "Me <4711+alee@users.noreply.github.com>"
+            })
+    void lateWorkBeforeAnUpdateCountsForItsAuthorAndAPartner(String author) throws Exception {
+        handOut("../alee", "../bob");
+        commitAs(author, "../alee", 90, LATE);
+        update("../alee");
+        git("../bob", LATER, "pull", "../alee");
+        collect("alee", "bob");
+        Path roster = Files.writeString(
+                folder.resolve("roster.csv"), "Name,ID,Email\nAnn Lee,alee,a.lee@uni.example\nBob Ray,bob,\n");
+        mark(COURSE, "--roster=" + roster);
+
+        assertThat(marks()).containsExactly("80.0", "80.0");
+    }
+
+    @Test
+    void anAnswerEarnsNothingWhenALearnerUpdatesAgainOrItsAuthorHasAClone() throws Exception {
+        String[] clones = {"ann", "bob", "cy", "dag", "tutor"};
+        handOut(clones);
+        commitAs("Tutor <tutor@uni.example>", "../handout", 100, LATE);
+        update("../handout");
+        for (String clone : clones) {
+            git(clone, LATER, "pull");
+        }
+        commitAsKit("ann");
+        mark(COURSE);
+
+        assertThat(marks()).startsWith("10.0", "10.0", "10.0", "10.0");
+    }
+
+    @Test
+    void workThatLooksLikeAPublishedAnswerCountsOnceItIsCheckedOut() throws Exception {
+        handOut("../ann");
+        commit("../ann", 90, LATE);
+        String work = git("../ann", LATE, "rev-parse", "--short=12", "HEAD");
+        update("../ann");
+        collect("ann");
+
+        assertThat(mark(COURSE)).contains("probably came with the handout", "git checkout " + work);
+        assertThat(marks()).containsExactly("10.0");
+        git("ann", LATER, "checkout", work);
+        assertThat(mark(COURSE)).contains("no notices");
+        assertThat(marks()).containsExactly("80.0");
     }
 
     @Test
@@ -486,15 +569,29 @@ class ClonesTest {
         edit("../handout", 10);
         commitAsKit("../handout");
         for (String clone : clones) {
-            git(clone, EARLY, "clone", "../../handout", ".");
+            git(clone, EARLY, "clone", folder.resolve("handout").toString(), ".");
         }
     }
 
-    /** With the address and the date that all releases have used. */
+    /** Clones the learners' repositories anew, which leaves their reflogs behind. */
+    private void collect(String... names) throws Exception {
+        for (String name : names) {
+            git(name, LATER, "clone", "../../" + name, ".");
+        }
+    }
+
+    /** As {@code handout --update} does it: the kit continues its own commit, and merges that. */
+    private void update(String repository) throws Exception {
+        git(repository, LATER, "checkout", "-b", "kit", git(repository, LATER, "rev-list", "--max-parents=0", "HEAD"));
+        write(repository + "/NextLab.java", "class NextLab {}");
+        commitAsKit(repository);
+        git(repository, LATER, "checkout", "-");
+        git(repository, KIT_DATE, "-c", KIT_MAIL, "merge", "--no-edit", "kit");
+    }
+
     private void commitAsKit(String repository) throws Exception {
-        String kit = "user.email=gossip-kit@example.invalid";
         git(repository, EARLY, "add", ".");
-        git(repository, "2026-01-01T00:00:00Z", "-c", kit, "commit", "--allow-empty", "-m", "Hand out");
+        git(repository, KIT_DATE, "-c", KIT_MAIL, "commit", "--allow-empty", "-m", "Hand out");
     }
 
     /** Leaves the starter checked out, and returns the punctual commit of the branch {@code work}. */
@@ -528,6 +625,11 @@ class ClonesTest {
     private void commit(String clone, int score, String time) throws Exception {
         edit(clone, score);
         commitAll(clone, time);
+    }
+
+    private void commitAs(String author, String clone, int score, String time) throws Exception {
+        edit(clone, score);
+        git(clone, time, "commit", "-am", "Work", "--author", author);
     }
 
     private void commitAll(String clone, String time) throws Exception {

@@ -57,6 +57,10 @@ public final class HandIns {
         this.policy = policy;
     }
 
+    public List<Learner> authorsOf(String submission) {
+        return attribution.authorsOf(submission);
+    }
+
     /** Adds a submission's receipt, before late days are counted. */
     public void add(String submission, Receipt receipt) {
         receipts.put(submission, receipt);

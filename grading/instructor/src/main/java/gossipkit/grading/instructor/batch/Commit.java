@@ -1,0 +1,91 @@
+package gossipkit.grading.instructor.batch;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.KitVersion;
+import java.time.Instant;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.eclipse.jgit.lib.ObjectId;
+import org.eclipse.jgit.lib.PersonIdent;
+import org.eclipse.jgit.revwalk.RevCommit;
+
+/**
+ * A commit of a clone.
+ *
+ * @param time the latest committer date of this commit and its ancestors, since it cannot be older than they are
+ * @param written the author date, which a rebase keeps while it renews {@code time}
+ */
+record Commit(
+        ObjectId id, ObjectId tree, Instant time, Instant written, Author author, List<ObjectId> parents, Kind kind) {
+
+    /** The subjects that git and GitHub propose for a squash merge. */
+    private static final Pattern SQUASH = Pattern.compile("^Squashed commit |\\(#\\d{1,9}\\)$");
+
+    enum Kind {
+        PLAIN,
+        SQUASH,
+        BY_KIT,
+        /** Its own date is before a parent's. */
+        MISDATED
+    }
+
+    /** @param login what stands before the @ of the address */
+    record Author(String name, String login) {
+
+        /** GitHub's private addresses have a number and a plus before the login. */
+        private static final Pattern AROUND_LOGIN = Pattern.compile("^\\d+\\+|@.*");
+
+        static Author of(PersonIdent person) {
+            String address = Harmless.name(person.getEmailAddress());
+            return new Author(
+                    Harmless.name(person.getName()),
+                    AROUND_LOGIN.matcher(address).replaceAll(""));
+        }
+    }
+
+    static Commit of(ObjectId id, RevCommit read, List<ObjectId> parents) {
+        Instant time = read.getCommitterIdent().getWhenAsInstant();
+        PersonIdent author = read.getAuthorIdent();
+        return new Commit(
+                id, read.getTree().copy(), time, author.getWhenAsInstant(), Author.of(author), parents, kindOf(read));
+    }
+
+    /** The committer tells the kit's commits: one that a learner has amended keeps its author. */
+    private static Kind kindOf(RevCommit commit) {
+        if (commit.getCommitterIdent().getEmailAddress().equals(KitVersion.COMMIT_MAIL)) {
+            return Kind.BY_KIT;
+        }
+        return SQUASH.matcher(commit.getShortMessage()).find() ? Kind.SQUASH : Kind.PLAIN;
+    }
+
+    boolean isByKit() {
+        return kind == Kind.BY_KIT;
+    }
+
+    /** A repository that was made from a template has the starter in a first commit by somebody else. */
+    boolean isStarter() {
+        return parents.isEmpty() || isByKit() && parents.size() == 1;
+    }
+
+    /** Whether a person has made it, after the starter. */
+    boolean isEdit() {
+        return !isByKit() && !isStarter();
+    }
+
+    Commit notBefore(Commit parent) {
+        return time.isBefore(parent.time)
+                ? new Commit(id, tree, parent.time, written, author, parents, isByKit() ? kind : Kind.MISDATED)
+                : this;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Commit commit && id.equals(commit.id);
+    }
+
+    /** Does not visit the parents, of which there may be very many. */
+    @Override
+    public int hashCode() {
+        return id.hashCode();
+    }
+}
