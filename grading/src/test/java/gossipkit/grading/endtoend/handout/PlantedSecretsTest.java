@@ -91,7 +91,9 @@ class PlantedSecretsTest {
     }
 
     static List<GeneratedProject> projectsWithoutMaven() {
-        return projectsWithAllSecrets().subList(0, 2);
+        return projectsWithAllSecrets().stream()
+                .filter(project -> project.layout() != Layout.MAVEN)
+                .toList();
     }
 
     @Test

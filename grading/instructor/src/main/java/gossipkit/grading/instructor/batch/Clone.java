@@ -69,7 +69,7 @@ record Clone(
         private final boolean atDeadline;
         private final Commit head;
         private final CodeHistory history;
-        private final PublishedUpdates updates;
+        private final CommitProvenance provenance;
         private final HandoutCommits handout;
 
         Choice(GitHistory git, boolean atDeadline) throws IOException {
@@ -77,8 +77,8 @@ record Clone(
             this.atDeadline = atDeadline;
             head = git.head();
             history = new CodeHistory(git, code);
-            updates = new PublishedUpdates(git, history, shared, handIns, deadline());
-            handout = new HandoutCommits(git, history, List.of(head), updates);
+            provenance = new CommitProvenance(submission.name(), git, history, shared, handIns, deadline());
+            handout = new HandoutCommits(git, history, List.of(head), provenance);
         }
 
         Submission latest() throws IOException {
@@ -199,7 +199,7 @@ record Clone(
         }
 
         private CloneNotices notices() {
-            return new CloneNotices(submission, handIns, due(), git, history, updates);
+            return new CloneNotices(submission, handIns, due(), git, history, provenance);
         }
     }
 }

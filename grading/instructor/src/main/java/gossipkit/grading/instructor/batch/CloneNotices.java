@@ -19,7 +19,7 @@ record CloneNotices(
         DueTime due,
         GitHistory git,
         CodeHistory history,
-        PublishedUpdates updates) {
+        CommitProvenance provenance) {
 
     private static final String UNSHALLOW = "run git fetch --unshallow in it";
 
@@ -31,7 +31,7 @@ record CloneNotices(
             if (git.isShallow() && graded.isByKit()) {
                 otherWork("the graded code came with the handout, and a shallow clone does not show when", UNSHALLOW);
             }
-            Branches branches = new Branches(git, history, updates);
+            Branches branches = new Branches(git, history, provenance);
             String hash = history.codeOf(graded);
             if (isLate && !isExplained) {
                 checkSquash(graded, branches.find(hash, due.endOfGrace()));
@@ -66,7 +66,7 @@ record CloneNotices(
                             + " is also on time, but is not graded: its branch was merged after the deadline",
                     "to grade it, " + checkOut(punctual.get(1)));
         }
-        Branches branches = new Branches(git, history, updates);
+        Branches branches = new Branches(git, history, provenance);
         branches.newestOtherThan(hash, due.end())
                 .filter(work -> punctual.size() < 2 || branches.placeOf(work).isPresent())
                 .ifPresent(work -> leftOut(work, branches));

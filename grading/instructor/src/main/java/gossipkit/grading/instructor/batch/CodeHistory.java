@@ -52,7 +52,9 @@ final class CodeHistory {
     Optional<Commit> handInOf(String hash, Instant end, GitHistory.Condition counts) throws IOException {
         List<Commit> all = new ArrayList<>(ancestorsOf(git.head()));
         all.sort(Comparator.comparing((Commit commit) -> !commit.time().isBefore(end))
-                .thenComparing(commit -> Duration.between(end, commit.time()).abs()));
+                .thenComparing(commit -> Duration.between(end, commit.time()).abs())
+                // An update has the time of the commit before it.
+                .thenComparing(Commit::isByKit));
         for (Commit commit : all) {
             if (codeOf(commit).equals(hash) && counts.test(commit)) {
                 return Optional.of(commit);

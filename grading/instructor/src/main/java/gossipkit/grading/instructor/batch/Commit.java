@@ -50,7 +50,7 @@ record Commit(
                 id, read.getTree().copy(), time, author.getWhenAsInstant(), Author.of(author), parents, kindOf(read));
     }
 
-    /** The committer tells the kit's commits: one that a learner has amended keeps its author. */
+    /** The committer identifies the kit's commits: one that a learner has amended keeps its author. */
     private static Kind kindOf(RevCommit commit) {
         if (commit.getCommitterIdent().getEmailAddress().equals(KitVersion.COMMIT_MAIL)) {
             return Kind.BY_KIT;

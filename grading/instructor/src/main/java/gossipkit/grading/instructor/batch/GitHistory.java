@@ -113,7 +113,7 @@ final class GitHistory implements AutoCloseable {
 
     /** The ids of the commits that the kit has made in this very folder. */
     Set<String> updatesMadeHere() throws IOException {
-        return new GitRefs(git).checkedOutBy(KitVersion.COMMIT_MAIL);
+        return new GitRefs(git).headsSetBy(KitVersion.COMMIT_MAIL);
     }
 
     /** The commits of {@link GitRefs#places}, without tags and what git has pruned. */

@@ -86,7 +86,7 @@ final class GitRefs {
     }
 
     /** The ids to which somebody with that address has moved HEAD, by the reflog. Cloning does not copy a reflog. */
-    Set<String> checkedOutBy(String address) throws IOException {
+    Set<String> headsSetBy(String address) throws IOException {
         return MOVE.matcher(text(git.resolve("logs/HEAD")))
                 .results()
                 .filter(move -> move.group(2).equals(address))

@@ -12,18 +12,18 @@ final class HandoutCommits {
 
     private final GitHistory git;
     private final CodeHistory history;
-    private final PublishedUpdates updates;
+    private final CommitProvenance provenance;
     private final Set<Commit> commits;
     private final List<Commit> pulled;
     private final boolean hasOnlyStarters;
     private final Set<String> pulledCode = new HashSet<>();
     private Optional<Set<Commit>> published = Optional.empty();
 
-    HandoutCommits(GitHistory git, CodeHistory history, Collection<Commit> tips, PublishedUpdates updates)
+    HandoutCommits(GitHistory git, CodeHistory history, Collection<Commit> tips, CommitProvenance provenance)
             throws IOException {
         this.git = git;
         this.history = history;
-        this.updates = updates;
+        this.provenance = provenance;
         commits = git.ancestorsOf(git.lastWhere(tips, Commit::isByKit));
         pulled = git.lastWhere(tips, commits::contains);
         hasOnlyStarters = commits.stream().allMatch(Commit::isStarter);
@@ -44,13 +44,13 @@ final class HandoutCommits {
             return false;
         }
         Commit origin = history.originOf(commit);
-        return origin.isEdit() && !isPublished(origin);
+        return origin.isEdit() && !precedesPublishedUpdate(origin) && !provenance.isCopiedAnswer(origin);
     }
 
-    /** The answer needs all clones of the batch, so it is only sought on demand. */
-    private boolean isPublished(Commit commit) throws IOException {
+    /** The first call reads all clones of the batch. */
+    private boolean precedesPublishedUpdate(Commit commit) throws IOException {
         if (published.isEmpty()) {
-            published = Optional.of(git.ancestorsOf(updates.lastBefore(pulled)));
+            published = Optional.of(git.ancestorsOf(provenance.lastUpdatesOf(pulled)));
         }
         return published.get().contains(commit);
     }

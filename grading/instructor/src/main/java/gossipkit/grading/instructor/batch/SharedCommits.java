@@ -4,6 +4,7 @@ import gossipkit.grading.core.search.Submission;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,8 +13,11 @@ import java.util.Set;
 final class SharedCommits {
 
     private final List<Submission> submissions;
+
+    // The keys are text, which keeps a map fast even if made-up keys all have one hash code.
     private final Map<String, List<String>> clonesByCommit = new HashMap<>();
     private final Map<String, Integer> clonesByKitTree = new HashMap<>();
+    private final Map<String, Set<String>> clonesByAuthor = new HashMap<>();
 
     SharedCommits(List<Submission> submissions) {
         this.submissions = submissions;
@@ -31,6 +35,16 @@ final class SharedCommits {
         return clonesByKitTree.getOrDefault(ofKit.tree().name(), 0);
     }
 
+    /** Whether the author has also committed to clones that lack this commit. A name that everybody uses says nothing. */
+    boolean hasAuthorElsewhere(Commit commit) {
+        List<String> clones = clonesWith(commit);
+        return clonesByAuthor.size() > 1
+                && clonesByAuthor
+                                .getOrDefault(commit.author().toString(), Set.of())
+                                .size()
+                        > Math.max(1, clones.size());
+    }
+
     private void readOnce() {
         if (clonesByCommit.isEmpty()) {
             submissions.stream().filter(CloneFolder::isClone).forEach(this::read);
@@ -43,6 +57,11 @@ final class SharedCommits {
             clonesByCommit
                     .computeIfAbsent(commit.id().name(), first -> new ArrayList<>())
                     .add(clone.name());
+            if (commit.isEdit()) {
+                clonesByAuthor
+                        .computeIfAbsent(commit.author().toString(), first -> new HashSet<>())
+                        .add(clone.name());
+            }
         }
         commits.stream()
                 .filter(Commit::isByKit)

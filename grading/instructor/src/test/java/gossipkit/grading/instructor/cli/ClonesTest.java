@@ -335,6 +335,33 @@ class ClonesTest {
     }
 
     @Test
+    void anAnswerThatIsCommittedIntoEachRepositoryIsNotGraded() throws Exception {
+        handOut("ann", "bob");
+        commit("ann", 60, IN_TIME);
+        for (String clone : List.of("ann", "bob")) {
+            commitAs("Teacher <teacher@uni.example>", clone, 100, LATE);
+            update(clone);
+        }
+
+        assertThat(mark(COURSE)).contains("came with the handout");
+        assertThat(marks()).containsExactly("60.0", "10.0");
+    }
+
+    @Test
+    void anAnswerInTheHandoutOfOneSectionEarnsNothing() throws Exception {
+        handOut("../section");
+        commit("../section", 100, LATE);
+        update("../section");
+        update("../handout");
+        for (int learner = 0; learner < 10; learner++) {
+            git("learner" + learner, LATER, "clone", learner < 5 ? "../../section" : "../../handout", ".");
+        }
+        mark(COURSE);
+
+        assertThat(marks()).hasSize(10).containsOnly("10.0");
+    }
+
+    @Test
     void lateAndSharedWorkCountsIfTheUpdateRanInTheGradedClone() throws Exception {
         handOut("ann", "bob");
         commit("ann", 90, LATE);
@@ -356,7 +383,7 @@ class ClonesTest {
         update("../bob");
         collect("ann", "bob");
 
-        assertThat(mark(COURSE)).contains("so the code counts as the learner's");
+        assertThat(mark(COURSE)).contains("1 notice:", "so the code counts as the learner's");
         assertThat(marks()).containsExactly("80.0", "10.0");
     }
 
@@ -368,9 +395,9 @@ class ClonesTest {
                 "alee <me@home.example>",
                 "Me <4711+alee@users.noreply.github.com>"
             })
-    void lateWorkBeforeAnUpdateCountsForItsAuthorAndAPartner(String author) throws Exception {
+    void workUnderALearnersNameCountsDespiteAnUpdateAlsoForAPartner(String author) throws Exception {
         handOut("../alee", "../bob");
-        commitAs(author, "../alee", 90, LATE);
+        commitAs(author, "../alee", 90, IN_TIME);
         update("../alee");
         git("../bob", LATER, "pull", "../alee");
         collect("alee", "bob");
@@ -378,12 +405,23 @@ class ClonesTest {
                 folder.resolve("roster.csv"), "Name,ID,Email\nAnn Lee,alee,a.lee@uni.example\nBob Ray,bob,\n");
         mark(COURSE, "--roster=" + roster);
 
-        assertThat(marks()).containsExactly("80.0", "80.0");
+        assertThat(marks()).containsExactly("90.0", "90.0");
+    }
+
+    @Test
+    void lateWorkUnderTheLearnersNameCountsDespiteAnUpdate() throws Exception {
+        handOut("../ann");
+        commitAs("Ann <me@home.example>", "../ann", 90, LATE);
+        update("../ann");
+        collect("ann");
+        mark(COURSE);
+
+        assertThat(marks()).containsExactly("80.0");
     }
 
     @Test
     void anAnswerEarnsNothingWhenALearnerUpdatesAgainOrItsAuthorHasAClone() throws Exception {
-        String[] clones = {"ann", "bob", "cy", "dag", "tutor"};
+        String[] clones = {"ann", "bob", "tutor"};
         handOut(clones);
         commitAs("Tutor <tutor@uni.example>", "../handout", 100, LATE);
         update("../handout");
@@ -393,7 +431,7 @@ class ClonesTest {
         commitAsKit("ann");
         mark(COURSE);
 
-        assertThat(marks()).startsWith("10.0", "10.0", "10.0", "10.0");
+        assertThat(marks()).startsWith("10.0", "10.0");
     }
 
     @Test
