@@ -37,12 +37,9 @@ final class SharedCommits {
 
     /** Whether the author has also committed to clones that lack this commit. A name that everybody uses says nothing. */
     boolean hasAuthorElsewhere(Commit commit) {
-        List<String> clones = clonesWith(commit);
-        return clonesByAuthor.size() > 1
-                && clonesByAuthor
-                                .getOrDefault(commit.author().toString(), Set.of())
-                                .size()
-                        > Math.max(1, clones.size());
+        int withCommit = Math.max(1, clonesWith(commit).size());
+        Set<String> withAuthor = clonesByAuthor.getOrDefault(commit.author().toString(), Set.of());
+        return clonesByAuthor.size() > 1 && withAuthor.size() > withCommit;
     }
 
     private void readOnce() {
