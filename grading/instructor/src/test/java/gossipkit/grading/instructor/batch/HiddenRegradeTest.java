@@ -36,6 +36,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
+import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Tag;
@@ -52,6 +53,9 @@ class HiddenRegradeTest {
     private static final long SEED = 7;
     private static final String MERGE = "public void merge(RegisterState other) {";
     private static final String IF_RARE = "if (replica.equals(\"rare\")) ";
+
+    /** On a slow machine, a single run with all their steps reaches the limit on a run's CPU time. */
+    private static final int LONG_RUNS = 10;
 
     private final Subjects subjects = new Subjects();
 
@@ -84,26 +88,26 @@ class HiddenRegradeTest {
     }
 
     @Checks("merge")
-    static class VisibleLongRun {
-        @Example
+    static class VisibleLongRuns {
+        @Property(tries = LONG_RUNS, generation = GenerationMode.EXHAUSTIVE)
         @Check(rules = "V1")
-        void keepsAValueInALongRun() {
-            judgeLongRun("visible");
+        void keepsAValueInLongRuns(@ForAll @IntRange(min = 1, max = LONG_RUNS) int run) {
+            judgeLongRun("visible", run);
         }
     }
 
     @Checks("merge")
-    static class HiddenLongRun {
-        @Example
+    static class HiddenLongRuns {
+        @Property(tries = LONG_RUNS, generation = GenerationMode.EXHAUSTIVE)
         @Check(rules = "V1")
-        void keepsAValueInTheSameRun() {
-            judgeLongRun("hidden");
+        void keepsAValueInTheSameRuns(@ForAll @IntRange(min = 1, max = LONG_RUNS) int run) {
+            judgeLongRun("hidden", run);
         }
     }
 
-    private static void judgeLongRun(String part) {
-        SharedRuns.judge(part, "the long run", () -> {
-            mergeWithItself(100);
+    private static void judgeLongRun(String part, int run) {
+        SharedRuns.judge(part, "long run " + run, () -> {
+            mergeWithItself(10);
             return Set.of();
         });
     }
@@ -163,10 +167,10 @@ class HiddenRegradeTest {
     @Test
     void aRunThatHiddenChecksPlayAgainCostsASlowSubmissionNoPoints() throws Ungradable {
         List<Class<?>> visible = new ArrayList<>(CheckCatalogue.shownClasses(LAB));
-        visible.add(VisibleLongRun.class);
-        CheckCatalogue catalogue = new CheckCatalogue(LAB, visible, List.of(HiddenLongRun.class));
+        visible.add(VisibleLongRuns.class);
+        CheckCatalogue catalogue = new CheckCatalogue(LAB, visible, List.of(HiddenLongRuns.class));
 
-        // The long run takes 60 % of a grade's steps.
+        // Together, the long runs take 60 % of a grade's steps.
         Whole slow = whole(with(IF_RARE + "for (int step = 0; step < 6_000_000; step++) {}"), catalogue);
 
         assertThat(slow.share()).isGreaterThan(1);
