@@ -23,6 +23,7 @@ import gossipkit.grading.report.text.Paint;
 import gossipkit.grading.report.text.Result;
 import gossipkit.grading.report.text.TextReport;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -112,13 +113,14 @@ class FairnessTest {
         assertThat(report.withGuarantees(List.of()).works()).isFalse();
     }
 
-    /** In the sandbox, its millions of calls use up the CPU time, as the instructions warn. */
+    /** Its millions of calls can use up the CPU time, as the instructions warn, so it gets more here. */
     @Test
     @Tag("weekly")
     void theFastestIdleTimerBreaksNoRule() throws Ungradable {
-        assertThat(gradeFairly(Map.of(Choice.LAST_TASK, "10", Choice.IDLE_TIMERS, "every-2ms"), 1)
-                        .passed())
-                .isTrue();
+        Map<Choice, String> design = Map.of(Choice.LAST_TASK, "10", Choice.IDLE_TIMERS, "every-2ms");
+        SuiteSettings moreCpuTime = new SuiteSettings(Duration.ofMinutes(2), 0, false);
+
+        assertThat(gradeFairly(design, 1, moreCpuTime).passed()).isTrue();
     }
 
     @ParameterizedTest
@@ -135,9 +137,14 @@ class FairnessTest {
     }
 
     private static GradeReport gradeFairly(Map<Choice, String> design, int seed) throws Ungradable {
+        return gradeFairly(design, seed, SuiteSettings.outcomesOnly());
+    }
+
+    private static GradeReport gradeFairly(Map<Choice, String> design, int seed, SuiteSettings settings)
+            throws Ungradable {
         try (LoadedSubject subject = new Subjects().load(sources(design))) {
-            GradeReport report = new Grader(CheckCatalogue.of(Swim.LAB), SuiteSettings.outcomesOnly())
-                    .grade(subject, seed, Optional.empty());
+            GradeReport report =
+                    new Grader(CheckCatalogue.of(Swim.LAB), settings).grade(subject, seed, Optional.empty());
             assertThat(report.verdict()).as("%s", report.reason()).isEqualTo(Verdict.GRADED);
             assertThat(accusations(report, lastTask(design)))
                     .map(check ->
