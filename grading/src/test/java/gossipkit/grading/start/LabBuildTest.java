@@ -11,6 +11,7 @@ import gossipkit.grading.start.LabBuild.Result;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipOutputStream;
+import net.jqwik.api.Property;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +85,17 @@ class LabBuildTest {
 
         assertThat(build()).isEqualTo(Result.BUILT);
         assertThat(entries("tests").get(CHECKS)).doesNotContain("ebb");
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Property.class, Assertions.class, Test.class, ParameterizedTest.class})
+    void aCheckMayUseTheTestLibrariesThatMavenGivesIt(Class<?> type) throws IOException, URISyntaxException {
+        Path library =
+                Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+        Files.copy(library, jar("tests").resolveSibling(library.getFileName()));
+        write(LAB + "/Used.java", "package gossipkit.tests.tides; class Used { " + type.getName() + " used; }");
+
+        assertThat(build()).as(errors.toString()).isEqualTo(Result.BUILT);
     }
 
     @Test
