@@ -7,6 +7,7 @@ import static gossipkit.tests.swim.harness.Scenario.IDLE;
 import static gossipkit.tests.swim.harness.Scenario.LEAVE;
 import static gossipkit.tests.swim.harness.Scenario.LOST_REFUTATION;
 import static gossipkit.tests.swim.harness.Scenario.METADATA;
+import static gossipkit.tests.swim.harness.Scenario.OUTAGE;
 import static gossipkit.tests.swim.harness.Scenario.PAUSES;
 import static gossipkit.tests.swim.harness.Scenario.RESTARTS;
 import static gossipkit.tests.swim.harness.Scenario.SLOW;
@@ -57,7 +58,7 @@ public class Guarantees {
     @Example
     @Check(rules = {})
     void everyCrashIsNoticed() {
-        demandNo(Harm.MISSED_CRASH, CRASHES, RESTARTS, SLOW);
+        demandNo(Harm.MISSED_CRASH, CRASHES, RESTARTS, SLOW, OUTAGE);
     }
 
     @Example

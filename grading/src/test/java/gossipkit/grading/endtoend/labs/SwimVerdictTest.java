@@ -184,6 +184,20 @@ class SwimVerdictTest {
                 .matches(CheckReport::breaksGuarantee);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"true", "place >= next", "place > next", "place <= next"})
+    void aProbeListThatCannotLoseManyMembersAtOnceFailsTheRunsWithCrashes(String condition) throws Ungradable {
+        Slip slip = new Slip(
+                "steps back too often",
+                "ProbeOrder",
+                "if (place < next) {\n            next--;",
+                "if (" + condition + ") { next--;");
+
+        assertThat(run(slip, "guarantee.every-crash-is-noticed"::equals))
+                .singleElement()
+                .matches(check -> !check.passed());
+    }
+
     static Stream<Arguments> letters() {
         String fill = "taken.size() < maxPiggyback";
         String renew = "self.renew(highest + 1);";

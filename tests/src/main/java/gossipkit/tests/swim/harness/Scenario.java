@@ -32,9 +32,11 @@ public enum Scenario {
     /** Task 10: nothing happens. */
     IDLE(3, ScenarioScripts::idle),
     /** Two members miss a refutation, and then hear the next suspicion. */
-    LOST_REFUTATION(4, ScenarioScripts::lostRefutation);
+    LOST_REFUTATION(4, ScenarioScripts::lostRefutation),
+    /** All members but one crash at once. */
+    OUTAGE(7, ScenarioScripts::outage);
 
-    /** A suspicion lasts 15 s among four or five members, and 10 s among fewer. A short run outlasts the retention. */
+    /** A suspicion lasts 15 s among four to seven members, and 10 s among fewer. A short run outlasts the retention. */
     static final GossipConfig CONFIG =
             GossipConfig.defaults().withSuspicionMultiplier(10).withDeadRetention(Duration.ofSeconds(20));
 

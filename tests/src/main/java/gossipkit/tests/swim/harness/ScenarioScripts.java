@@ -83,6 +83,18 @@ final class ScenarioScripts {
         demand(Harm.MISSED_CRASH, last, unawareOf(last).map(belief -> id(last) + story + belief));
     }
 
+    /** Early in a pass, the probe list of node1 loses all members but one, whose crash node1 must notice alone. */
+    void outage() {
+        cluster.introduceAll().runForSeconds(1);
+        for (int node = 3; node <= last; node++) {
+            watched.crash(node);
+        }
+        cluster.tell(1, Peer.gossip(Peer.claims(Peer.numbers(3, last), MemberState.DEAD, 0)));
+        for (int node = 2; node <= last; node++) {
+            crash(node);
+        }
+    }
+
     /** Each probe across a cut has three relays, of which two get through. */
     void cuts() {
         cluster.introduceAll();
