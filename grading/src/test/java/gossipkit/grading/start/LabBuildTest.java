@@ -11,7 +11,6 @@ import gossipkit.grading.start.LabBuild.Result;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,9 +88,8 @@ class LabBuildTest {
 
     @ParameterizedTest
     @ValueSource(classes = {Property.class, Assertions.class, Test.class, ParameterizedTest.class})
-    void aCheckMayUseTheTestLibrariesThatMavenGivesIt(Class<?> type) throws IOException, URISyntaxException {
-        Path library =
-                Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+    void aCheckMayUseTheTestLibrariesThatMavenGivesIt(Class<?> type) throws IOException {
+        Path library = CodeSources.of(type);
         Files.copy(library, jar("tests").resolveSibling(library.getFileName()));
         write(LAB + "/Used.java", "package gossipkit.tests.tides; class Used { " + type.getName() + " used; }");
 
