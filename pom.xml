@@ -17,16 +17,9 @@
     <!-- not in the handout -->
     <module>tests</module>
     <module>solution</module>
-    <module>grading/remote</module>
-    <module>grading/core</module>
     <module>mutants</module>
-    <module>grading/report</module>
-    <module>grading/cluster</module>
-    <module>grading/learners</module>
-    <module>grading/importer</module>
-    <module>grading/instructor</module>
     <!-- /not in the handout -->
-    <module>grading</module>
+    <module>grading/modules</module>
   </modules>
 
   <properties>
@@ -43,6 +36,13 @@
     <excludedGroups>long,exhaustive</excludedGroups>
     <!-- Which lab PIT mutates: -Dlab=versions for one. -->
     <lab>*</lab>
+    <!-- PIT's own goal visits each module. Only solution has work for it. -->
+    <skipPitest>true</skipPitest>
+    <!-- Sources of exercise to leave out. The kit must run while the learner's class does not compile. -->
+    <starter.excluded>nothing</starter.excluded>
+    <!-- Precedes the phase of each step that the shared checks do not need. Their profiles set it, so that the phase
+         never comes. Unlike a skipped step, such a step downloads and prints nothing. -->
+    <whole.build/>
     <!-- /not in the handout -->
     <!-- What a profile leaves out, said after the name. -->
     <left.out/>
@@ -482,6 +482,14 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
           <version>3.5.0</version>
+          <!-- not in the handout -->
+          <executions>
+            <execution>
+              <id>default-testResources</id>
+              <phase>${whole.build}process-test-resources</phase>
+            </execution>
+          </executions>
+          <!-- /not in the handout -->
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -497,6 +505,14 @@
               <!-- /not in the handout -->
             </compilerArgs>
           </configuration>
+          <!-- not in the handout -->
+          <executions>
+            <execution>
+              <id>default-testCompile</id>
+              <phase>${whole.build}test-compile</phase>
+            </execution>
+          </executions>
+          <!-- /not in the handout -->
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -515,6 +531,14 @@
             </systemPropertyVariables>
             <!-- /not in the handout -->
           </configuration>
+          <!-- not in the handout -->
+          <executions>
+            <execution>
+              <id>default-test</id>
+              <phase>${whole.build}test</phase>
+            </execution>
+          </executions>
+          <!-- /not in the handout -->
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -557,6 +581,17 @@
           <version>3.6.3</version>
         </plugin>
         <!-- not in the handout -->
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <!-- Later releases need Maven 3.9. -->
+          <version>3.6.2</version>
+        </plugin>
+        <plugin>
+          <groupId>org.pitest</groupId>
+          <artifactId>pitest-maven</artifactId>
+          <version>${pitest.version}</version>
+        </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
@@ -637,7 +672,7 @@
             <goals>
               <goal>check</goal>
             </goals>
-            <phase>process-sources</phase>
+            <phase>${whole.build}process-sources</phase>
             <configuration>
               <skip>${lint.skip}</skip>
             </configuration>
@@ -706,7 +741,7 @@
               <execution>
                 <?m2e ignore?>
                 <id>warnings</id>
-                <phase>compile</phase>
+                <phase>${whole.build}compile</phase>
                 <goals>
                   <goal>exec</goal>
                 </goals>
@@ -733,7 +768,7 @@
               <execution>
                 <?m2e ignore?>
                 <id>lint</id>
-                <phase>process-classes</phase>
+                <phase>${whole.build}process-classes</phase>
                 <goals>
                   <goal>check</goal>
                 </goals>
@@ -768,7 +803,7 @@
               <execution>
                 <?m2e ignore?>
                 <id>templates</id>
-                <phase>generate-resources</phase>
+                <phase>${whole.build}generate-resources</phase>
                 <goals>
                   <goal>clean</goal>
                 </goals>
@@ -794,7 +829,7 @@
                 <goals>
                   <goal>copy-resources</goal>
                 </goals>
-                <phase>process-resources</phase>
+                <phase>${whole.build}process-resources</phase>
                 <configuration>
                   <outputDirectory>${project.build.directory}/jte</outputDirectory>
                   <resources>
@@ -824,7 +859,7 @@
                 <goals>
                   <goal>precompile</goal>
                 </goals>
-                <phase>process-classes</phase>
+                <phase>${whole.build}process-classes</phase>
                 <configuration>
                   <sourceDirectory>${project.build.directory}/jte</sourceDirectory>
                   <targetDirectory>${project.build.outputDirectory}</targetDirectory>
@@ -859,11 +894,103 @@
             <executions>
               <execution>
                 <id>fixtures</id>
+                <phase>${whole.build}package</phase>
                 <goals>
                   <goal>test-jar</goal>
                 </goals>
                 <configuration>
                   <skip>false</skip>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- mvn test -Pexercise: the shared checks on the learner's code. The module grading/checks runs them. -->
+    <profile>
+      <id>exercise</id>
+      <properties>
+        <checks.subject>exercise</checks.subject>
+        <starter.excluded>gossipkit/exercise/**</starter.excluded>
+        <whole.build>no-</whole.build>
+      </properties>
+    </profile>
+    <!-- mvn test -Psolution: the shared checks on the reference. -->
+    <profile>
+      <id>solution</id>
+      <properties>
+        <checks.subject>solution</checks.subject>
+        <starter.excluded>gossipkit/exercise/**</starter.excluded>
+        <whole.build>no-</whole.build>
+      </properties>
+    </profile>
+    <!-- mvn test -Dmutant=ID: the shared checks on that mutant. -->
+    <profile>
+      <id>mutant</id>
+      <activation>
+        <property>
+          <name>mutant</name>
+        </property>
+      </activation>
+      <properties>
+        <checks.subject>mutant:${mutant}</checks.subject>
+        <starter.excluded>gossipkit/exercise/**</starter.excluded>
+        <whole.build>no-</whole.build>
+      </properties>
+    </profile>
+    <!-- mvn test -Dtest=NAME: the test runs whatever its tags, in whichever module has it. Surefire can demand a match
+         only of each module or of none. So the last module demands one if no earlier module has run a test. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+        <surefire.failIfNoSpecifiedTests>${match.required}</surefire.failIfNoSpecifiedTests>
+        <failIfNoTests>${surefire.failIfNoSpecifiedTests}</failIfNoTests>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>named-tests</id>
+                <phase>${whole.build}process-test-classes</phase>
+                <goals>
+                  <goal>bsh-property</goal>
+                </goals>
+                <configuration>
+                  <source>source(session.request.multiModuleProjectDirectory + "/.mvn/named-tests.bsh");</source>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- mvn verify -Pmutation: PIT runs in solution, and the last module prints its score. -->
+    <profile>
+      <id>mutation</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>mutation-score</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>bsh-property</goal>
+                </goals>
+                <configuration>
+                  <source>source(session.request.multiModuleProjectDirectory + "/.mvn/mutation-score.bsh");</source>
                 </configuration>
               </execution>
             </executions>
@@ -906,13 +1033,9 @@
         <left.out>, without the tests tagged long or slow,</left.out>
       </properties>
     </profile>
-    <!-- mvn -q test -Pbench -Dtest=GradeBenchmark: all modules but one have no such class. -->
+    <!-- mvn -q test -Pbench -Dtest=GradeBenchmark. Only exercise has settings for it. -->
     <profile>
       <id>bench</id>
-      <properties>
-        <failIfNoTests>false</failIfNoTests>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-      </properties>
     </profile>
     <!-- /not in the handout -->
   </profiles>

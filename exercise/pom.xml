@@ -13,11 +13,6 @@
   <artifactId>gossipkit-exercise</artifactId>
   <description>The API types, the simulator, and the starter that the learner completes.</description>
 
-  <properties>
-    <!-- Sources to leave out. The launcher sets it to the learner's package: the kit must run while that does not compile. -->
-    <starter.excluded>nothing</starter.excluded>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -51,6 +46,38 @@
   </build>
 
   <profiles>
+    <!-- A green build of this module must not be taken for a solved exercise. -->
+    <profile>
+      <id>what-was-tested</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>what-was-tested</id>
+                <phase>${whole.build}test</phase>
+                <goals>
+                  <goal>bsh-property</goal>
+                </goals>
+                <configuration>
+                  <source>
+                    print("The kit's tests in this module cover only the simulator and the API."
+                        + " To test the starter, run: mvn test -Pexercise");
+                  </source>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- The simulator is measured with both compilers of the JVM and with big pages, as kit simulate runs it. -->
     <profile>
       <id>bench</id>

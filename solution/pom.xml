@@ -18,6 +18,20 @@
     <references>gossipkit.solution.*</references>
     <!-- PIT is to change the code that javac usually makes. -->
     <string.concat>indyWithConstants</string.concat>
+    <!-- Printed at the end of a build whose -Dtest has matched here. -->
+    <tests.note>They tested the reference. To test the code in exercise, add -Pexercise.</tests.note>
+
+    <!-- PIT's settings are properties, so that a command line can override them. -->
+    <skipPitest>false</skipPitest>
+    <targetClasses>gossipkit.solution.${lab}.*</targetClasses>
+    <!-- A lab may also bind its checks to the reference with subclasses. -->
+    <targetTests>gossipkit.tests.${lab}.*Checks,gossipkit.solution.checks.${lab}.*</targetTests>
+    <!-- PitMutants in grading has the same mutators. -->
+    <mutators>STRONGER</mutators>
+    <outputFormats>XML,HTML</outputFormats>
+    <fullMutationMatrix>true</fullMutationMatrix>
+    <threads>2</threads>
+    <timeoutConstant>8000</timeoutConstant>
   </properties>
 
   <dependencies>
@@ -65,12 +79,39 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
+      <plugin>
+        <groupId>org.pitest</groupId>
+        <artifactId>pitest-maven</artifactId>
+        <dependencies>
+          <dependency>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-junit5-plugin</artifactId>
+            <version>${pitest-junit5.version}</version>
+          </dependency>
+        </dependencies>
+        <configuration>
+          <!-- With -DskipTests, a build runs PIT without the kit's own tests. -->
+          <skipTests>false</skipTests>
+          <!-- PIT finds no tests in a jar. -->
+          <additionalClasspathElements>
+            <element>${project.basedir}/../tests/target/classes</element>
+          </additionalClasspathElements>
+          <jvmArgs>
+            <value>-Dgossipkit.subject=${references}</value>
+            <value>-Djqwik.shrinking.default=OFF</value>
+            <value>-Djqwik.database=</value>
+            <value>-Dgossipkit.mutating=true</value>
+            <value>-XX:+UseSerialGC</value>
+            <value>-XX:TieredStopAtLevel=1</value>
+            <value>-Xmx512m</value>
+          </jvmArgs>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- mvn -Pmutation verify: PIT mutates the reference, and asks the shared checks which mutations they notice.
-         PitMutants in grading has the same mutators. -->
+    <!-- mvn -Pmutation verify: PIT mutates the reference, and asks the shared checks which mutations they notice. -->
     <profile>
       <id>mutation</id>
       <build>
@@ -78,68 +119,23 @@
           <plugin>
             <groupId>org.pitest</groupId>
             <artifactId>pitest-maven</artifactId>
-            <version>${pitest.version}</version>
-            <dependencies>
-              <dependency>
-                <groupId>org.pitest</groupId>
-                <artifactId>pitest-junit5-plugin</artifactId>
-                <version>${pitest-junit5.version}</version>
-              </dependency>
-            </dependencies>
             <executions>
               <execution>
                 <id>pit</id>
-                <phase>verify</phase>
+                <phase>integration-test</phase>
                 <goals>
                   <goal>mutationCoverage</goal>
                 </goals>
               </execution>
             </executions>
-            <configuration>
-              <targetClasses>
-                <param>gossipkit.solution.${lab}.*</param>
-              </targetClasses>
-              <!-- PIT finds no tests in a jar. -->
-              <additionalClasspathElements>
-                <element>${project.basedir}/../tests/target/classes</element>
-              </additionalClasspathElements>
-              <targetTests>
-                <param>gossipkit.tests.${lab}.*Checks</param>
-                <!-- A lab may also bind its checks to the reference with subclasses. -->
-                <param>gossipkit.solution.checks.${lab}.*</param>
-              </targetTests>
-              <mutators>
-                <mutator>STRONGER</mutator>
-              </mutators>
-              <outputFormats>
-                <param>XML</param>
-                <param>HTML</param>
-              </outputFormats>
-              <fullMutationMatrix>true</fullMutationMatrix>
-              <timestampedReports>false</timestampedReports>
-              <exportLineCoverage>false</exportLineCoverage>
-              <threads>2</threads>
-              <timeoutConstant>8000</timeoutConstant>
-              <failWhenNoMutations>true</failWhenNoMutations>
-              <jvmArgs>
-                <value>-Dgossipkit.subject=${references}</value>
-                <value>-Djqwik.shrinking.default=OFF</value>
-                <value>-Djqwik.database=</value>
-                <value>-Dgossipkit.mutating=true</value>
-                <value>-XX:+UseSerialGC</value>
-                <value>-XX:TieredStopAtLevel=1</value>
-                <value>-Xmx512m</value>
-              </jvmArgs>
-            </configuration>
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
             <executions>
-              <!-- In the same phase as PIT, and after it. -->
               <execution>
                 <id>survivors</id>
-                <phase>verify</phase>
+                <phase>post-integration-test</phase>
                 <goals>
                   <goal>test</goal>
                 </goals>

@@ -126,7 +126,7 @@
           <execution>
             <?m2e ignore?>
             <id>missing-programs</id>
-            <phase>initialize</phase>
+            <phase>${whole.build}initialize</phase>
             <goals>
               <goal>clean</goal>
             </goals>

@@ -71,7 +71,7 @@
           <execution>
             <?m2e ignore?>
             <id>foreign-classes</id>
-            <phase>initialize</phase>
+            <phase>${whole.build}initialize</phase>
             <goals>
               <goal>clean</goal>
             </goals>
@@ -107,7 +107,7 @@
           <execution>
             <?m2e ignore?>
             <id>libraries</id>
-            <phase>process-classes</phase>
+            <phase>${whole.build}process-classes</phase>
             <goals>
               <goal>copy-dependencies</goal>
             </goals>
@@ -122,7 +122,7 @@
           <execution>
             <?m2e ignore?>
             <id>test-libraries</id>
-            <phase>process-classes</phase>
+            <phase>${whole.build}process-classes</phase>
             <goals>
               <goal>copy-dependencies</goal>
             </goals>

@@ -15,9 +15,20 @@ import org.junit.jupiter.api.Test;
 class EquivalentMutationsCheck {
 
     private static final Path LIST = Path.of("equivalent-mutations.txt");
-    private static final Path REPORT = Path.of("target/pit-reports/mutations.xml");
+    private static final Path REPORT =
+            Path.of(System.getProperty("reportsDirectory", "target/pit-reports"), "mutations.xml");
     private static final String REASON_INDENT = "    ";
     private static final int MUTATIONS_MIN = 30;
+
+    /** With one of these properties on the command line, PIT may not make each mutation of the list. */
+    private static final List<String> FILTERS = List.of(
+            "targetClasses",
+            "excludedClasses",
+            "excludedMethods",
+            "mutators",
+            "features",
+            "extraFeatures",
+            "avoidCallsTo");
 
     /** The lab whose reference PIT has changed, or {@code *}. */
     private static final String LAB = System.getProperty("lab");
@@ -25,13 +36,21 @@ class EquivalentMutationsCheck {
     @Test
     void theSurvivorsAreThoseOfTheList() throws Exception {
         PitReport report = PitReport.read(REPORT);
-        assertThat(report.mutations()).as("mutations that PIT tried").isGreaterThan(MUTATIONS_MIN);
         List<String> listed = content().stream()
                 .filter(line -> !line.startsWith(REASON_INDENT))
                 .filter(EquivalentMutationsCheck::wasTried)
                 .map(entry -> entry.replaceFirst(" #\\d+ \\| ", " | "))
                 .toList();
-        assertThat(report.survivors()).containsExactlyInAnyOrderElementsOf(listed);
+        assertThat(report.survivors())
+                .filteredOn(survivor -> !listed.contains(survivor))
+                .as(
+                        "survivors without an exclusion; PIT's report is in %s",
+                        REPORT.toAbsolutePath().getParent())
+                .isEmpty();
+        if (FILTERS.stream().noneMatch(System.getProperties()::containsKey)) {
+            assertThat(report.mutations()).as("mutations that PIT tried").isGreaterThan(MUTATIONS_MIN);
+            assertThat(report.survivors()).containsExactlyInAnyOrderElementsOf(listed);
+        }
     }
 
     @Test

@@ -55,7 +55,7 @@ public final class ItemTests {
     private static final int REASON_CHARS_MAX = 160;
 
     /** Maven's {@code -Dtest}: whoever asks for a task by name gets its checks, also on the starter. */
-    private static final String CHOSEN_TESTS = "test";
+    static final String CHOSEN_TESTS = "test";
 
     /** A run in which nothing is begun must not pass, but one failure is enough to say so. */
     private static final AtomicBoolean HAS_FAILED = new AtomicBoolean();
@@ -228,7 +228,7 @@ public final class ItemTests {
         return check.hintSteps() > HINTS ? text + "  next hint: " + command(check) + " --hint " + (HINTS + 1) : text;
     }
 
-    private static AssertionFailedError failure(String text) {
+    static AssertionFailedError failure(String text) {
         AssertionFailedError failure = new AssertionFailedError(text);
         failure.setStackTrace(new StackTraceElement[0]);
         return failure;

@@ -62,6 +62,11 @@ public final class TaskChecks implements AfterAllCallback {
 
     @Override
     public void afterAll(ExtensionContext context) {
+        close();
+    }
+
+    /** Unloads the code under test. */
+    void close() {
         state = State.CLOSED;
         opened.close();
     }

@@ -22,16 +22,14 @@ class CloneIT {
         Programs.require("git");
         String maven = Programs.require("mvn").toString();
         try (Machine machine = new Machine()) {
-            Path clone = cloneCheckout(machine);
-            String repository =
-                    System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository");
+            Path clone = machine.cloneCheckout();
 
             machine.administer(
                     maven,
                     "--file=clone",
                     "--offline",
                     "--quiet",
-                    "-Dmaven.repo.local=" + repository,
+                    "-Dmaven.repo.local=" + Machine.MAVEN_REPOSITORY,
                     "-Dmaven.test.skip",
                     "-Dspotless.check.skip",
                     "package");
@@ -44,28 +42,5 @@ class CloneIT {
             machine.install(clone, "grading/kit");
             machine.assertGradesAClass();
         }
-    }
-
-    /** By way of a new repository, since the checkout may be shallow, or have changes that are not committed. */
-    private static Path cloneCheckout(Machine machine) throws Exception {
-        Path origin = machine.folder().resolve("origin.git");
-        String repository = "--git-dir=" + origin;
-        String files = "--work-tree=" + Checkout.KIT.root();
-        machine.administer("git", "init", "--bare", origin.toString());
-        machine.administer("git", repository, files, "add", "--all");
-        machine.administer(
-                "git",
-                "-c",
-                "user.name=Ada",
-                "-c",
-                "user.email=ada@example.org",
-                repository,
-                files,
-                "commit",
-                "--no-gpg-sign",
-                "--no-verify",
-                "--message=All files");
-        machine.administer("git", "clone", origin.toUri().toString(), "clone");
-        return machine.folder().resolve("clone");
     }
 }

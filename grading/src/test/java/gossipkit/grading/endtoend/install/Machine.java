@@ -25,6 +25,10 @@ public final class Machine implements AutoCloseable {
     /** Where the build writes the package, below the root of a checkout. */
     public static final String ZIP = "grading/target/gossip-kit-" + KitVersion.text() + ".zip";
 
+    /** The libraries that this build has downloaded. */
+    static final Path MAVEN_REPOSITORY =
+            Path.of(System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository"));
+
     private static final boolean ROOT = "root".equals(System.getProperty("user.name"));
     private static final List<String> AS_NOBODY =
             List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups");
@@ -63,6 +67,29 @@ public final class Machine implements AutoCloseable {
         builder.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         outputOf(builder, 0);
+    }
+
+    /** Clones by way of a new repository, since the checkout may be shallow, or have changes that are not committed. */
+    Path cloneCheckout() throws Exception {
+        Path origin = folder.resolve("origin.git");
+        String repository = "--git-dir=" + origin;
+        String files = "--work-tree=" + Checkout.KIT.root();
+        administer("git", "init", "--bare", origin.toString());
+        administer("git", repository, files, "add", "--all");
+        administer(
+                "git",
+                "-c",
+                "user.name=Ada",
+                "-c",
+                "user.email=ada@example.org",
+                repository,
+                files,
+                "commit",
+                "--no-gpg-sign",
+                "--no-verify",
+                "--message=All files");
+        administer("git", "clone", origin.toUri().toString(), "clone");
+        return folder.resolve("clone");
     }
 
     /** What {@code kit} prints for the user, if it ends with that status. */

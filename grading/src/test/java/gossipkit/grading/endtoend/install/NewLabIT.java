@@ -54,7 +54,6 @@ class NewLabIT {
     }
 
     private void assertFormatted() throws Exception {
-        String repository = System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository");
         Files.writeString(
                 copy.resolve("pom.xml"),
                 Files.readString(copy.resolve("pom.xml")).replaceAll("<module>(mutants|grading).*</module>", ""));
@@ -63,7 +62,7 @@ class NewLabIT {
                 Programs.require("mvn").toString(),
                 "-o",
                 "-q",
-                "-Dmaven.repo.local=" + repository,
+                "-Dmaven.repo.local=" + Machine.MAVEN_REPOSITORY,
                 "-DspotlessFiles=.*(waters|floods).*",
                 "spotless:check");
     }

@@ -1,0 +1,76 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>gossipkit</groupId>
+    <artifactId>gossipkit</artifactId>
+    <version>1.6.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>gossipkit-checks</artifactId>
+  <name>The checks on ${checks.subject}</name>
+  <description>Runs the shared checks for -Pexercise, -Psolution and -Dmutant. Other builds leave it out.</description>
+
+  <properties>
+    <!-- No other module runs tests in such a build. -->
+    <match.required>true</match.required>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>gossipkit</groupId>
+      <artifactId>gossipkit-learners</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>gossipkit</groupId>
+      <artifactId>gossipkit-mutants</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <phase>test</phase>
+          </execution>
+        </executions>
+        <configuration>
+          <dependenciesToScan>
+            <dependency>gossipkit:gossipkit-tests</dependency>
+          </dependenciesToScan>
+          <!-- ChecksEngine picks the classes of checks, whatever their names. -->
+          <includes>
+            <include>gossipkit/tests/*/*.java</include>
+            <include>gossipkit/tests/*/hidden/*.java</include>
+          </includes>
+          <includeJUnit5Engines>gossipkit-checks</includeJUnit5Engines>
+          <trimStackTrace>false</trimStackTrace>
+          <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
+          <systemPropertyVariables combine.self="override">
+            <checks.subject>${checks.subject}</checks.subject>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>

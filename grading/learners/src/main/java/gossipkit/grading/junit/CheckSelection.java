@@ -1,0 +1,70 @@
+package gossipkit.grading.junit;
+
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.search.Subject;
+import gossipkit.grading.core.search.Subjects;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.platform.engine.ConfigurationParameters;
+
+/**
+ * The code and the checks that a Maven command in a checkout asks for.
+ *
+ * @param byName whether the command has {@code -Dtest}
+ */
+record CheckSelection(Subject subject, CheckCatalogue catalogue, boolean byName) {
+
+    /** The property in which a profile of the root pom names the code, as a SUBJECT of the kit's commands. */
+    static final String SUBJECT = "checks.subject";
+
+    /** @throws UsageError if there is no such lab or mutant, or if the mutant belongs to another lab */
+    static CheckSelection of(ConfigurationParameters properties, Subjects subjects) {
+        Subject named = subjects.parse(properties.get(SUBJECT).orElseThrow());
+        Lab lab = properties.get("lab").map(Labs::of).orElse(named.lab());
+        Subject subject = subjects.inLab(named, lab);
+        if (!subject.lab().equals(lab)) {
+            throw new UsageError(
+                    subject.argument() + " belongs to the lab " + subject.lab() + ": leave out -Dlab=" + lab);
+        }
+        return new CheckSelection(
+                subject,
+                CheckCatalogue.of(lab),
+                properties.get(ItemTests.CHOSEN_TESTS).isPresent());
+    }
+
+    /** The checks of each class, in the order of the tasks. A class with several tasks runs with its last one. */
+    List<List<CheckInfo>> byClass() {
+        List<CheckInfo> checks = Stream.concat(catalogue.checks().stream(), catalogue.guarantees().stream())
+                .filter(check -> subject.lab().decidesPass(check.id()))
+                .filter(check -> !check.item().bonus() || includesBonus())
+                .toList();
+        return checks.stream().collect(Collectors.groupingBy(CheckInfo::type)).values().stream()
+                .sorted(Comparator.comparing(ofClass -> checks.indexOf(ofClass.get(ofClass.size() - 1))))
+                .toList();
+    }
+
+    /** A solved exercise is green without its bonus, as in a handout. */
+    private boolean includesBonus() {
+        return subject instanceof Subject.Mutant mutant ? mutant.mutant().bonus() : byName;
+    }
+
+    /** Says whose code is tested. */
+    String describe() {
+        return "the checks of " + subject.lab() + " on " + code();
+    }
+
+    private String code() {
+        if (subject instanceof Subject.Starter starter) {
+            return "your code in " + starter.kit().root().relativize(starter.folder());
+        }
+        return subject instanceof Subject.Mutant mutant
+                ? "the mutant " + mutant.mutant().id()
+                : "the reference solution";
+    }
+}
