@@ -91,7 +91,6 @@ class HarmlessHabitsTest {
     }
 
     @Test
-    @Tag("weekly")
     void anExerciseThatNeedsNoCountryGetsNoneAndAnUpdateAddsNone(@TempDir Path folder) throws IOException {
         SampleExercise plain = new SampleExercise(folder)
                 .with("in/Fare.java", code("Fare", CURRENCY))

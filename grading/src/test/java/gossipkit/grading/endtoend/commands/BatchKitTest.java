@@ -42,7 +42,6 @@ class BatchKitTest {
     }
 
     @Test
-    @Tag("weekly")
     void gradesAsGradeDoes() throws IOException {
         Path alice = Files.copy(DO_NOTHING, submissions.resolve("alice.java"));
         Files.writeString(submissions.resolve("bob.java"), "class {");

@@ -58,7 +58,6 @@ class CommandsTest {
     }
 
     @Test
-    @Tag("weekly")
     void gradeTestsGivesNothingForATestThatTheReferenceFails() throws IOException {
         Files.writeString(folder.resolve("ATest.java"), """
                 package gossipkit.exercise.versions;

@@ -148,7 +148,6 @@ class ProjectHandoutTest {
     }
 
     @Test
-    @Tag("weekly")
     void aPublicPackageHasNothingPrivate() throws Exception {
         teacher.kit(0, "package classroom50 --lab ferry --out bundle --course course");
 
@@ -156,7 +155,6 @@ class ProjectHandoutTest {
     }
 
     @Test
-    @Tag("weekly")
     void aSolvedStarterIsRefused() throws Exception {
         edit(LAB + "starter/solution/src/ferry/Fare.java", "Prices.FULL", "age == 40 ? 10 : 5");
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The files in {@code mutants/failures}. A lab need not have one, and only a release needs it to be current. */
+/** The files in {@code mutants/failures}. A lab need not have one, and only CI and a release need it to be current. */
 class FailureRecordsOfKitTest {
 
     private final Equipment kit = Equipment.ofKit();
@@ -39,7 +39,6 @@ class FailureRecordsOfKitTest {
     @ParameterizedTest
     @MethodSource("labs")
     @Tag("exhaustive")
-    @Tag("weekly")
     @Tag("release")
     void isUpToDate(Lab lab) {
         open(lab);
