@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,14 +39,20 @@ class SeveralBugsTest {
     private static final int BUGS_MAX = 6;
     private static final Subjects SUBJECTS = new Subjects(new KitFolder(Path.of("..")));
 
+    static Stream<Lab> labs() {
+        return Labs.all().stream()
+                .filter(lab -> System.getProperty("lab", lab.id()).equals(lab.id()));
+    }
+
     @Test
     void theReportOfThreeBugsLeadsWithOneOfThem() throws Ungradable {
         assertLeadsWithABug(Labs.of("versions"), 3);
     }
 
     @ParameterizedTest
-    @MethodSource("gossipkit.grading.core.lab.Labs#all")
+    @MethodSource("labs")
     @Tag("weekly")
+    @Tag("by-lab")
     void theReportOfTwoToSixBugsLeadsWithOneOfThem(Lab lab) throws Ungradable {
         for (int bugs = 2; bugs <= BUGS_MAX; bugs++) {
             assertLeadsWithABug(lab, bugs);

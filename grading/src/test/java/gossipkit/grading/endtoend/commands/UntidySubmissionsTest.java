@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Programs;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -38,13 +39,17 @@ class UntidySubmissionsTest {
 
     private final StringWriter screen = new StringWriter();
 
+    static Stream<Lab> labs() {
+        return Checkout.chosenLabs();
+    }
+
     static Stream<Arguments> eachLabInEachIsolation() {
-        return Labs.all().stream()
-                .flatMap(lab -> Stream.of("none", "process").map(isolation -> Arguments.of(lab, isolation)));
+        return labs().flatMap(lab -> Stream.of("none", "process").map(isolation -> Arguments.of(lab, isolation)));
     }
 
     @Tag("exhaustive")
     @Tag("weekly")
+    @Tag("by-lab")
     @ParameterizedTest
     @MethodSource("eachLabInEachIsolation")
     void theReferenceAmongLeftoversGetsAllPointsOfItsFirstTask(Lab lab, String isolation) throws Exception {

@@ -10,6 +10,7 @@ import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
@@ -52,6 +53,10 @@ class FairnessTest {
     private static final int FIRST_SEED = Integer.getInteger("firstSeed", 1);
     private static final Predicate<String> CHOSEN =
             Pattern.compile(System.getProperty("designs", "")).asPredicate();
+
+    static Stream<Lab> labs() {
+        return Stream.of(Swim.LAB);
+    }
 
     /** A fast idle timer makes a grade several times as long, so it is left to the weekly pairs. */
     static Stream<Arguments> eachOption() {
@@ -116,6 +121,7 @@ class FairnessTest {
     /** Its millions of calls can use up the CPU time, as the instructions warn, so it gets more here. */
     @Test
     @Tag("weekly")
+    @Tag("by-lab")
     void theFastestIdleTimerBreaksNoRule() throws Ungradable {
         Map<Choice, String> design = Map.of(Choice.LAST_TASK, "10", Choice.IDLE_TIMERS, "every-2ms");
         SuiteSettings moreCpuTime = new SuiteSettings(Duration.ofMinutes(2), 0, false);
@@ -132,6 +138,7 @@ class FairnessTest {
     @ParameterizedTest
     @MethodSource("eachPair")
     @Tag("weekly")
+    @Tag("by-lab")
     void eachPairOfOptionsGetsThePointsOfItsTasks(Map<Choice, String> design, int seed) throws Ungradable {
         assertThat(gradeFairly(design, seed).passed()).isEqualTo(lastTask(design) >= TASKS_OF_A_PASS);
     }

@@ -30,12 +30,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The seed does not decide who passes. {@code -Dlab=LAB} chooses another lab than {@code swim}. */
 @Tag("exhaustive")
 @Tag("weekly")
+@Tag("by-lab")
 class SeedsTest {
 
     private static final Lab LAB = Labs.of(System.getProperty("lab", "swim"));
     private static final int MUTANTS = 40;
     private static final int SEEDS = 5;
     private static final Subjects SUBJECTS = new Subjects();
+
+    static Stream<Lab> labs() {
+        return Stream.of(LAB);
+    }
 
     static Stream<Named<KnownMutant>> randomMutants() {
         List<KnownMutant> all = new ArrayList<>(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
@@ -16,6 +17,7 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.endtoend.subjects.EditedReference;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -36,14 +38,17 @@ class AllowedEditsTest {
     private static final Path EDITS = Path.of("src/test/resources/allowed-edits");
     private static final int SEEDS = Integer.getInteger("seeds", 2);
 
+    static Stream<Lab> labs() {
+        return Checkout.chosenLabs().filter(lab -> Files.isDirectory(EDITS.resolve(lab.id())));
+    }
+
     static Stream<Path> edits() {
-        return Labs.all().stream()
-                .filter(lab -> System.getProperty("lab", lab.id()).equals(lab.id()))
-                .flatMap(lab -> CourseFolder.entries(EDITS.resolve(lab.id())).stream());
+        return labs().flatMap(lab -> CourseFolder.entries(EDITS.resolve(lab.id())).stream());
     }
 
     @ParameterizedTest
     @MethodSource("edits")
+    @Tag("by-lab")
     void losesNoPoints(Path edit) throws IOException, Ungradable {
         Lab lab = Labs.of(edit.getParent().getFileName().toString());
         Grader grader = new Grader(CheckCatalogue.of(lab), SuiteSettings.outcomesOnly());

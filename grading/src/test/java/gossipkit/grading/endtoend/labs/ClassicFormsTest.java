@@ -10,11 +10,11 @@ import gossipkit.grading.core.engine.Rubric;
 import gossipkit.grading.core.engine.Suite;
 import gossipkit.grading.core.engine.SuiteResult;
 import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.GradeHeader;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("exhaustive")
 @Tag("weekly")
+@Tag("by-lab")
 class ClassicFormsTest {
 
     private static final Path FORMS = Path.of("src/test/resources/classic-mistakes");
@@ -53,13 +54,15 @@ class ClassicFormsTest {
 
     private final Subjects subjects = new Subjects();
 
+    static Stream<Lab> labs() {
+        return Checkout.chosenLabs();
+    }
+
     static Stream<Arguments> forms() {
-        return Labs.all().stream()
-                .filter(lab -> System.getProperty("lab", lab.id()).equals(lab.id()))
-                .flatMap(lab -> CourseFolder.entries(FORMS.resolve(lab.id())).stream()
-                        .map(file -> file.getFileName().toString())
-                        .filter(name -> name.endsWith(".diff") && CHOSEN.test(name))
-                        .map(name -> Arguments.of(lab, name)));
+        return labs().flatMap(lab -> CourseFolder.entries(FORMS.resolve(lab.id())).stream()
+                .map(file -> file.getFileName().toString())
+                .filter(name -> name.endsWith(".diff") && CHOSEN.test(name))
+                .map(name -> Arguments.of(lab, name)));
     }
 
     @ParameterizedTest

@@ -7,11 +7,11 @@ import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.engine.Suite;
 import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
@@ -59,8 +59,7 @@ class GuaranteesTest {
     }
 
     static Stream<Lab> labs() {
-        return Labs.all().stream()
-                .filter(lab -> System.getProperty("lab", lab.id()).equals(lab.id()));
+        return Checkout.chosenLabs();
     }
 
     @ParameterizedTest
@@ -82,6 +81,7 @@ class GuaranteesTest {
     @MethodSource("labs")
     @Tag("exhaustive")
     @Tag("weekly")
+    @Tag("by-lab")
     void theyHoldForEachCorrectClassWithEverySeed(Lab lab) throws Ungradable {
         for (SubjectSources correct : Samples.right(lab, subjects.kit())) {
             assertPassesWithEverySeed(correct, check -> true);
@@ -92,6 +92,7 @@ class GuaranteesTest {
     @MethodSource("labs")
     @Tag("exhaustive")
     @Tag("weekly")
+    @Tag("by-lab")
     void theyHoldWithOnlyTheTasksThatAPassNeeds(Lab lab) throws IOException, Ungradable {
         assumeTrue(EditedReference.hasStages(lab));
         SubjectSources minimal = EditedReference.minimalPass(lab);

@@ -8,6 +8,7 @@ import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.Bonus;
@@ -20,6 +21,7 @@ import gossipkit.swim.AdvancedMembershipProtocol;
 import gossipkit.swim.MembershipProtocol;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,9 +29,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Whatever a subject answers, a check passes or fails; none breaks. */
 @Tag("exhaustive")
 @Tag("weekly")
+@Tag("by-lab")
 class RandomAnswersTest {
 
     private static final Grader GRADER = new Grader(CheckCatalogue.of(Swim.LAB), SuiteSettings.outcomesOnly());
+
+    static Stream<Lab> labs() {
+        return Stream.of(Swim.LAB);
+    }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 30, 300, 3_000})

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
@@ -44,11 +44,13 @@ class StagesTest {
 
     private final Subjects subjects = new Subjects();
 
+    static Stream<Lab> labs() {
+        return Checkout.chosenLabs();
+    }
+
     static Stream<Arguments> stages() {
-        return Labs.all().stream()
-                .filter(lab -> System.getProperty("lab", lab.id()).equals(lab.id()))
-                .flatMap(lab ->
-                        IntStream.range(1, lab.exercise().items().size()).mapToObj(done -> Arguments.of(lab, done)));
+        return labs().flatMap(lab ->
+                IntStream.range(1, lab.exercise().items().size()).mapToObj(done -> Arguments.of(lab, done)));
     }
 
     @ParameterizedTest
@@ -67,6 +69,7 @@ class StagesTest {
     @MethodSource("stages")
     @Tag("exhaustive")
     @Tag("weekly")
+    @Tag("by-lab")
     void nullFromALaterTaskCostsTheEarlierOnesNothing(Lab lab, int tasksDone) throws IOException, Ungradable {
         GradeReport report = gradeEdited(
                 lab, tasksDone, source -> STUB_WITH_RESULT.matcher(source).replaceAll("$1return null;"));
@@ -88,6 +91,7 @@ class StagesTest {
     @MethodSource("stages")
     @Tag("exhaustive")
     @Tag("weekly")
+    @Tag("by-lab")
     void whatIsDoneHasFullPointsAndWhatIsNotWrittenBreaksNoRule(Lab lab, int tasksDone) throws IOException, Ungradable {
         GradeReport report = new Grader(CheckCatalogue.of(lab), SuiteSettings.outcomesOnly())
                 .grade(subjects.load(EditedReference.afterTask(lab, tasksDone)), tasksDone, Optional.empty());

@@ -6,8 +6,8 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.engine.Binding;
 import gossipkit.grading.core.engine.KillSwitch;
 import gossipkit.grading.core.engine.TimedOut;
+import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.KnownMutant;
@@ -50,9 +50,7 @@ class SecondOpinionTest {
     private final KillSwitch killSwitch = new KillSwitch(Limits.COMPUTING_OF_GRADE);
 
     static Stream<Lab> labs() {
-        return Labs.all().stream()
-                .filter(EditedReference::hasStages)
-                .filter(lab -> System.getProperty("lab", lab.id()).equals(lab.id()));
+        return Checkout.chosenLabs().filter(EditedReference::hasStages);
     }
 
     @ParameterizedTest
@@ -77,6 +75,7 @@ class SecondOpinionTest {
     @ParameterizedTest
     @MethodSource("labs")
     @Tag("weekly")
+    @Tag("by-lab")
     void correctClassesAreUnharmed(Lab lab) throws IOException, Ungradable {
         List<String> harms = new ArrayList<>();
         findHarm(subjects.load(EditedReference.minimalPass(lab)), SEEDS, false).ifPresent(harms::add);
@@ -92,6 +91,7 @@ class SecondOpinionTest {
     @ParameterizedTest
     @MethodSource("labs")
     @Tag("weekly")
+    @Tag("by-lab")
     void writtenMutantsThatPassAreUnharmed(Lab lab) throws Ungradable {
         List<CompiledSubject> mutants = new ArrayList<>();
         for (KnownMutant mutant :
@@ -107,6 +107,7 @@ class SecondOpinionTest {
     @ParameterizedTest
     @MethodSource("labs")
     @Tag("weekly")
+    @Tag("by-lab")
     void pitMutantsThatPassAreUnharmed(Lab lab) throws Ungradable {
         List<CompiledSubject> mutants = new ArrayList<>();
         for (SubjectSources correct : Samples.right(lab, subjects.kit())) {

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,8 +33,8 @@ class FailureRecordsOfKitTest {
     private FailureRecord record;
     private List<KnownMutant> mutants;
 
-    static List<Lab> labs() {
-        return Labs.all();
+    static Stream<Lab> labs() {
+        return Checkout.chosenLabs();
     }
 
     @ParameterizedTest
@@ -79,6 +80,7 @@ class FailureRecordsOfKitTest {
     @MethodSource("labs")
     @Tag("exhaustive")
     @Tag("weekly")
+    @Tag("by-lab")
     void eachReportOfAMutantIsAsRecordedAndHasNoContradiction(Lab lab) throws Ungradable {
         open(lab);
         Expectations expectations = new Expectations(lab, kit.subjects());

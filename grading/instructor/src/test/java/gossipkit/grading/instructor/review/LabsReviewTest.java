@@ -13,6 +13,7 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.quiz.Quiz;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,10 @@ class LabsReviewTest {
 
     /** How many bugs of each hunt are graded here. {@code kit verify} grades all. */
     private static final int BUGS_GRADED = 2;
+
+    static Stream<Lab> labs() {
+        return Checkout.chosenLabs();
+    }
 
     @ParameterizedTest
     @MethodSource(LABS)
@@ -77,9 +82,10 @@ class LabsReviewTest {
     }
 
     @ParameterizedTest
-    @MethodSource(LABS)
+    @MethodSource("labs")
     @Tag("exhaustive")
     @Tag("weekly")
+    @Tag("by-lab")
     void theReferencePrintsEachAnswerOfTheDebrief(Lab lab) {
         assertThat(new DebriefReview(Equipment.ofKit(), lab).review().flaws()).isEmpty();
     }

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.review;
 
+import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import java.util.stream.Stream;
@@ -10,13 +11,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A class of its own, so that it runs beside the flagship's {@link VerificationTest}, which takes as long. */
 @Tag("exhaustive")
 @Tag("weekly")
+@Tag("by-lab")
 class OtherLabsVerificationTest {
 
     static Stream<Lab> labs() {
-        return Labs.all().stream().filter(lab -> !lab.equals(Labs.flagship()));
+        return Checkout.chosenLabs().filter(lab -> !lab.equals(Labs.flagship()));
     }
 
-    @ParameterizedTest
+    @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("labs")
     void eachLabKeepsAllItsPromises(Lab lab) {
         VerificationTest.assertKeepsItsPromises(lab);

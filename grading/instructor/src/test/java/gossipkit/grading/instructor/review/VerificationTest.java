@@ -16,6 +16,7 @@ import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.instructor.authoring.Finding;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -23,9 +24,14 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class VerificationTest {
 
+    static Stream<Lab> labs() {
+        return Stream.of(Labs.flagship());
+    }
+
     @Test
     @Tag("exhaustive")
     @Tag("weekly")
+    @Tag("by-lab")
     void theFlagshipKeepsAllItsPromises() {
         assertKeepsItsPromises(Labs.flagship());
     }
