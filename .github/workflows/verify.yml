@@ -12,7 +12,7 @@ permissions:
 jobs:
   verify:
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
+    timeout-minutes: 300
     strategy:
       fail-fast: false
       matrix:
@@ -32,8 +32,13 @@ jobs:
         env:
           GOSSIPKIT_AGENTS: required
           GOSSIPKIT_BROWSER: required
-      - run: mvn -B -ntp verify -Pexhaustive -Dgroups=weekly
-        if: github.event_name == 'schedule'
+      - run: .ci/weekly --fresh
+        if: ${{ !cancelled() && github.event_name == 'schedule' }}
+      - uses: actions/upload-artifact@v6
+        if: ${{ failure() && github.event_name == 'schedule' }}
+        with:
+          name: weekly-logs-${{ matrix.java }}
+          path: target/weekly
 
   # The unit tests, and the launcher in the shell that learners have. Tests that need Linux skip by themselves.
   laptop:
