@@ -78,6 +78,7 @@ class OfferTest {
                         "gossipkit/tests/swim/harness/SoloMember",
                         "gossipkit/tests/swim/model/Clause",
                         "gossipkit/tests/quorum/history/Move")
+                .doesNotContain("gossipkit/tests/RunState")
                 .noneMatch(type -> type.endsWith("LeaveChecks") || type.contains("/purity/"));
     }
 }

@@ -20,11 +20,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.apiguardian.api.API;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.Remapper;
+import org.objectweb.asm.tree.AnnotationNode;
 import org.objectweb.asm.tree.ClassNode;
 
 /** Public types without their code, for japicmp to compare. */
@@ -64,7 +67,10 @@ record Signature(SortedMap<String, byte[]> classes) {
         return new Signature(classes);
     }
 
-    /** Only what a release promises to keep: of a lab's harness, the types that its checks use. */
+    /**
+     * Only what a release promises to keep. Of a lab's harness, these are the types that its checks use. Types and
+     * members with {@code @API(status = INTERNAL)} are left out.
+     */
     Signature offered() {
         Set<String> usedByChecks = classes.entrySet().stream()
                 .filter(type -> type.getKey().matches("gossipkit/tests/\\w+/[\\w$]+"))
@@ -77,7 +83,45 @@ record Signature(SortedMap<String, byte[]> classes) {
             String outer = name.split("\\$")[0];
             return !outer.matches(ALWAYS_OFFERED) && !(outer.matches(OFFERED_IF_USED) && usedByChecks.contains(outer));
         });
+        offered.keySet().removeIf(this::isInternalType);
+        offered.replaceAll((name, bytes) -> withoutInternalMembers(bytes));
         return new Signature(offered);
+    }
+
+    /** Whether the type, or a type that encloses it, is marked as internal. */
+    private boolean isInternalType(String name) {
+        int nesting = name.lastIndexOf('$');
+        return marksInternal(parse(classes.get(name)).visibleAnnotations)
+                || (nesting >= 0 && isInternalType(name.substring(0, nesting)));
+    }
+
+    private static byte[] withoutInternalMembers(byte[] bytes) {
+        ClassNode type = parse(bytes);
+        type.methods.removeIf(method -> marksInternal(method.visibleAnnotations));
+        type.fields.removeIf(field -> marksInternal(field.visibleAnnotations));
+        return bytesOf(type);
+    }
+
+    /** ASM gives null for no annotations, and an enum constant as an array of its type and its name. */
+    private static boolean marksInternal(List<AnnotationNode> annotations) {
+        return Stream.ofNullable(annotations)
+                .flatMap(List::stream)
+                .filter(annotation -> annotation.desc.equals(Type.getDescriptor(API.class)))
+                .flatMap(annotation -> annotation.values.stream())
+                .anyMatch(
+                        value -> value instanceof String[] constant && constant[1].equals(API.Status.INTERNAL.name()));
+    }
+
+    private static ClassNode parse(byte[] bytes) {
+        ClassNode type = new ClassNode();
+        new ClassReader(bytes).accept(type, ClassReader.SKIP_CODE);
+        return type;
+    }
+
+    private static byte[] bytesOf(ClassNode type) {
+        ClassWriter writer = new ClassWriter(0);
+        type.accept(writer);
+        return writer.toByteArray();
     }
 
     /**
@@ -112,11 +156,9 @@ record Signature(SortedMap<String, byte[]> classes) {
     private static void add(ClassNode type, ZipOutputStream zip) throws IOException {
         type.methods.removeIf(method -> (method.access & VISIBLE) == 0);
         type.fields.removeIf(field -> (field.access & VISIBLE) == 0);
-        ClassWriter bytes = new ClassWriter(0);
-        type.accept(bytes);
         ZipEntry entry = new ZipEntry(type.name + ".class");
         entry.setTimeLocal(LocalDateTime.of(2026, 1, 1, 0, 0));
         zip.putNextEntry(entry);
-        zip.write(bytes.toByteArray());
+        zip.write(bytesOf(type));
     }
 }

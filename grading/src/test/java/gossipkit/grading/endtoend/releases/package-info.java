@@ -7,7 +7,8 @@
  *   <li>{@code commands.txt}, {@code checks.txt}: each command, option, exit code and check exists.
  *   <li>{@code sources.zip}: the old checks compile in a course, and the reference passes them.
  *   <li>{@code signature.jar}: uses of the old public types compile, except for the first release's
- *       {@code known-changes.txt}.
+ *       {@code known-changes.txt}. The jar lacks what that release marked with {@code @API(status = INTERNAL)}. What it
+ *       has must stay, even if a later kit marks it.
  *   <li>{@code batch.zip}, {@code printed.txt}: each file, key and column is still written.
  *   <li>{@code imported.zip}: an imported lab keeps its scores, hints, exclusions and tokens.
  *   <li>{@code handout.bundle}: the handout, with emptied jars, updates. A learner's pull keeps their work.
