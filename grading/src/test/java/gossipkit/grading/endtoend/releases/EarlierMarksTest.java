@@ -29,7 +29,7 @@ class EarlierMarksTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1.3.0, moodle", "1.3.0, canvas", "1.4.0, moodle", "1.4.0, canvas"})
+    @CsvSource({"1.3.0, moodle", "1.3.0, canvas", "1.4.0, moodle", "1.4.0, canvas", "1.5.0, moodle", "1.5.0, canvas"})
     void aRegradeReplacesThemAndAppliesTheAdjustmentsThatTheFolderHasKept(String release, String platform)
             throws IOException {
         assertThat(regrade(release, platform))

@@ -17,10 +17,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A course that began with a release goes on with this kit. Its imported lab, {@code till}, has two classes, a
- * resource, a hidden check, hints and an exclusion. The lab of 1.3.0 also has recorded failures.
+ * resource, a hidden check, hints and an exclusion. The labs of 1.3.0 and 1.5.0 also have recorded failures. In
+ * {@code clones.zip} of 1.5.0, the course drops a check.
  */
 @Tag("exhaustive")
 class OldCourseTest {
@@ -144,10 +146,11 @@ class OldCourseTest {
     }
 
     /** Since 1.4.0, a lab has a copy of its project, which an update reads. */
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"1.4.0", "1.5.0"})
     @Tag("weekly")
-    void anUpdateOfTheLabKeepsItsScoresAndHints() throws Exception {
-        unpack(new Release("1.4.0"), "imported.zip");
+    void anUpdateOfTheLabKeepsItsScoresAndHints(String release) throws Exception {
+        unpack(new Release(release), "imported.zip");
 
         assertThat(instructor.kit(0, "lab import till --update --course course"))
                 .doesNotContain("New check", "In no task");
