@@ -66,6 +66,9 @@
 <p><a class="mono" href="${page.link(result)}">${result.mutant().id()}</a> ${result.firstFailureText()}</p>
 @endfor
 <p>A changed line is among the five suspicious lines: ${report.matrix().suspects().toString()}.</p>
+@if(report.provenance().diagnosticsNote().isPresent())
+<p>${report.provenance().diagnosticsNote().get()}</p>
+@endif
 </div>
 `)
 </section>

@@ -34,6 +34,9 @@
 @if(!pit.problems().isEmpty())
 <a class="badge bad" href="#survivors">problems with exclusions: ${pit.problems().size()}</a>
 @endif
+@if(!pit.unmutated().isEmpty())
+<a class="badge warn" href="#unmutated">methods without a mutant: ${pit.unmutated().size()}</a>
+@endif
 @if(!report.unguarded().isEmpty())
 <a class="badge warn" href="#first-failures">rules without a check: ${report.unguarded().size()}</a>
 @endif

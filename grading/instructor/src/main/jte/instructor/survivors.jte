@@ -1,6 +1,7 @@
 @import gossipkit.grading.report.html.Tone
 @import gossipkit.grading.instructor.mutation.report.InstructorPage
 @import gossipkit.grading.instructor.mutation.MutantResult
+@import gossipkit.grading.instructor.mutation.UnmutatedMethod
 
 @param InstructorPage page
 
@@ -35,4 +36,12 @@ PIT is a tool that generates more mutants. To see which of them survive, add <co
 <p><a class="mono" href="${page.link(result)}">${result.mutant().id()}</a> ${result.mutant().title()} @template.piece.badge(text = result.status().name(), tone = Tone.BAD)</p>
 @endfor
 @template.instructor.mutations(report = page.report(), open = true)
+@if(!pit.unmutated().isEmpty())
+<p id="unmutated">${UnmutatedMethod.HEADING}</p>
+<ul>
+@for(UnmutatedMethod method : pit.unmutated())
+<li><span class="mono">${method.method()}</span>, line ${method.line()}: ${method.reason()}</li>
+@endfor
+</ul>
+@endif
 </section>

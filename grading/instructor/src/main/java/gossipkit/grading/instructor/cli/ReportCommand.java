@@ -8,22 +8,26 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.importer.suggest.Cohort;
 import gossipkit.grading.instructor.mutation.ExclusionProblem;
-import gossipkit.grading.instructor.mutation.PitFindings;
 import gossipkit.grading.instructor.mutation.PitLookup;
+import gossipkit.grading.instructor.mutation.PitTarget;
 import gossipkit.grading.instructor.mutation.SuggestedTests;
 import gossipkit.grading.instructor.mutation.VerdictText;
 import gossipkit.grading.instructor.mutation.report.InstructorFolder;
 import gossipkit.grading.instructor.mutation.report.InstructorReport;
-import gossipkit.grading.instructor.mutation.report.LabReports;
+import gossipkit.grading.instructor.mutation.report.LabAnalysis;
 import gossipkit.grading.instructor.mutation.report.MinimumScore;
 import gossipkit.grading.instructor.mutation.report.Reruns;
+import gossipkit.grading.instructor.mutation.report.WrittenScore;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,6 +48,7 @@ import picocli.CommandLine.Option;
 final class ReportCommand extends Subcommand {
 
     private static final String OUT_OF_SUGGEST = "report";
+    private static final int CHANGES_SHOWN_MAX = 10;
 
     @Option(
             names = "--out",
@@ -93,7 +98,7 @@ final class ReportCommand extends Subcommand {
         List<Lab> labs = labs();
         suggest.requireFit(labs, out);
         KitFolder kit = equipment.kit();
-        LabReports labReports = new LabReports(kit);
+        List<KnownMutant> mutants = new KnownMutants(kit).list();
         PitLookup pit = new PitLookup(kit, pitFiles, terminal.err()::println);
         InstructorFolder folder = new InstructorFolder(out);
         Cohort cohort;
@@ -103,18 +108,12 @@ final class ReportCommand extends Subcommand {
 
         List<CheckCatalogue> mutated =
                 labs.stream().filter(this::isMutated).map(equipment.checks()).toList();
-        if (!mutated.isEmpty()) {
-            try (ProgressLine progress = terminal.progress("PIT on references")) {
-                pit.updateReferences(mutated, new PitProgress(progress));
-            }
-        }
-        List<InstructorReport> early = new ArrayList<>();
-        for (Lab lab : labs) {
-            early.add(report(lab, labReports, pit, lab + " (lab " + (early.size() + 1) + " of " + labs.size() + ")"));
-        }
+        ReportStages stages = new ReportStages(terminal, folder, page(labs.size()), pit, mutated);
+        List<LabAnalysis> analyses =
+                labs.stream().map(lab -> analysis(lab, mutants)).toList();
         List<InstructorReport> reports = new ArrayList<>();
-        for (InstructorReport report : withVariants(early, pit, folder)) {
-            show(report);
+        for (InstructorReport report : folder.compared(stages.run(analyses))) {
+            show(report, folder);
             reports.add(suggest.isGiven() ? withSuggestions(report, cohort) : report);
         }
         folder.write(reports);
@@ -135,51 +134,21 @@ final class ReportCommand extends Subcommand {
                 .toList();
     }
 
-    private InstructorReport report(Lab lab, LabReports labReports, PitLookup pit, String heading) {
-        PitFindings found = pit.find(equipment.checks().apply(lab));
-        if (isMutated(lab)) {
-            found = found.beforeVariants();
-        }
-        if (found.variantsPending()) {
-            terminal.println(
-                    lab + ", PIT on the reference: " + found.reference().text());
-        }
-        try (ProgressLine progress = terminal.progress(heading)) {
-            return labReports.of(
-                    lab,
-                    seeds.explainedRun(equipment, lab),
-                    found,
-                    (done, total) -> progress.show("written mutants, " + done + " of " + total));
-        }
+    private LabAnalysis analysis(Lab lab, List<KnownMutant> mutants) {
+        KitFolder kit = equipment.kit();
+        return new LabAnalysis(
+                kit,
+                PitTarget.reference(lab, kit).sources(),
+                KnownMutants.of(lab, mutants),
+                seeds.explainedRun(equipment, lab));
     }
 
     private boolean isMutated(Lab lab) {
         return withPit || suggest.appliesTo(lab);
     }
 
-    /** The variants take most of PIT's time, so the reader gets the page before they begin. */
-    private List<InstructorReport> withVariants(List<InstructorReport> early, PitLookup pit, InstructorFolder folder) {
-        List<CheckCatalogue> pending = early.stream()
-                .filter(report -> report.pit().variantsPending())
-                .map(InstructorReport::lab)
-                .map(equipment.checks())
-                .toList();
-        if (pending.isEmpty()) {
-            return early;
-        }
-        folder.writePreliminary(early);
-        terminal.println("You can open " + page(early) + " now. PIT goes on with the variants.\n");
-        terminal.out().flush();
-        try (ProgressLine progress = terminal.progress("PIT on variants")) {
-            pit.updateVariants(pending, new PitProgress(progress));
-        }
-        return early.stream()
-                .map(report -> report.with(pit.find(equipment.checks().apply(report.lab()))))
-                .toList();
-    }
-
-    private Path page(List<InstructorReport> reports) {
-        return out.resolve(reports.size() == 1 ? "report.html" : InstructorFolder.INDEX);
+    private Path page(int labs) {
+        return out.resolve(labs == 1 ? "report.html" : InstructorFolder.INDEX);
     }
 
     private InstructorReport withSuggestions(InstructorReport report, Cohort cohort) {
@@ -197,11 +166,15 @@ final class ReportCommand extends Subcommand {
         return report.with(tests);
     }
 
-    private void show(InstructorReport report) {
+    private void show(InstructorReport report, InstructorFolder folder) {
         terminal.println(report.lab());
-        terminal.println("  written mutants killed: " + report.score());
-        terminal.println("  PIT on the reference: " + report.pit().reference().text());
-        terminal.println("  PIT on the variants:  " + report.pit().variantsText());
+        Stream.of(
+                        folder.describe(WrittenScore.of(report.matrix())),
+                        report.pit().referenceLines(),
+                        report.pit().variantLines(),
+                        changes(report))
+                .filter(lines -> !lines.isEmpty())
+                .forEach(lines -> terminal.println("  " + String.join("\n    ", lines)));
         report.pit().problems().forEach(problem -> terminal.println("  " + problem));
         terminal.println("");
         if (!report.classics().isEmpty()) {
@@ -213,6 +186,18 @@ final class ReportCommand extends Subcommand {
         terminal.println("");
     }
 
+    private static List<String> changes(InstructorReport report) {
+        List<String> lines = new ArrayList<>();
+        report.changes().ifPresent(changes -> {
+            lines.add(report.changesText() + " since the last report");
+            changes.stream().limit(CHANGES_SHOWN_MAX).forEach(lines::add);
+            if (changes.size() > CHANGES_SHOWN_MAX) {
+                lines.add("and " + (changes.size() - CHANGES_SHOWN_MAX) + " more, on the page");
+            }
+        });
+        return lines;
+    }
+
     private void showEnd(List<InstructorReport> reports, List<String> shortfalls) {
         InstructorReport.headline(reports).forEach(terminal::println);
         if (reports.stream().anyMatch(report -> report.pit().isStale())) {
@@ -222,7 +207,7 @@ final class ReportCommand extends Subcommand {
             terminal.println("To run PIT, add --with-pit.");
         }
         Labs.settings().terms().course().ifPresent(name -> terminal.println("course: " + name));
-        terminal.println("report: " + page(reports));
+        terminal.println("report: " + page(reports.size()));
         for (InstructorReport report : reports) {
             Path folder = (reports.size() == 1 ? out : out.resolve(report.lab().id())).resolve(SuggestedTests.FOLDER);
             report.suggested()

@@ -13,7 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the mutants of a lab fail with one seed, in a {@link ResultStore}. */
+/**
+ * What the mutants of a lab fail with one seed, in a {@link ResultStore}. Each mutant has a line: its id, a checksum, its
+ * failed checks with their rules, and its first failure. The checksum covers the line, the code of checks, mutant and
+ * reference, and {@code lab.yaml} except texts and points. A change of these makes the line stale.
+ */
 public final class FailureRecord {
 
     /** The seed of the records in {@code mutants/failures}. */
@@ -77,15 +81,38 @@ public final class FailureRecord {
     public int update(List<KnownMutant> mutants, Progress progress) {
         store.retain(mutants.stream().map(KnownMutant::id).toList());
         List<KnownMutant> missing = missing(mutants);
-        for (int done = 0; done < missing.size(); done++) {
-            get(missing.get(done));
-            progress.ended(done + 1, missing.size());
-        }
+        MutantQueue queue = new MutantQueue(run, progress);
+        missing.forEach(
+                mutant -> queue.add(MutantJob.Kind.GRADE, mutant, seed, List.of(), found -> put(mutant, found)));
+        queue.drain();
         return missing.size();
     }
 
     public Optional<MutantFailures> find(KnownMutant mutant) {
-        return store.find(mutant.id(), run.codeHash(mutant), MutantFailures.class);
+        // Hashing all mutants takes seconds, which a stale record is not worth.
+        return store.isEmpty() ? Optional.empty() : store.find(mutant.id(), run.codeHash(mutant), MutantFailures.class);
+    }
+
+    /** What those checks alone have found. */
+    Optional<MutantFailures> find(KnownMutant mutant, List<CheckInfo> some) {
+        return store.find(id(mutant, some), run.codeHash(mutant), MutantFailures.class);
+    }
+
+    /** The mutant's line, even if it is stale. */
+    Optional<MutantFailures> findEarlier(KnownMutant mutant) {
+        return store.findEarlier(mutant.id(), MutantFailures.class);
+    }
+
+    void put(KnownMutant mutant, MutantFailures found) {
+        store.put(mutant.id(), run.codeHash(mutant), found);
+    }
+
+    void put(KnownMutant mutant, List<CheckInfo> some, MutantFailures found) {
+        store.put(id(mutant, some), run.codeHash(mutant), found);
+    }
+
+    private static String id(KnownMutant mutant, List<CheckInfo> some) {
+        return mutant.id() + "/" + ids(some.stream()).substring(0, SUBSET_DIGITS);
     }
 
     /** What the mutant fails. Grades the mutant if the record lacks it. */
@@ -104,8 +131,11 @@ public final class FailureRecord {
 
     /** Which of those checks the mutant fails. Only these are run. */
     public List<String> failed(KnownMutant mutant, List<CheckInfo> some) {
-        String id = mutant.id() + "/" + ids(some.stream()).substring(0, SUBSET_DIGITS);
-        return store.get(id, run.codeHash(mutant), MutantFailures.class, () -> run.check(mutant, some, seed))
+        return store.get(
+                        id(mutant, some),
+                        run.codeHash(mutant),
+                        MutantFailures.class,
+                        () -> run.check(mutant, some, seed))
                 .killers();
     }
 }

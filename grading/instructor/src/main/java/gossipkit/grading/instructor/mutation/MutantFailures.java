@@ -27,6 +27,11 @@ public record MutantFailures(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean notCompiled) {
 
     static final MutantFailures NOT_COMPILED = new MutantFailures(Map.of(), Optional.empty(), true);
+    static final MutantFailures NONE = new MutantFailures(Map.of(), Optional.empty(), false);
+
+    static MutantFailures killedBy(CheckInfo check) {
+        return new MutantFailures(Map.of(check.id(), Outcome.FAILED.toString()), Optional.empty(), false);
+    }
 
     static MutantFailures of(List<CheckReport> reports, Optional<FirstFailure> first) {
         Map<String, String> checks = new LinkedHashMap<>();
@@ -42,6 +47,15 @@ public record MutantFailures(
             }
         }
         return new MutantFailures(checks, first, false);
+    }
+
+    /** Adds what other checks have found. The first failure stays. */
+    MutantFailures plus(MutantFailures others, CheckCatalogue catalogue) {
+        Map<String, String> both = new LinkedHashMap<>();
+        for (CheckInfo check : catalogue.checks()) {
+            both.computeIfAbsent(check.id(), id -> checks.getOrDefault(id, others.checks.get(id)));
+        }
+        return new MutantFailures(both, first, notCompiled);
     }
 
     /** The ids of the checks that it fails or crashes in. */

@@ -12,17 +12,19 @@ import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.Failure.Place;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.search.Subjects;
+import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 
@@ -39,7 +41,8 @@ public final class MutantRun {
     private final Grader grader;
     private final long seed;
     private final int seeds;
-    private final Map<KnownMutant, String> hashes = new HashMap<>();
+    private final Map<KnownMutant, String> hashes = new ConcurrentHashMap<>();
+    private MutantLoader quickLoader;
 
     /**
      * @param subjects has the reference and the mutants
@@ -57,6 +60,10 @@ public final class MutantRun {
     /** The checks that it runs. */
     public CheckCatalogue catalogue() {
         return grader.catalogue();
+    }
+
+    KitFolder kit() {
+        return subjects.kit();
     }
 
     public List<Long> seeds() {
@@ -86,15 +93,9 @@ public final class MutantRun {
      * @throws GraderFault as {@link #run}
      */
     public List<MutantResult> results(List<KnownMutant> mutants, Progress progress) {
-        return results(mutants, mutant -> grade(mutant, seeds()), progress);
-    }
-
-    /** @param failures gives those of a mutant, for each seed */
-    public List<MutantResult> results(
-            List<KnownMutant> mutants, Function<KnownMutant, List<MutantFailures>> failures, Progress progress) {
         List<MutantResult> results = new ArrayList<>();
         for (KnownMutant mutant : mutants) {
-            results.add(MutantResult.of(mutant, failures.apply(mutant), catalogue()));
+            results.add(MutantResult.of(mutant, grade(mutant, seeds()), catalogue()));
             progress.ended(results.size(), mutants.size());
         }
         return results;
@@ -118,6 +119,7 @@ public final class MutantRun {
     /** What the checks of all tasks find, for each of those seeds. */
     List<MutantFailures> grade(KnownMutant mutant, List<Long> some) {
         return withLoaded(
+                        subjects,
                         mutant,
                         subject -> some.stream()
                                 .map(one -> failures(graded(grader.gradeTasks(subject, one)), subject))
@@ -135,7 +137,10 @@ public final class MutantRun {
                 .filter(check -> check.item().equals(killer.orElseThrow().item()))
                 .limit(DECIDING_CHECKS_MAX)
                 .toList();
-        return withLoaded(result.mutant(), subject -> MutantVerdict.of(decidingGrade(subject, ofMistake), killer))
+        return withLoaded(
+                        subjects,
+                        result.mutant(),
+                        subject -> MutantVerdict.of(decidingGrade(subject, ofMistake), killer))
                 .orElse(MutantVerdict.NOT_COMPILED);
     }
 
@@ -152,11 +157,20 @@ public final class MutantRun {
     MutantFailures check(KnownMutant mutant, List<CheckInfo> checks, long one) {
         Suite suite = new Suite(catalogue(), SuiteSettings.outcomesOnly());
         return withLoaded(
+                        quickLoader(),
                         mutant,
                         subject ->
                                 suite.run(subject, one, checks, Progress.NONE).checks())
                 .map(results ->
                         MutantFailures.of(results.stream().map(CheckReport::of).toList(), Optional.empty()))
+                .orElse(MutantFailures.NOT_COMPILED);
+    }
+
+    /** Runs those checks until one kills the mutant. The result names only that check. */
+    MutantFailures untilKilled(KnownMutant mutant, List<CheckInfo> checks, long one) {
+        Grader outcomes = new Grader(catalogue(), SuiteSettings.outcomesOnly());
+        return withLoaded(quickLoader(), mutant, subject -> outcomes.firstKiller(subject, one, checks))
+                .map(killer -> killer.map(MutantFailures::killedBy).orElse(MutantFailures.NONE))
                 .orElse(MutantFailures.NOT_COMPILED);
     }
 
@@ -174,9 +188,16 @@ public final class MutantRun {
         return Ungradable.orFault(subjects.mutant(mutant)::sources);
     }
 
+    private MutantLoader quickLoader() {
+        if (quickLoader == null) {
+            quickLoader = new MutantLoader(subjects, grader.lab());
+        }
+        return quickLoader;
+    }
+
     /** Empty if it does not compile. */
-    private <T> Optional<T> withLoaded(KnownMutant mutant, Function<LoadedSubject, T> use) {
-        try (LoadedSubject subject = subjects.load(sources(mutant))) {
+    private <T> Optional<T> withLoaded(SubjectLoader loader, KnownMutant mutant, Function<LoadedSubject, T> use) {
+        try (LoadedSubject subject = loader.load(sources(mutant))) {
             return Optional.of(use.apply(subject));
         } catch (Ungradable why) {
             if (why.verdict() != Verdict.NOT_COMPILED) {

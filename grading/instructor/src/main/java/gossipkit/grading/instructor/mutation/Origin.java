@@ -9,6 +9,8 @@ import java.util.stream.Collectors;
 public enum Origin {
     NOW("run now"),
     RECORD("from the record"),
+    RECORD_AND_NOW("from the record with the course's checks run now"),
+    RECORD_AND_CACHE("from the record with the course's checks from the cache"),
     CACHE("from the cache"),
     PIT_FILE("from a mutations.xml");
 
@@ -23,7 +25,7 @@ public enum Origin {
         Map<Origin, Long> counts =
                 results.stream().collect(Collectors.groupingBy(origin -> origin, TreeMap::new, Collectors.counting()));
         if (counts.size() == 1) {
-            return results.get(0).text + (areAllNow(results) ? "" : ", not run now");
+            return results.get(0).text + (List.of(NOW, RECORD_AND_NOW).contains(results.get(0)) ? "" : ", not run now");
         }
         return counts.entrySet().stream()
                 .map(count -> count.getValue() + " " + count.getKey().text)

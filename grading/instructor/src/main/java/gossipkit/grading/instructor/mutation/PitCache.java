@@ -7,6 +7,7 @@ import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.Ungradable;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** Keeps PIT's results for each class while its code and the checks stay the same. */
@@ -16,6 +17,8 @@ final class PitCache {
 
     /** @param text the hash of the sources with their comments and layout, which the line numbers depend on */
     private record Kept(String text, PitResults results) {}
+
+    private record Unmutated(List<UnmutatedMethod> methods) {}
 
     /** @throws gossipkit.grading.core.base.UsageError if there is no cache to write to */
     PitCache(KitFolder kit) {
@@ -34,13 +37,30 @@ final class PitCache {
         store(target).put(target.name(), target.sources().codeHash(), new Kept(text(target), results));
     }
 
+    /** The methods that PIT leaves out. They do not depend on the checks, so they have a file of their own. */
+    List<UnmutatedMethod> unmutated(PitTarget target) {
+        Path file = ResultStore.inCache(kit, target.lab(), "unmutated methods");
+        return new ResultStore(file, "", KitVersion.text() + PitMutants.MUTATORS)
+                .get(
+                        target.name(),
+                        text(target),
+                        Unmutated.class,
+                        () -> new Unmutated(untried(target).unmutated()))
+                .methods();
+    }
+
+    /** Compiles the class, and finds its mutations. */
+    PitRun untried(PitTarget target) {
+        return Ungradable.orFault(() -> new PitRun(new Subjects(kit), target.sources()));
+    }
+
     /** It exists once that class was mutated, even if the results are stale. */
     Path file(PitTarget target) {
         return ResultStore.inCache(kit, target.lab(), target.name());
     }
 
     private Optional<PitResults> moved(PitResults results, PitTarget target) {
-        return Ungradable.orFault(() -> results.movedTo(new PitRun(new Subjects(kit), target.sources()).mutations()));
+        return results.movedTo(untried(target).mutations());
     }
 
     private static String text(PitTarget target) {

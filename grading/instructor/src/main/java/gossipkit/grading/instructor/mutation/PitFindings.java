@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.mutation;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -7,12 +8,14 @@ import java.util.stream.Stream;
  * What PIT has to say about one lab.
  *
  * @param variantsPending whether this command has yet to mutate some variants
+ * @param unmutated the methods that the reference's score leaves out; none if there is no score
  */
-public record PitFindings(PitOutcome reference, List<PitOutcome> variants, boolean variantsPending) {
+public record PitFindings(
+        PitOutcome reference, List<PitOutcome> variants, boolean variantsPending, List<UnmutatedMethod> unmutated) {
 
     /** Findings to which this command adds nothing. */
     public PitFindings(PitOutcome reference, List<PitOutcome> variants) {
-        this(reference, variants, false);
+        this(reference, variants, false, List.of());
     }
 
     /** These findings, when PIT is about to run on the variants that have no results. */
@@ -20,7 +23,8 @@ public record PitFindings(PitOutcome reference, List<PitOutcome> variants, boole
         return new PitFindings(
                 reference,
                 variants,
-                variants.stream().anyMatch(variant -> variant.results().isEmpty()));
+                variants.stream().anyMatch(variant -> variant.results().isEmpty()),
+                unmutated);
     }
 
     /** The reference first. */
@@ -39,6 +43,30 @@ public record PitFindings(PitOutcome reference, List<PitOutcome> variants, boole
             return "not finished";
         }
         return variants.isEmpty() ? "no variants" : ofVariants().text();
+    }
+
+    /** The reference's score, its survivors that have no exclusion, and what the score leaves out. */
+    public List<String> referenceLines() {
+        List<String> lines = new ArrayList<>(List.of("PIT on the reference: " + reference.text()));
+        lines.addAll(survivorLines(reference));
+        unmutated.forEach(method -> lines.add("no mutant in " + method));
+        return lines;
+    }
+
+    /** The variants' score, and their survivors that have no exclusion. */
+    public List<String> variantLines() {
+        List<String> lines = new ArrayList<>(List.of("PIT on the variants:  " + variantsText()));
+        variants.forEach(variant -> lines.addAll(survivorLines(variant)));
+        return lines;
+    }
+
+    private static List<String> survivorLines(PitOutcome outcome) {
+        return outcome.survivors().stream()
+                .map(Survivor::mutation)
+                .filter(PitMutation::isOpen)
+                .map(one -> one.status() + " in the " + outcome.name() + ": " + one.file() + ":" + one.line() + ", "
+                        + one.description())
+                .toList();
     }
 
     /** How many mutations survive without an exclusion. */

@@ -35,6 +35,8 @@ public final class PitLookup {
     private final List<PitFile> named = new ArrayList<>();
     private final Optional<PitFile> ofMaven;
     private final Set<Path> writtenNow = new HashSet<>();
+    private final Set<String> warnedOf = new HashSet<>();
+    private final Consumer<String> warnings;
 
     /**
      * @param files results of PIT for the references of any labs
@@ -43,6 +45,7 @@ public final class PitLookup {
      */
     public PitLookup(KitFolder kit, List<Path> files, Consumer<String> warnings) {
         this.kit = kit;
+        this.warnings = warnings;
         this.cache = new PitCache(kit);
         for (Path file : files) {
             PitFile xml = PitFile.read(file);
@@ -69,11 +72,15 @@ public final class PitLookup {
     /** The results that there are. */
     public PitFindings find(CheckCatalogue checks) {
         Lab lab = checks.lab();
+        PitTarget reference = PitTarget.reference(lab, kit);
+        PitOutcome ofReference = outcome(reference, checks);
         return new PitFindings(
-                outcome(PitTarget.reference(lab, kit), checks),
+                ofReference,
                 PitTarget.variants(lab, kit).stream()
                         .map(variant -> outcome(variant, checks))
-                        .toList());
+                        .toList(),
+                false,
+                ofReference.results().isPresent() ? cache.unmutated(reference) : List.of());
     }
 
     /**
@@ -95,12 +102,20 @@ public final class PitLookup {
         List<PitTarget> targets = new ArrayList<>();
         for (CheckCatalogue checks : labs) {
             chosen.apply(checks.lab()).stream()
-                    .filter(target -> cache.find(target).isEmpty()
-                            && namedFile(target, checks).isEmpty())
+                    .filter(target -> !isCurrent(target, checks))
                     .forEach(targets::add);
         }
         new PitWorkers(new Subjects(kit), targets, cache::put, progress).run();
         targets.stream().map(cache::file).forEach(writtenNow::add);
+    }
+
+    /** Whether {@link #updateReferences} has nothing to do for that lab. */
+    public boolean hasReference(CheckCatalogue checks) {
+        return isCurrent(PitTarget.reference(checks.lab(), kit), checks);
+    }
+
+    private boolean isCurrent(PitTarget target, CheckCatalogue checks) {
+        return cache.find(target).isPresent() || namedFile(target, checks).isPresent();
     }
 
     private PitOutcome outcome(PitTarget target, CheckCatalogue checks) {
@@ -113,7 +128,9 @@ public final class PitLookup {
         Optional<PitResults> results = isNamed ? namedFile(target, checks) : mavensFile(target, checks);
         boolean hasRun = isNamed
                 || Files.exists(cache.file(target))
-                || about(target, ofMaven.stream().toList()).isPresent();
+                || about(target, ofMaven.stream().toList())
+                        .filter(xml -> ifCurrent(xml, target, checks).isEmpty())
+                        .isPresent();
         return results.map(found -> PitOutcome.current(target, found, target.exclusions(kit), Origin.PIT_FILE))
                 .orElse(PitOutcome.missing(target.name(), hasRun));
     }
@@ -127,7 +144,22 @@ public final class PitLookup {
         long cachedMillis = cache.file(target).toFile().lastModified();
         return about(target, ofMaven.stream().toList())
                 .filter(xml -> xml.written().toMillis() > cachedMillis)
-                .flatMap(xml -> ifCurrent(xml, target, checks));
+                .flatMap(xml -> ifCurrent(xml, target, checks))
+                .filter(results -> coversEachMethod(results, target));
+    }
+
+    /** After {@code -DtargetClasses}, Maven's score is that of a part. Lambdas are left out: each JDK numbers them anew. */
+    private boolean coversEachMethod(PitResults results, PitTarget target) {
+        Set<String> mutated =
+                results.mutations().stream().map(PitMutation::method).collect(Collectors.toSet());
+        Optional<String> missing = cache.untried(target).mutations().stream()
+                .map(PitMutation::method)
+                .filter(method -> !mutated.contains(method) && !method.contains("lambda$"))
+                .findFirst();
+        missing.filter(warnedOf::add)
+                .ifPresent(method -> warnings.accept("ignored: " + OF_MAVEN + " covers only a part of " + target.lab()
+                        + ": it has no mutant of " + method));
+        return missing.isEmpty();
     }
 
     private static Optional<PitFile> about(PitTarget target, List<PitFile> files) {

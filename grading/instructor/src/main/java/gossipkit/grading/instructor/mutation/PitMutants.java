@@ -1,43 +1,37 @@
 package gossipkit.grading.instructor.mutation;
 
-import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.remote.host.Coverage;
-import java.io.IOException;
-import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.pitest.bytecode.analysis.ClassTree;
+import org.pitest.bytecode.analysis.MethodTree;
 import org.pitest.classinfo.ClassByteArraySource;
 import org.pitest.classinfo.ClassName;
 import org.pitest.classpath.ClassloaderByteArraySource;
-import org.pitest.classpath.CodeSource;
-import org.pitest.coverage.NoCoverage;
 import org.pitest.mutationtest.EngineArguments;
 import org.pitest.mutationtest.MutationConfig;
 import org.pitest.mutationtest.build.MutationInterceptor;
 import org.pitest.mutationtest.build.MutationSource;
-import org.pitest.mutationtest.build.TestPrioritiser;
-import org.pitest.mutationtest.config.PluginServices;
-import org.pitest.mutationtest.config.ReportOptions;
-import org.pitest.mutationtest.config.SettingsFactory;
 import org.pitest.mutationtest.engine.Location;
 import org.pitest.mutationtest.engine.Mutater;
 import org.pitest.mutationtest.engine.MutationDetails;
 import org.pitest.mutationtest.engine.gregor.config.GregorEngineFactory;
-import org.pitest.mutationtest.incremental.NullHistory;
 import org.pitest.util.Log;
 
 /** The mutants that PIT makes of one compiled class, after its usual filters. They are numbered from 0. */
@@ -53,6 +47,7 @@ final class PitMutants {
             .thenComparing(MutationDetails::getMutator);
 
     private final CompiledSubject original;
+    private final ClassByteArraySource bytecode;
     private final Mutater mutater;
     private final List<MutationDetails> details;
 
@@ -63,47 +58,51 @@ final class PitMutants {
         ClassByteArraySource libraries = new ClassloaderByteArraySource(PitMutants.class.getClassLoader());
         Map<String, byte[]> own = original.classes();
         // The kit may contain a starter of the same name.
-        ClassByteArraySource classes =
+        this.bytecode =
                 name -> Optional.ofNullable(own.get(name.replace('/', '.'))).or(() -> libraries.getBytes(name));
         MutationConfig config = new MutationConfig(
                 new GregorEngineFactory()
                         .createEngine(EngineArguments.arguments().withMutators(List.of(MUTATORS))),
                 null);
-        this.mutater = config.createMutator(classes);
+        this.mutater = config.createMutator(bytecode);
         try (TemporaryFolder folder = TemporaryFolder.create("pit")) {
-            TestPrioritiser noTests = mutation -> List.of();
-            MutationSource source =
-                    new MutationSource(config, noTests, classes, filters(folder.path(), classes, noTests));
+            MutationInterceptor filters = new PitFilters(original, bytecode, folder.path()).all();
+            MutationSource source = new MutationSource(config, PitFilters.NO_TESTS, bytecode, filters);
             this.details = original.writtenClasses().stream()
                     .flatMap(name -> source.createMutations(ClassName.fromString(name)).stream())
                     .sorted(CODE_ORDER)
                     .toList();
-        } catch (IOException e) {
-            throw new GraderFault("PIT cannot read the classes: " + e.getMessage(), e);
         }
         if (details.size() > Coverage.PROBES_MAX) {
             throw new GraderFault("it has more than " + Coverage.PROBES_MAX + " mutations");
         }
     }
 
-    /** Some filters read all classes, and want them as files. */
-    private MutationInterceptor filters(Path folder, ClassByteArraySource classes, TestPrioritiser tests)
-            throws IOException {
-        Map<String, byte[]> files = new HashMap<>();
-        original.classes().forEach((name, bytes) -> files.put(name.replace('.', '/') + ".class", bytes));
-        CodeSources.write(files, folder);
-        ReportOptions options = new ReportOptions();
-        options.setClassPathElements(List.of(folder.toString()));
-        options.setCodePaths(List.of(folder.toString()));
-        options.setTargetClasses(original.classes().keySet());
-        options.setDetectInlinedCode(true);
-        SettingsFactory settings =
-                new SettingsFactory(options, PluginServices.makeForLoader(PitMutants.class.getClassLoader()));
-        CodeSource code = settings.createCodeSource(options.getMutationClassPaths());
-        MutationInterceptor filters = settings.getInterceptor()
-                .createInterceptor(options, new NoCoverage(), classes, tests, code, new NullHistory());
-        filters.initialise(code);
-        return filters;
+    /** The methods with logic that have no mutant, class by class. */
+    List<UnmutatedMethod> unmutated() {
+        Set<Location> mutated =
+                details.stream().map(one -> one.getId().getLocation()).collect(Collectors.toSet());
+        List<UnmutatedMethod> found = new ArrayList<>();
+        try (TemporaryFolder folder = TemporaryFolder.create("pit")) {
+            PitFilters filters = new PitFilters(original, bytecode, folder.path());
+            for (String name : original.writtenClasses()) {
+                ClassTree type = ClassTree.fromBytes(original.classes().get(name));
+                type.methods().stream()
+                        .filter(method ->
+                                !mutated.contains(method.asLocation()) && UnmutatedMethod.hasLogic(type, method))
+                        .map(method -> UnmutatedMethod.of(type, method, whyUnmutated(type, method, filters)))
+                        .sorted(Comparator.comparingInt(UnmutatedMethod::line).thenComparing(UnmutatedMethod::method))
+                        .forEach(found::add);
+            }
+        }
+        return found;
+    }
+
+    private String whyUnmutated(ClassTree type, MethodTree method, PitFilters filters) {
+        List<MutationDetails> dropped = mutater.findMutations(type.name()).stream()
+                .filter(mutation -> mutation.getId().getLocation().equals(method.asLocation()))
+                .toList();
+        return dropped.isEmpty() ? "none of PIT's mutators applies" : filters.whyDropped(type, dropped, mutater);
     }
 
     /** Method by method, in the order of their instructions. */

@@ -41,6 +41,10 @@ final class PitRun {
                 .toList();
     }
 
+    List<UnmutatedMethod> unmutated() {
+        return mutants.unmutated();
+    }
+
     /**
      * Judges the mutants in their order, until one hangs.
      *

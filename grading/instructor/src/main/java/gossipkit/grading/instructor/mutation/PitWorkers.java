@@ -1,16 +1,13 @@
 package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.base.InheritedSettings;
-import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.engine.Progress;
-import gossipkit.grading.core.process.Program;
 import gossipkit.grading.core.process.StoppedException;
 import gossipkit.grading.core.process.Worker;
 import gossipkit.grading.core.process.WorkerPool;
 import gossipkit.grading.core.search.Subjects;
+import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.Ungradable;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -32,6 +29,7 @@ final class PitWorkers {
      */
     private static final int PART_MUTANTS_MAX = 300;
 
+    private final KitFolder kit;
     private final List<Part> parts;
     private final Map<Part, List<PitMutation>> finished = new HashMap<>();
     private final BiConsumer<PitTarget, PitResults> results;
@@ -57,6 +55,7 @@ final class PitWorkers {
                 .flatMap(target -> split(target, countMutants(subjects, target)))
                 .sorted(Comparator.comparingInt(Part::size).reversed())
                 .toList();
+        this.kit = subjects.kit();
         this.results = results;
         this.progress = progress;
     }
@@ -78,23 +77,12 @@ final class PitWorkers {
     /** @throws GraderFault if a class cannot be mutated, as when it does not pass the checks unchanged */
     void run() {
         int size = Runtime.getRuntime().availableProcessors();
-        try (WorkerPool pool = new WorkerPool((number, folder) -> new Program(command(folder)), size, () -> {})) {
+        try (WorkerPool pool =
+                new WorkerPool((number, folder) -> WorkerProgram.of(PitWorker.class, folder, kit), size, () -> {})) {
             WorkerPool.inParallel(size, parts, part -> partDone(part, mutate(part, pool)));
         } catch (StoppedException e) {
             throw new GraderFault("PIT was stopped", e);
         }
-    }
-
-    private static List<String> command(Path temporary) {
-        List<String> command = new ArrayList<>(ThisJava.command());
-        // Thousands of classes are loaded and compiled. A limit among the other options overrides this one.
-        command.addAll(1, List.of("-Xmx1g", "-XX:ReservedCodeCacheSize=240m"));
-        // Standard output is for answers.
-        command.addAll(List.of("-XX:+DisplayVMOutputToStderr", "-Xlog:disable", "-Djava.io.tmpdir=" + temporary));
-        command.addAll(InheritedSettings.flags());
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), PitWorker.class.getName()));
-        command.add(temporary.toString());
-        return command;
     }
 
     private List<PitMutation> mutate(Part part, WorkerPool pool) {

@@ -33,6 +33,7 @@ public final class ResultStore {
     private final String checks;
     private final String header;
     private final SortedMap<String, Entry> entries = new TreeMap<>();
+    private final SortedMap<String, Entry> earlier = new TreeMap<>();
 
     private record Entry(String checksum, String json) {}
 
@@ -48,12 +49,13 @@ public final class ResultStore {
         String checksLine = "checks " + checksum(checks);
         this.header = comment + checksLine + "\n";
         List<String> lines = read(file);
+        lines.stream()
+                .map(ENTRY::matcher)
+                .filter(Matcher::matches)
+                .forEach(line -> earlier.put(line.group(1), new Entry(line.group(2), line.group(3))));
         // After a merge, a file may have two such lines, and results for either.
         if (lines.stream().filter(line -> line.matches("checks \\w+")).toList().equals(List.of(checksLine))) {
-            lines.stream()
-                    .map(ENTRY::matcher)
-                    .filter(Matcher::matches)
-                    .forEach(line -> entries.put(line.group(1), new Entry(line.group(2), line.group(3))));
+            entries.putAll(earlier);
         }
     }
 
@@ -89,11 +91,23 @@ public final class ResultStore {
      * @param code the hash of what this result alone depends on
      */
     public <T extends Record> Optional<T> find(String id, String code, Class<T> type) {
-        Entry entry = entries.get(id);
+        return Optional.ofNullable(entries.get(id))
+                .filter(entry -> entry.checksum().equals(checksum(checks, id, code, entry.json())))
+                .flatMap(entry -> parse(entry, type));
+    }
+
+    boolean isEmpty() {
+        return entries.isEmpty();
+    }
+
+    /** What the file had when it was read, about any code and checks. It can guide a run, but is no result. */
+    <T extends Record> Optional<T> findEarlier(String id, Class<T> type) {
+        return Optional.ofNullable(earlier.get(id)).flatMap(entry -> parse(entry, type));
+    }
+
+    private static <T extends Record> Optional<T> parse(Entry entry, Class<T> type) {
         try {
-            return entry != null && entry.checksum().equals(checksum(checks, id, code, entry.json()))
-                    ? Optional.of(WireText.read(entry.json(), type))
-                    : Optional.empty();
+            return Optional.of(WireText.read(entry.json(), type));
         } catch (JsonProcessingException anotherFormat) {
             return Optional.empty();
         }

@@ -58,6 +58,15 @@ class PitLookupTest {
     }
 
     @Test
+    void mavensRunOnAPartOfTheReferenceGivesNoScore() throws IOException {
+        Path file = copy.mavenHasMutated();
+        Files.writeString(
+                file, Files.readString(file).replaceAll("<mutation .*<mutatedMethod>merge<.*</mutation>", ""));
+
+        assertThat(reference("versions").text()).isEqualTo("not run");
+    }
+
+    @Test
     void aLaterEditOfTheReferenceMakesOnlyItsLabStale() throws IOException {
         Path file = copy.mavenHasMutated();
         copy.edit(REGISTER, KitCopy.EDITED);

@@ -23,10 +23,10 @@ final class Changes {
     static List<String> between(Snapshot before, Snapshot now) {
         Changes changes = new Changes(before, now);
         changes.compareRuns();
+        changes.comparePit();
         changes.compareNames("mutant", before.mutants().keySet(), now.mutants().keySet());
         changes.compareNames("check", before.checks(), now.checks());
         changes.compareMutants();
-        changes.comparePit();
         return List.copyOf(changes.found);
     }
 

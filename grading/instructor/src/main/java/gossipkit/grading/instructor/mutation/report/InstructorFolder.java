@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Where an instructor's reports go, each compared with the one before: an index, a folder for each lab, and at the top
@@ -64,7 +65,24 @@ public final class InstructorFolder {
         writePages(compared(reports));
     }
 
-    private List<InstructorReport> compared(List<InstructorReport> reports) {
+    /** That score in words, compared with the last complete report in this folder. */
+    public List<String> describe(WrittenScore score) {
+        return score.lines(histories.get(score.lab()).last());
+    }
+
+    /** Replaces the pages that are opened first, so that nobody takes the last report for this one. */
+    public void writeEarly(EarlyPage page) {
+        String html = page.html();
+        Stream.concat(page.findings().keySet().stream().map(this::folderOf), Stream.of(top))
+                .forEach(folder -> {
+                    folder.write("report.html", html);
+                    folder.write(SUMMARY, page.markdown());
+                });
+        top.write(INDEX, html);
+    }
+
+    /** The reports with what has changed since the last. */
+    public List<InstructorReport> compared(List<InstructorReport> reports) {
         return reports.stream()
                 .map(report -> report.since(histories.get(report.lab()).last()))
                 .toList();

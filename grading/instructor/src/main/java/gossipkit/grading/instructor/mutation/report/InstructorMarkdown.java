@@ -10,6 +10,7 @@ import gossipkit.grading.instructor.mutation.KillMatrix;
 import gossipkit.grading.instructor.mutation.PitOutcome;
 import gossipkit.grading.instructor.mutation.SuggestedTests;
 import gossipkit.grading.instructor.mutation.Survivor;
+import gossipkit.grading.instructor.mutation.UnmutatedMethod;
 import gossipkit.grading.report.text.MarkdownText;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,13 +40,18 @@ public final class InstructorMarkdown {
                 + (reference.bonusMax() == 0 ? "" : ", bonus " + reference.bonus() + " of " + reference.bonusMax())
                 + ".\n\n"
                 + scores(report)
+                + unmutated(report)
                 + origins(report)
                 + classics(report)
                 + survivors(report)
                 + changes(report)
                 + (report.lab().rules().isEmpty() ? "" : rules(report))
                 + checks(report)
-                + "\n<details><summary>Diagnostics</summary>\n\n" + firstFailures(report.matrix()) + "</details>\n";
+                + "\n<details><summary>Diagnostics</summary>\n\n" + firstFailures(report.matrix())
+                + report.provenance()
+                        .diagnosticsNote()
+                        .map(note -> note + "\n\n")
+                        .orElse("") + "</details>\n";
     }
 
     static String headline(List<InstructorReport> reports) {
@@ -68,6 +74,15 @@ public final class InstructorMarkdown {
                 + (report.pit().isComplete() || report.pit().variantsPending()
                         ? ""
                         : "To run PIT, add `--with-pit`, or run `mvn -Pmutation verify` in a checkout.\n\n");
+    }
+
+    private static String unmutated(InstructorReport report) {
+        List<String> methods = report.pit().unmutated().stream()
+                .map(method -> MarkdownText.escape(method.toString()))
+                .toList();
+        return methods.isEmpty()
+                ? ""
+                : UnmutatedMethod.HEADING + "\n\n" + list(methods) + "\nWhere the results come from:\n\n";
     }
 
     private static String origins(InstructorReport report) {
@@ -145,7 +160,7 @@ public final class InstructorMarkdown {
                 + "\n";
     }
 
-    private static String list(List<String> entries) {
+    static String list(List<String> entries) {
         int more = entries.size() - LIST_LINES_MAX;
         return entries.stream()
                         .limit(LIST_LINES_MAX)

@@ -75,6 +75,13 @@ public record InstructorReport(
         if (total.results().isPresent()) {
             sentences.add("PIT in total: " + total.text() + ".");
         }
+        int unmutated = reports.stream()
+                .mapToInt(report -> report.pit.unmutated().size())
+                .sum();
+        if (unmutated > 0) {
+            sentences.add("PIT's scores say nothing about "
+                    + (unmutated == 1 ? "1 method that has" : unmutated + " methods that have") + " no mutant.");
+        }
         if (reports.stream()
                 .anyMatch(report -> report.pit.hasExclusions()
                         && !ActiveCourse.owns(report.lab().id()))) {

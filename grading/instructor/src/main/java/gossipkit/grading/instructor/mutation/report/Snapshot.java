@@ -23,6 +23,7 @@ import java.util.TreeMap;
  * @param pit PIT's score on the reference without excluded mutants, or null
  * @param survivors the mutations that survived PIT, as their list names them
  * @param variants PIT's score on the variants without excluded mutants, or null
+ * @param written the score of the written mutants; null before 1.6.0
  */
 record Snapshot(
         String kit,
@@ -32,7 +33,8 @@ record Snapshot(
         SortedMap<String, Fate> mutants,
         Score pit,
         List<String> survivors,
-        Score variants) {
+        Score variants,
+        Score written) {
 
     /**
      * What became of a mutant.
@@ -57,7 +59,16 @@ record Snapshot(
                         .flatMap(pit -> pit.survivors().stream())
                         .map(PitMutation::key)
                         .toList(),
-                score(report.pit().ofVariants()));
+                score(report.pit().ofVariants()),
+                report.score());
+    }
+
+    /** The share of all its mutants that is killed, whether written or generated. */
+    Score scoreOfAll() {
+        long killed = mutants.values().stream()
+                .filter(fate -> fate.status() == MutantResult.Status.KILLED)
+                .count();
+        return new Score((int) killed, mutants.size());
     }
 
     private static Score score(PitOutcome outcome) {

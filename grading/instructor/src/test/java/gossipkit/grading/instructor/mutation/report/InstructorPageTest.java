@@ -44,8 +44,8 @@ class InstructorPageTest {
         List<KnownMutant> some =
                 known.list().stream().filter(one -> SOME.contains(one.id())).toList();
         MutantRun run = new MutantRun(kit.subjects(), kit.grader(Swim.LAB), 1, 1);
-        InstructorReport report = new LabReports(new KitFolder(cache))
-                .of(new Subjects().find("solution"), some, run, SmallReport.NO_PIT, (done, total) -> {});
+        InstructorReport report = new LabAnalysis(new KitFolder(cache), new Subjects().find("solution"), some, run)
+                .report(SmallReport.NO_PIT, (done, total) -> {});
         new InstructorFolder(real).write(List.of(report));
         new InstructorFolder(hostile).write(List.of(SmallReport.report()));
     }

@@ -19,6 +19,7 @@ import gossipkit.grading.report.Schemas;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -117,6 +118,25 @@ class InstructorReportTest {
                 .doesNotContain("PIT in total", "PIT: stale");
         assertThat(out.resolve(History.FILE)).doesNotExist();
         assertThat(folder.write(List.of(report)).get(0).changes()).isEmpty();
+    }
+
+    @Test
+    void anEarlyPageSaysThatItIsIncompleteAndHowTheScoreHasMoved(@TempDir Path out) {
+        InstructorFolder folder = new InstructorFolder(out);
+        InstructorReport before = SmallReport.report(List.of(), Status.SURVIVED);
+        InstructorReport after = SmallReport.report(List.of(SmallReport.ANSWERS), Status.KILLED);
+        folder.write(List.of(before));
+        String id = before.matrix().survivors().get(0).mutant().id();
+
+        folder.writeEarly(new EarlyPage(Map.of(after.lab(), folder.describe(WrittenScore.of(after.matrix())))));
+
+        assertThat(folder.describe(WrittenScore.of(before.matrix())))
+                .anyMatch(line -> line.startsWith("SURVIVED: " + id));
+        for (String page : List.of("report.html", "index.html", "swim/report.html")) {
+            assertThat(out.resolve(page)).content().contains("incomplete", "0 of 2, now 2 of 2", "killed now: " + id);
+        }
+        folder.write(List.of(after));
+        assertThat(out.resolve("report.html")).content().doesNotContain("incomplete");
     }
 
     @Test

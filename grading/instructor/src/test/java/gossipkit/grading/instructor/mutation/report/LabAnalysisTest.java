@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real mutants, and checks that note each grade. */
 @Tag("long")
-class LabReportsTest {
+class LabAnalysisTest {
 
     private static final List<Long> GRADED = new ArrayList<>();
 
@@ -110,8 +110,8 @@ class LabReportsTest {
     }
 
     private InstructorReport report(List<KnownMutant> some, int seeds) throws Ungradable {
-        return new LabReports(kit)
-                .of(subjects.reference(Swim.LAB).sources(), some, run(seeds), SmallReport.NO_PIT, Progress.NONE);
+        return new LabAnalysis(kit, subjects.reference(Swim.LAB).sources(), some, run(seeds))
+                .report(SmallReport.NO_PIT, Progress.NONE);
     }
 
     private MutantRun run(int seeds) {

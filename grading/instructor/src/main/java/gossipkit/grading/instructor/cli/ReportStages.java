@@ -1,0 +1,102 @@
+package gossipkit.grading.instructor.cli;
+
+import gossipkit.grading.cli.ProgressLine;
+import gossipkit.grading.cli.Terminal;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.instructor.mutation.PitFindings;
+import gossipkit.grading.instructor.mutation.PitLookup;
+import gossipkit.grading.instructor.mutation.report.EarlyPage;
+import gossipkit.grading.instructor.mutation.report.InstructorFolder;
+import gossipkit.grading.instructor.mutation.report.InstructorReport;
+import gossipkit.grading.instructor.mutation.report.LabAnalysis;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Makes mutation reports in the order in which their reader wants the results: the score of the written mutants, PIT on
+ * the references, the kill matrices, and PIT on the variants. Before each long wait, it shows and writes what it has.
+ *
+ * @param page the file to open
+ * @param mutated the checks of the labs on which PIT is to run
+ */
+record ReportStages(
+        Terminal terminal, InstructorFolder folder, Path page, PitLookup pit, List<CheckCatalogue> mutated) {
+
+    /** The complete reports, which are yet to be shown and written. */
+    List<InstructorReport> run(List<LabAnalysis> labs) {
+        Map<Lab, List<String>> early = new LinkedHashMap<>();
+        for (LabAnalysis lab : labs) {
+            try (ProgressLine progress = terminal.progress("mutants of " + lab.lab())) {
+                early.put(lab.lab(), new ArrayList<>(folder.describe(lab.score(progress))));
+            }
+        }
+        boolean matrixFollows = !labs.stream().allMatch(LabAnalysis::isComplete);
+        if (matrixFollows || !mutated.stream().allMatch(pit::hasReference)) {
+            early.forEach(this::show);
+            folder.writeEarly(new EarlyPage(early));
+            announce("It is incomplete until this command ends.");
+        }
+        mutateReferences(early, matrixFollows);
+        return withVariants(labs.stream().map(this::report).toList());
+    }
+
+    private void mutateReferences(Map<Lab, List<String>> early, boolean matrixFollows) {
+        if (mutated.isEmpty()) {
+            return;
+        }
+        try (ProgressLine progress = terminal.progress("PIT on references")) {
+            pit.updateReferences(mutated, new PitProgress(progress));
+        }
+        for (CheckCatalogue checks : mutated) {
+            PitFindings found = pit.find(checks).beforeVariants();
+            if (matrixFollows || found.variantsPending()) {
+                show(checks.lab(), found.referenceLines());
+                early.get(checks.lab()).addAll(found.referenceLines());
+            }
+        }
+        if (matrixFollows) {
+            folder.writeEarly(new EarlyPage(early));
+        }
+    }
+
+    private InstructorReport report(LabAnalysis lab) {
+        PitFindings found = pit.find(lab.checks());
+        try (ProgressLine progress = terminal.progress("kill matrix of " + lab.lab())) {
+            return lab.report(mutatedChecks(lab.lab()).isPresent() ? found.beforeVariants() : found, progress);
+        }
+    }
+
+    private List<InstructorReport> withVariants(List<InstructorReport> reports) {
+        if (reports.stream().noneMatch(report -> report.pit().variantsPending())) {
+            return reports;
+        }
+        folder.writePreliminary(reports);
+        announce("PIT goes on with the variants.");
+        try (ProgressLine progress = terminal.progress("PIT on variants")) {
+            pit.updateVariants(mutated, new PitProgress(progress));
+        }
+        return reports.stream()
+                .map(report ->
+                        report.with(mutatedChecks(report.lab()).map(pit::find).orElse(report.pit())))
+                .toList();
+    }
+
+    private Optional<CheckCatalogue> mutatedChecks(Lab lab) {
+        return mutated.stream().filter(checks -> checks.lab().equals(lab)).findFirst();
+    }
+
+    private void show(Lab lab, List<String> lines) {
+        terminal.println(lab + ", " + String.join("\n  ", lines));
+        terminal.out().flush();
+    }
+
+    private void announce(String whatFollows) {
+        terminal.println("You can open " + page + " now. " + whatFollows + "\n");
+        terminal.out().flush();
+    }
+}

@@ -1,0 +1,66 @@
+package gossipkit.grading.endtoend.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.cli.KitRun;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.endtoend.install.Machine;
+import gossipkit.grading.endtoend.releases.WorkingFolder;
+import gossipkit.grading.instructor.authoring.KitProcess;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A report adds a course's checks to the recorded failures. {@code kit mutants} runs everything, and must agree. */
+@Tag("exhaustive")
+@Tag("weekly")
+class CourseMatrixTest {
+
+    private static final String CHECK = """
+            package gossipkit.tests.versions.hidden;
+
+            import gossipkit.tests.versions.harness.Values;
+
+            @gossipkit.tests.Checks("conflict")
+            public class SiblingChecks {
+                @net.jqwik.api.Example
+                @gossipkit.tests.Check(rules = "V1")
+                void blindWritesAreKept() {
+                    var register = gossipkit.tests.Subject.make(gossipkit.versions.Register.class, "a");
+                    register.write(Values.NOTHING, Values.ONE);
+                    register.write(Values.NOTHING, Values.TWO);
+                    org.assertj.core.api.Assertions.assertThat(register.read().values()).hasSizeGreaterThanOrEqualTo(%d);
+                }
+            }
+            """;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void theMatrixIsThatOfARunFromNothingAlsoAfterTheCheckIsWeakened() throws Exception {
+        KitRun.of("course", "new", folder.resolve("course")).ending(0);
+
+        assertThat(reportDemanding(2)).contains("from the record with the course's checks");
+        assertThat(reportDemanding(0)).contains("no longer killed by conflict.blind-writes-are-kept");
+    }
+
+    private String reportDemanding(int values) throws Exception {
+        OutputFolder.writeFile(folder.resolve("course/checks/versions/SiblingChecks.java"), CHECK.formatted(values));
+        String screen = kit("report");
+        kit("mutants");
+        assertThat(folder.resolve("report/mutants.json"))
+                .hasSameTextualContentAs(folder.resolve("mutants/mutants-versions.json"));
+        return screen;
+    }
+
+    private String kit(String command) throws Exception {
+        List<String> arguments = List.of(command, "--lab", "versions", "--course", "course", "--out", command);
+        ProcessBuilder builder =
+                new ProcessBuilder(KitProcess.command(List.of(), arguments)).directory(folder.toFile());
+        builder.environment().put("XDG_CACHE_HOME", WorkingFolder.CACHE.toString());
+        return Machine.outputOf(builder, 0);
+    }
+}
