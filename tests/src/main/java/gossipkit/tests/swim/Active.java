@@ -8,6 +8,9 @@ import java.time.Duration;
 /** The members that count, ALIVE or SUSPECT, and what follows from their number. */
 public final class Active {
 
+    /** G2: a queued update is sent this many times {@link #sizeFactor}. */
+    public static final int SENDS_PER_SIZE_FACTOR = 3;
+
     private Active() {}
 
     /** Whether a member in that state counts. */

@@ -29,11 +29,10 @@ class InstructorsGuideTest {
 
     @Test
     void theCheckCountsAndTheReferencePassesIt() throws Exception {
-        try (URLClassLoader compiled = compiled("gossipkit/tests/swim/hidden/HiddenMetadataChecks", block("java"));
+        try (URLClassLoader compiled = compiled("gossipkit/tests/swim/LongValueChecks", block("java"));
                 LoadedSubject solution = new Subjects().load("solution");
                 LoadedSubject starter = new Subjects().load("exercise")) {
-            CheckCatalogue checks =
-                    Swim.checks(List.of(compiled.loadClass("gossipkit.tests.swim.hidden.HiddenMetadataChecks")));
+            CheckCatalogue checks = Swim.checks(List.of(compiled.loadClass("gossipkit.tests.swim.LongValueChecks")));
             Grader grader = new Grader(checks, SuiteSettings.outcomesOnly());
 
             GradeReport right = grader.grade(solution, 1, Optional.empty());

@@ -171,7 +171,7 @@ public final class Cluster {
      */
     public Cluster drainNews() {
         long sinceMillis = simulation.nowMillis();
-        long copiesMax = 2L * size() * size() * 3 * Active.sizeFactor(size() - 1);
+        long copiesMax = 2L * size() * size() * Active.SENDS_PER_SIZE_FACTOR * Active.sizeFactor(size() - 1);
         boolean news;
         do {
             news = carriesNewsInNext(QUIET_SECONDS);

@@ -24,8 +24,6 @@ import java.util.Set;
  */
 final class NewsQueue {
 
-    private static final int SENDS_PER_SIZE_FACTOR = 3;
-
     /** A tick that has sent fewer messages than those that were due, or only a Ping without updates. */
     private record ShortTick(int due, Call call) {}
 
@@ -152,7 +150,7 @@ final class NewsQueue {
 
     /** {@code 6 messages (3 x L(n), with n = 2)}. */
     private String count(int limit) {
-        return limit + " messages (3 x L(n), with n = " + view.clusterSize() + ")";
+        return limit + " messages (" + Active.SENDS_PER_SIZE_FACTOR + " x L(n), with n = " + view.clusterSize() + ")";
     }
 
     private void countCopy(MemberUpdate claim, int sends) {
@@ -208,6 +206,6 @@ final class NewsQueue {
     }
 
     private static int limit(int clusterSize) {
-        return SENDS_PER_SIZE_FACTOR * Active.sizeFactor(clusterSize - 1);
+        return Active.SENDS_PER_SIZE_FACTOR * Active.sizeFactor(clusterSize - 1);
     }
 }
