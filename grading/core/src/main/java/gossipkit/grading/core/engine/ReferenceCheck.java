@@ -55,7 +55,7 @@ public final class ReferenceCheck {
     }
 
     /**
-     * The check of a course's lab on this machine, with its passes in the user's cache.
+     * The check of a lab on this machine, with its passes in the user's cache.
      *
      * @param box the name of the sandbox, unless the reference runs inside the grader
      */

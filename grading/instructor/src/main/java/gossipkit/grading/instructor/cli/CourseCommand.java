@@ -1,8 +1,10 @@
 package gossipkit.grading.instructor.cli;
 
 import gossipkit.grading.cli.ExitStatus;
+import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.KitCommand;
+import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseFolder;
@@ -12,6 +14,7 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.instructor.authoring.CourseSummary;
 import gossipkit.grading.instructor.authoring.NewCourse;
 import gossipkit.grading.instructor.guard.CourseGuard;
+import gossipkit.grading.instructor.guard.ReferenceGuard;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +24,7 @@ import picocli.CommandLine.Parameters;
 /** {@code kit course}. */
 @Command(
         name = "course",
-        description = "Write or check the folder of your course: its points, deadlines, hidden checks and mutants.",
+        description = "Write or check the folder of your course: its points, deadlines, checks and mutants.",
         exitCodeList = {"0:done", "2:wrong usage, or a mistake in the course", "4:the grader itself failed"})
 final class CourseCommand extends Subcommand {
 
@@ -66,6 +69,8 @@ final class CourseCommand extends Subcommand {
         CourseFolder.entries(course.drafts())
                 .forEach(draft ->
                         terminal.println("not a mutant yet: " + course.root().relativize(draft)));
+        Seed seed = Seed.of(new Options.OpenSeed().value());
+        Labs.all().forEach(lab -> new ReferenceGuard(equipment, terminal, lab, seed).warn());
         return ExitStatus.OK.code();
     }
 

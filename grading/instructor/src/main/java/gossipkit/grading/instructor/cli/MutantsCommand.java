@@ -5,12 +5,14 @@ import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.instructor.guard.ReferenceGuard;
 import gossipkit.grading.instructor.mutation.ExplainedMutant;
 import gossipkit.grading.instructor.mutation.FailureRecord;
 import gossipkit.grading.instructor.mutation.KillMatrix;
@@ -122,6 +124,11 @@ final class MutantsCommand extends Subcommand {
             equipment.kit().requireCheckout("mutants --record");
         } else if (!lab.all().stream().map(Lab::id).allMatch(ActiveCourse::owns)) {
             throw new UsageError("with a course, --record is only for its own labs: name one with --lab");
+        }
+        if (ActiveCourse.folder().isEmpty()) {
+            // A batch trusts the reference of a kit's lab that matches its record.
+            Seed seed = Seed.of(FailureRecord.SEED);
+            lab.all().forEach(one -> new ReferenceGuard(equipment, terminal, one, seed).require(true));
         }
         lab.all().forEach(this::record);
         return ExitStatus.OK;

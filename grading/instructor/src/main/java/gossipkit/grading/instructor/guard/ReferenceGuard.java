@@ -3,25 +3,38 @@ package gossipkit.grading.instructor.guard;
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.cli.Terminal;
+import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.ReferenceCheck;
 import gossipkit.grading.core.engine.ReferenceCheck.Loss;
+import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.mutation.FailureRecord;
+import gossipkit.grading.instructor.mutation.MutantRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Refuses a lab that a course imports, writes or adds checks to, if its reference loses anything with that seed. */
+/**
+ * Refuses a lab whose reference loses anything with that seed. It grades the reference if a course imports, writes or adds
+ * checks to the lab, or if the lab differs from its {@link FailureRecord}.
+ */
 public final class ReferenceGuard {
     private static final int LOSSES_SHOWN_MAX = 5;
 
@@ -44,31 +57,63 @@ public final class ReferenceGuard {
      * @throws UsageError that names the checks
      */
     public void require(boolean insideGrader) {
-        if (ActiveCourse.sourceHash(lab.id(), true).isEmpty()) {
-            return;
+        List<Loss> losses = losses(insideGrader);
+        if (!losses.isEmpty()) {
+            throw new UsageError(finding(losses, "nothing was written") + ". Then run the command again");
         }
-        reference().ifPresent(reference -> {
-            if (insideGrader) {
-                require(reference, equipment.loader(), Isolation.NONE);
-            } else {
-                try (IsolatedSubjects sandbox = equipment.isolated().get()) {
-                    require(reference, sandbox::loadUnguarded, sandbox.isolation());
-                }
-            }
-        });
     }
 
-    private void require(SubjectSources reference, SubjectLoader loader, Isolation isolation) {
-        CheckCatalogue checks = equipment.checks().apply(lab);
-        List<Loss> losses = ReferenceCheck.of(reference, checks, isolation.box())
-                .losses(seed, () -> {
-                    try (ProgressLine progress = terminal.progress("checks of the reference")) {
-                        return ReferenceCheck.grade(() -> loader.load(reference), checks, seed, progress);
-                    }
-                });
-        if (!losses.isEmpty()) {
-            throw refusal(losses);
+    /** Warns of what {@link #require} would refuse. It never stops a command. */
+    public void warn() {
+        try {
+            List<Loss> losses = losses(true);
+            if (!losses.isEmpty()) {
+                terminal.notice("warning: " + finding(losses, "batch and package will refuse this lab"));
+            }
+        } catch (UsageError | GraderFault e) {
+            skip(e.getMessage());
         }
+    }
+
+    private List<Loss> losses(boolean insideGrader) {
+        boolean hasChanged = ActiveCourse.sourceHash(lab.id(), true).isPresent() || differsFromRecord();
+        Optional<SubjectSources> reference = hasChanged ? reference() : Optional.empty();
+        if (reference.isEmpty()) {
+            return List.of();
+        }
+        if (insideGrader) {
+            return losses(reference.get(), equipment.loader(), Isolation.NONE);
+        }
+        try (IsolatedSubjects sandbox = equipment.isolated().get()) {
+            return losses(reference.get(), sandbox::loadUnguarded, sandbox.isolation());
+        }
+    }
+
+    /**
+     * The checksum of a mutant's line covers the checks, the card and the reference, so one current line is enough. Only
+     * a mutant of the bonus has all files of the reference.
+     */
+    private boolean differsFromRecord() {
+        Lab whole = Labs.whole(lab.id());
+        Grader grader = new Grader(CheckCatalogue.of(whole), SuiteSettings.outcomesOnly());
+        MutantRun run = new MutantRun(equipment.subjects(), grader, FailureRecord.SEED, 1);
+        try {
+            FailureRecord record = FailureRecord.committed(equipment.kit().failures(whole), run);
+            return KnownMutants.of(lab, equipment.subjects().mutants().list()).stream()
+                    .filter(mutant -> mutant.bonus() || whole.bonus().isEmpty())
+                    .noneMatch(mutant -> record.find(mutant).isPresent());
+        } catch (UsageError | GraderFault noMutantFits) {
+            return !equipment.kit().isLearners();
+        }
+    }
+
+    private List<Loss> losses(SubjectSources reference, SubjectLoader loader, Isolation isolation) {
+        CheckCatalogue checks = equipment.checks().apply(lab);
+        return ReferenceCheck.of(reference, checks, isolation.box()).losses(seed, () -> {
+            try (ProgressLine progress = terminal.progress("checks of the reference")) {
+                return ReferenceCheck.grade(() -> loader.load(reference), checks, seed, progress);
+            }
+        });
     }
 
     /** Assistants may have a course without the reference, and a queue's workers may have a newer JDK. */
@@ -93,22 +138,43 @@ public final class ReferenceGuard {
         return Optional.empty();
     }
 
-    private UsageError refusal(List<Loss> losses) {
+    private String finding(List<Loss> losses, String consequence) {
         String shown = losses.stream()
                 .limit(LOSSES_SHOWN_MAX)
                 .map(loss -> "  " + loss.text().replace("\n", "\n    ") + "\n")
                 .collect(Collectors.joining());
         int more = losses.size() - LOSSES_SHOWN_MAX;
-        return new UsageError("the reference of " + lab + " fails as a submission, with this course and "
-                + (seed.hidden() ? "the hidden seed" : "seed " + seed) + ", so nothing was written:\n"
+        return "the reference of " + lab + " fails as a submission, with "
+                + (ActiveCourse.folder().isPresent() ? "this course and " : "")
+                + (seed.hidden() ? "the hidden seed" : "seed " + seed) + ", so " + consequence + ":\n"
                 + shown
                 + (more > 0 ? "  and " + more + " more\n" : "")
-                + (ActiveCourse.owns(lab.id())
-                        ? "Correct the check, the reference or "
-                                + equipment.kit().card(lab)
-                        : "Correct or remove the check in the course's folder checks/" + lab
-                                + ". If it is a check of the kit, choose another seed,"
-                                + " or list it under dropChecks in course.yaml")
-                + ". Then run the command again");
+                + remedy(losses);
+    }
+
+    private String remedy(List<Loss> losses) {
+        KitFolder kit = equipment.kit();
+        if (ActiveCourse.owns(lab.id())) {
+            return "Correct the check, the reference or " + kit.card(lab);
+        }
+        CheckCatalogue checks = equipment.checks().apply(lab);
+        List<String> remedies = new ArrayList<>();
+        List<CheckInfo> added = losses.stream()
+                .flatMap(loss -> loss.check().flatMap(checks::check).stream())
+                .filter(check -> ActiveCourse.has(check.type()))
+                .toList();
+        added.stream()
+                .map(check -> check.hidden() ? "checks/" : "visible-checks/")
+                .distinct()
+                .forEach(folder -> remedies.add("Correct or remove the check in the course's folder " + folder + lab));
+        if (differsFromRecord()) {
+            remedies.add(
+                    kit.isInstalled()
+                            ? "The kit's files of this lab have changed: unpack the zip again"
+                            : "Correct the check, the reference in " + kit.solution(lab) + ", or " + kit.card(lab));
+        } else if (added.size() < losses.size()) {
+            remedies.add("For a check of the kit, choose another seed, or list it under dropChecks in course.yaml");
+        }
+        return String.join(". ", remedies);
     }
 }
