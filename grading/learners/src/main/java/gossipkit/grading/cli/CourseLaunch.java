@@ -157,7 +157,6 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
      */
     static void check(Equipment equipment, List<String> arguments) {
         if (System.clearProperty(UNCHECKED) != null) {
-            Labs.settings();
             ActiveCourse.folder().orElseThrow().ownLabs().forEach(Labs::whole);
             MoreCommands.checkCourses(equipment, arguments);
         }

@@ -23,6 +23,7 @@ public final class ActiveCourse {
     static final String CHECKS = "checks";
     static final String SHARED = "shared";
     static final String REFERENCE = "reference.";
+    static final String OWN = "own.";
 
     private static final Properties ENTRIES = Resource.properties(text(INDEX).orElse(""));
 
@@ -43,7 +44,7 @@ public final class ActiveCourse {
         return path(VOCABULARIES);
     }
 
-    /** The jar with its hidden checks, and with the checks and cards of its own labs. */
+    /** The jar with the checks that it adds, and with the checks and cards of its own labs. */
     public static Optional<Path> checks() {
         return path(CHECKS);
     }
@@ -57,7 +58,7 @@ public final class ActiveCourse {
         return Stream.concat(vocabularies().stream(), checks().stream()).toList();
     }
 
-    /** Whether the course has hidden checks or own labs. */
+    /** Whether the course adds checks or has own labs. */
     public static boolean hasSources() {
         return ENTRIES.stringPropertyNames().stream().anyMatch(key -> key.startsWith(hashKey("", true)));
     }
@@ -74,9 +75,14 @@ public final class ActiveCourse {
                 && classes().contains(CodeSources.of(type));
     }
 
+    /** Whether that class of checks is the course's addition to a lab of the kit. */
+    public static boolean adds(String lab, Class<?> type) {
+        return has(type) && !owns(lab);
+    }
+
     /** Whether the lab is one of the course's own. */
     public static boolean owns(String lab) {
-        return sourceHash(lab, false).isPresent();
+        return ENTRIES.containsKey(OWN + lab);
     }
 
     /** A hash of the sources that the course adds to a lab; empty if it adds none. */

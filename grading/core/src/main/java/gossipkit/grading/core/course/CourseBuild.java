@@ -15,6 +15,7 @@ import gossipkit.grading.core.course.CourseSources.Source;
 import gossipkit.net.Bytes;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,9 +25,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
+import org.apache.commons.io.FilenameUtils;
 
 /**
  * Turns a course into three jars: its vocabularies, its checks, and its settings; and one for each imported lab.
@@ -115,7 +119,12 @@ public final class CourseBuild {
         if (!Files.exists(checks)) {
             List<Path> classPath = new ArrayList<>(kit.classPath());
             classPath.add(vocabularies);
-            write(checks, CourseCompiler.compile(sources.checks(), classPath, releaseOfLab));
+            SortedMap<String, byte[]> classes = CourseCompiler.compile(sources.checks(), classPath, releaseOfLab);
+            for (String lab : CourseFolder.labsIn(course.visibleChecks())) {
+                requireNewNames(lab, classes.keySet(), kit);
+                requireSelfContained(lab, sources, kit, releaseOfLab);
+            }
+            write(checks, classes);
         }
         List<Path> jars = new ArrayList<>(List.of(vocabularies, checks));
         for (Map.Entry<String, BundledLab> lab : bundled.entrySet()) {
@@ -123,6 +132,40 @@ public final class CourseBuild {
         }
         jars.add(settings(index(sources, vocabularies, checks), TextFile.read(course.settings())));
         return jars;
+    }
+
+    /** Of two classes with one name, a batch would run the kit's, and a handout would get the course's. */
+    private void requireNewNames(String lab, Set<String> compiled, Kit kit) throws IOException {
+        Set<String> paths = new TreeSet<>(compiled);
+        paths.removeIf(path -> !path.matches("gossipkit/tests/" + lab + "/[^/$]+"));
+        course.visibleSources(lab).keySet().forEach(source -> paths.add(source.replace(".java", ".class")));
+        try (URLClassLoader ofKit = CodeSources.loader(kit.classPath(), ClassLoader.getPlatformClassLoader())) {
+            for (String path : paths) {
+                if (ofKit.findResource(path) != null) {
+                    throw new UsageError(course.visibleChecks().resolve(lab) + ": the kit's lab already has a class "
+                            + FilenameUtils.getBaseName(path) + ". Rename your class and its file");
+                }
+            }
+        }
+    }
+
+    /** A handout has no hidden check, and maybe no other lab. Class files do not show each use, so this asks javac. */
+    private static void requireSelfContained(
+            String lab, CourseSources sources, Kit kit, Function<String, JavaRelease> releaseOfLab) throws IOException {
+        List<Source> visible = sources.checks().stream()
+                .filter(source -> source.lab().equals(lab) && !source.isHidden())
+                .toList();
+        if (visible.size() == sources.all().size()) {
+            return;
+        }
+        try {
+            CourseCompiler.compile(visible, kit.classPath(), releaseOfLab);
+        } catch (UsageError e) {
+            throw new UsageError(
+                    e.getMessage() + ". A visible check can use only the kit and the files in visible-checks/" + lab
+                            + ": move what it needs there, if learners may read it",
+                    e);
+        }
     }
 
     private Path bundle(String id, BundledLab lab, Kit kit, JavaRelease release) throws IOException {
@@ -170,6 +213,7 @@ public final class CourseBuild {
     private String index(CourseSources sources, Path vocabularies, Path checks) throws IOException {
         index.setProperty(ActiveCourse.VOCABULARIES, vocabularies.toString());
         index.setProperty(ActiveCourse.CHECKS, checks.toString());
+        course.ownLabs().forEach(lab -> index.setProperty(ActiveCourse.OWN + lab, "true"));
         sources.sharedHash().ifPresent(hash -> index.setProperty(ActiveCourse.SHARED, hash));
         for (Source source : sources.all()) {
             String lab = source.lab();

@@ -44,6 +44,20 @@ public record CourseFolder(Path root) {
         return root.resolve("checks");
     }
 
+    /** The checks that are handed out with the kit's labs, a folder for each lab. */
+    public Path visibleChecks() {
+        return root.resolve("visible-checks");
+    }
+
+    /** The sources in {@link #visibleChecks} for that lab, by the paths that they would have in a module. */
+    public SortedMap<String, Path> visibleSources(String lab) {
+        SortedMap<String, Path> sources = new TreeMap<>();
+        entries(visibleChecks().resolve(lab)).stream()
+                .filter(file -> file.toString().endsWith(".java"))
+                .forEach(file -> sources.put("gossipkit/tests/" + lab + "/" + file.getFileName(), file));
+        return sources;
+    }
+
     /** The mutants, a folder of diffs for each lab. */
     public Path mutants() {
         return root.resolve("mutants");
@@ -95,10 +109,10 @@ public record CourseFolder(Path root) {
 
     /** The file of a source of checks, given the path that it would have in a module. */
     public Optional<Path> sourceOfChecks(String name) {
-        Stream<Path> hidden = Stream.of(name.replaceFirst("^gossipkit/tests/([a-z]+)/hidden/", "$1/"))
-                .map(checks()::resolve);
-        return Stream.concat(
-                        hidden, ownLabs().stream().map(lab -> labs().resolve(lab + "/tests/src/main/java/" + name)))
+        Stream<Path> added = Stream.of(
+                checks().resolve(name.replaceFirst("^gossipkit/tests/([a-z]+)/hidden/", "$1/")),
+                visibleChecks().resolve(name.replaceFirst("^gossipkit/tests/", "")));
+        return Stream.concat(added, ownLabs().stream().map(lab -> labs().resolve(lab + "/tests/src/main/java/" + name)))
                 .filter(Files::exists)
                 .findFirst();
     }

@@ -13,7 +13,8 @@ import javax.lang.model.SourceVersion;
 /** Refuses each file of a course that the kit would not use: a hidden check in the wrong place must not go unnoticed. */
 public final class CourseLayout {
 
-    private static final List<String> TOP = List.of(CourseFolder.SETTINGS, "checks", "mutants", "labs");
+    private static final List<String> TOP =
+            List.of(CourseFolder.SETTINGS, "checks", "visible-checks", "mutants", "labs");
 
     private static final Pattern LAB_NAME = Pattern.compile("[a-z]+");
 
@@ -35,6 +36,8 @@ public final class CourseLayout {
         requireOnly(course.root(), TOP);
         foldersIn(course.labs(), "labs/NAME").forEach(this::checkOwnLab);
         checkByLab(course.checks(), ".java", "a hidden check");
+        course.ownLabs().forEach(this::refuseVisibleChecks);
+        checkByLab(course.visibleChecks(), ".java", "a visible check");
         checkByLab(course.mutants(), ".diff", "a mutant");
     }
 
@@ -96,6 +99,17 @@ public final class CourseLayout {
                             + extension + ", and the file lies directly in " + PathOrder.nameIn(course.root(), lab));
                 }
             }
+        }
+    }
+
+    private void refuseVisibleChecks(String ownLab) {
+        Path folder = course.visibleChecks().resolve(ownLab);
+        if (Files.exists(folder)) {
+            throw new UsageError(folder + ": visible-checks is only for the kit's labs. Move these checks into "
+                    + (course.isProject(ownLab)
+                            ? "your project, and import it again with --update"
+                            : "labs/" + ownLab + "/tests/src/main/java/gossipkit/tests/" + ownLab)
+                    + ". Then delete this folder");
         }
     }
 

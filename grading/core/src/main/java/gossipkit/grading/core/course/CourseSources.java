@@ -70,6 +70,9 @@ final class CourseSources {
             }
         }
         vocabularies.keySet().removeIf(name -> name.startsWith("gossipkit/exercise/"));
+        for (String lab : CourseFolder.labsIn(course.visibleChecks())) {
+            course.visibleSources(lab).forEach((name, file) -> add(checks, lab, name, file));
+        }
         for (String lab : without(bundled, CourseFolder.labsIn(course.checks()))) {
             CourseFolder.entries(course.checks().resolve(lab)).stream()
                     .filter(file -> file.toString().endsWith(".java"))
@@ -109,7 +112,7 @@ final class CourseSources {
         return List.copyOf(vocabularies.values());
     }
 
-    /** What the module {@code tests} has of the course's own labs, and all hidden checks. */
+    /** What the module {@code tests} has of the course's own labs, and all checks that it adds. */
     List<Source> checks() {
         return List.copyOf(checks.values());
     }

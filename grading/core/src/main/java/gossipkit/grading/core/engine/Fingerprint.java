@@ -63,11 +63,14 @@ public final class Fingerprint {
     /**
      * A hash of what decides which of a lab's checks a class fails, without the grader. A handout has none.
      *
-     * @param withCourse whether the hidden checks of a course count
+     * @param withCourse whether the checks that a course adds to the lab count, hidden or visible
      */
     public static String ofChecks(Lab lab, boolean withCourse) {
+        String sources = withCourse || ActiveCourse.owns(lab.id())
+                ? sourceHash(lab, SourceHashes.CHECKS, withCourse)
+                : stored(lab + SourceHashes.CHECKS);
         return new Sha256()
-                .addPart(sourceHash(lab, SourceHashes.CHECKS, withCourse))
+                .addPart(sources)
                 .addPart(hash(Labs.card(lab.id()), PROSE, MARKING))
                 .hex();
     }

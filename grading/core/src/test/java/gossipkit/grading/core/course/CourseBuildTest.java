@@ -27,6 +27,8 @@ class CourseBuildTest {
 
     private static final String HIDDEN = "package gossipkit.tests.sets.hidden;\n\nclass More {}\n";
 
+    private static final String VISIBLE = "package gossipkit.tests.sets;\n\npublic class Open {}\n";
+
     @TempDir
     private Path course;
 
@@ -135,6 +137,52 @@ class CourseBuildTest {
         assertThat(sources().sharedHash()).get().isNotEqualTo(first);
     }
 
+    @Test
+    void aHiddenCheckMayUseAVisibleOneAndLeavesItsHashAlone() throws IOException {
+        write("visible-checks/sets/Open.java", VISIBLE);
+        String visible = sources().hash("sets", false);
+        write("checks/sets/More.java", HIDDEN.replace("{}", "extends gossipkit.tests.sets.Open {}"));
+
+        assertThat(classesIn(jars().get(1)))
+                .containsExactly("gossipkit/tests/sets/Open.class", "gossipkit/tests/sets/hidden/More.class");
+        assertThat(sources().hash("sets", false)).isEqualTo(visible);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"checks/sets, gossipkit.tests.sets.hidden", "visible-checks/swim, gossipkit.tests.swim"})
+    void aVisibleCheckCannotUseWhatItsHandoutLacks(String folder, String other) {
+        write(folder + "/Far.java", "package " + other + "; public interface Far { int ANSWER = 42; }");
+        write("visible-checks/sets/Open.java", VISIBLE.replace("{}", "{ int inlined = " + other + ".Far.ANSWER; }"));
+
+        assertThatExceptionOfType(UsageError.class)
+                .isThrownBy(this::jars)
+                .withMessageContainingAll("Open.java, line 3", "only the kit and the files in visible-checks/sets");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LeaveChecks, LeaveChecks", "LeaveChecks, Mine", "Mine, LeaveChecks"})
+    void aVisibleCheckCannotReplaceAClassOrFileOfTheKit(String file, String type) {
+        write("visible-checks/swim/" + file + ".java", "package gossipkit.tests.swim; class " + type + " {}");
+
+        assertThatExceptionOfType(UsageError.class)
+                .isThrownBy(this::jars)
+                .withMessageContainingAll("visible-checks", "already has a class LeaveChecks", "Rename");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "lab.yaml, --update",
+        "tests/src/main/resources/gossipkit/tests/bank/lab.yaml, labs/bank/tests/src/main/java"
+    })
+    void anOwnLabKeepsItsVisibleChecksInItsOwnFolder(String card, String advice) {
+        write("labs/bank/" + card, "id: bank");
+        write("visible-checks/bank/Open.java", VISIBLE);
+
+        assertThatExceptionOfType(UsageError.class)
+                .isThrownBy(this::jars)
+                .withMessageContainingAll("only for the kit's labs", advice);
+    }
+
     private CourseSources sources() {
         return new CourseSources(new CourseFolder(course), Set.of());
     }
@@ -164,6 +212,10 @@ class CourseBuildTest {
             checks/set/More.java          | there is no lab "set"; did you mean sets?
             checks/sets/More.java.txt     | The name of a hidden check ends in .java
             checks/sets/hidden/More.java  | the file lies directly in checks/sets
+            visible-checks/Open.java      | move it into the folder of its lab, visible-checks/LAB
+            visible-checks/set/Open.java  | there is no lab "set"; did you mean sets?
+            visible-checks/sets/Open.txt  | The name of a visible check ends in .java
+            visible-checks/sets/More.java | In this folder it must be: package gossipkit.tests.sets;
             mutants/sets/one.patch        | The name of a mutant ends in .diff
             labs/swim/README.md           | the kit uses the name swim itself
             labs/Bank/README.md           | only the letters a to z

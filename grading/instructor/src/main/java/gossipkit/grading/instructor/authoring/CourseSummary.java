@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  */
 public record CourseSummary(Lab lab, Lab card) {
 
-    /** The settings that differ from the card, and the hidden checks, a line each. */
+    /** The settings that differ from the card, and the hidden or added checks, a line each. */
     public List<String> changes() {
         List<String> lines = new ArrayList<>();
         if (ActiveCourse.owns(lab.id())) {
@@ -48,13 +48,24 @@ public record CourseSummary(Lab lab, Lab card) {
         lab.terms().droppedChecks().forEach(id -> lines.add("dropped: check " + id));
         lab.terms().hints().ifPresent(count -> lines.add("hints for each failure: " + count));
         // A visible class of an imported lab may have hidden tests.
-        List<Class<?>> shown = card.project().hasHiddenTests() ? CheckCatalogue.shownClasses(card) : List.of();
+        List<Class<?>> shown =
+                card.project().hasHiddenTests() || addsVisibleChecks() ? CheckCatalogue.shownClasses(card) : List.of();
         List<CheckInfo> checks = new CheckCatalogue(card, shown, CheckCatalogue.hiddenClasses(card)).checks();
-        for (CheckInfo check : checks.stream().filter(CheckInfo::hidden).toList()) {
+        for (CheckInfo check : checks.stream().filter(this::isHiddenOrAdded).toList()) {
             boolean runs = !lab.terms().drops(check.item().id());
-            lines.add("hidden check: " + check.id() + (runs ? "" : ", which does not run: its task is dropped"));
+            lines.add((check.hidden() ? "hidden" : "visible") + " check: " + check.id()
+                    + (runs ? "" : ", which does not run: its task is dropped"));
         }
         return lines;
+    }
+
+    private boolean addsVisibleChecks() {
+        return !ActiveCourse.owns(lab.id())
+                && ActiveCourse.sourceHash(lab.id(), false).isPresent();
+    }
+
+    private boolean isHiddenOrAdded(CheckInfo check) {
+        return check.hidden() || ActiveCourse.adds(lab.id(), check.type());
     }
 
     /** What an instructor may not expect of these settings, a sentence each. */

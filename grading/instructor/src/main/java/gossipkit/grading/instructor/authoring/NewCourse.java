@@ -39,6 +39,7 @@ public final class NewCourse {
         String schema = TextFile.read(kit.root().resolve("grading/schemas/course.schema.json"));
         OutputFolder.writeFile(root.resolve(".course.schema.json"), schema);
         OutputFolder.writeFile(course.checks().resolve("README.md"), template("checks.md"));
+        OutputFolder.writeFile(course.visibleChecks().resolve("README.md"), template("visible-checks.md"));
         OutputFolder.writeFile(course.mutants().resolve("README.md"), template("mutants.md"));
         OutputFolder.writeFile(course.settings(), template(CourseFolder.SETTINGS) + labs);
     }

@@ -4,6 +4,7 @@ import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.MoreCommands;
 import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.instructor.compat.BenchCommand;
 import gossipkit.grading.instructor.review.CourseReview;
 import java.util.List;
@@ -15,6 +16,8 @@ public final class InstructorCommands implements MoreCommands {
     public void checkCourse(Equipment equipment, List<String> arguments) {
         CourseReview review = new CourseReview(ActiveCourse.folder().orElseThrow(), equipment.subjects());
         review.requireChecks();
+        // Only now, because dropChecks lists the visible checks, and would blame the kit for a mistake in them.
+        Labs.settings();
         // These repair a mutant.
         if (arguments.stream().noneMatch(word -> word.matches("--refresh|--new(=.*)?"))) {
             review.requireMutants();

@@ -38,6 +38,18 @@ record CourseClasses(KitFolder kit, Collection<Lab> labs) {
         }
     }
 
+    /** The sources of the visible checks that the course adds to a lab of the kit, by their paths in a jar. */
+    static SortedMap<String, byte[]> visibleSources(Lab lab) throws IOException {
+        SortedMap<String, Path> files = ActiveCourse.folder()
+                .map(course -> course.visibleSources(lab.id()))
+                .orElseGet(TreeMap::new);
+        SortedMap<String, byte[]> sources = new TreeMap<>();
+        for (Map.Entry<String, Path> file : files.entrySet()) {
+            sources.put(file.getKey(), PortableFiles.read(file.getValue()));
+        }
+        return sources;
+    }
+
     private SortedMap<String, byte[]> entries(Optional<Path> jar, String module) throws IOException {
         Predicate<String> wanted = entry -> labs.stream().anyMatch(lab -> isOf(lab, module, entry));
         return jar.isPresent() ? CodeSources.contents(jar.get(), wanted) : new TreeMap<>();

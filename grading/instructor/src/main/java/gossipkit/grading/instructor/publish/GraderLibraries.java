@@ -83,7 +83,7 @@ final class GraderLibraries {
 
     /** Whether a check of the lab needs JUnit Jupiter or the proxies of AssertJ, or may do so in code that it calls. */
     private static boolean needsTestLibraries(Lab lab, boolean withHiddenChecks) {
-        return ActiveCourse.owns(lab.id())
+        return ActiveCourse.sourceHash(lab.id(), false).isPresent()
                 || withHiddenChecks && !CheckCatalogue.hiddenClasses(lab).isEmpty()
                 || checksName(lab, "org/junit/jupiter/|org/assertj/core/api/[\\w/]*(Soft|Assum)");
     }

@@ -68,6 +68,8 @@ public interface HandoutForm {
             for (String folder : FOLDERS) {
                 files.addAll(root, root.resolve(folder.formatted(lab())));
             }
+            CourseClasses.visibleSources(lab())
+                    .forEach((path, text) -> files.ofKit().put("tests/src/main/java/" + path, text));
         }
     }
 

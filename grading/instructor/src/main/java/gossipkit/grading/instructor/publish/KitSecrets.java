@@ -45,7 +45,7 @@ public final class KitSecrets {
                             .forEach(hidden::add);
                 }
             }
-            // A course's checks and diffs are never copied, and their names may be common words.
+            // A course's hidden checks and diffs are never copied, and their names may be common words.
             List<KnownMutant> ofKit = mutants.stream()
                     .filter(mutant -> ActiveCourse.folder()
                             .filter(course -> kit.diff(mutant).startsWith(course.root()))

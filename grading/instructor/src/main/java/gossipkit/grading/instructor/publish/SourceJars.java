@@ -42,11 +42,17 @@ final class SourceJars {
                     }
                 }
             }
+            if (module.equals("tests")) {
+                for (Lab lab : labs) {
+                    sources.putAll(CourseClasses.visibleSources(lab));
+                }
+            }
             jars.put(new Artifact("gossipkit-" + module, version).path("-sources.jar"), sources);
         }
     }
 
-    private static boolean belongs(String path, List<Lab> others) {
+    /** Whether a handout without those other labs has the source with that path in its module. */
+    static boolean belongs(String path, List<Lab> others) {
         return !path.startsWith("gossipkit/exercise/")
                 && !Contents.isHidden(path)
                 && others.stream().noneMatch(other -> path.matches("gossipkit/(tests/)?" + other + "/.*"));

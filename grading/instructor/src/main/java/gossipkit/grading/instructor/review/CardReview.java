@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.review;
 
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.ClassicMistake;
@@ -129,7 +130,7 @@ final class CardReview {
 
     private void reviewHints() {
         for (CheckInfo check : checks.checks()) {
-            if (!check.hidden()) {
+            if (!check.hidden() && !ActiveCourse.adds(lab.id(), check.type())) {
                 problemOfOwnHints(check)
                         .flatMap(LabStandard.of(lab)::unlessOptional)
                         .ifPresent(what -> flaws.add(card.flaw(

@@ -1,6 +1,7 @@
 package gossipkit.grading.instructor.review;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
@@ -70,8 +71,9 @@ final class CheckClasses {
                 .ifPresent(what -> flaws.add(LabFile.card(kit, lab).flaw(what, " " + item.id() + ":\n")));
     }
 
-    private static long count(Item item, List<Class<?>> classes) {
+    private long count(Item item, List<Class<?>> classes) {
         return classes.stream()
+                .filter(type -> !ActiveCourse.adds(lab.id(), type))
                 .filter(type -> type.getAnnotation(Checks.class).value().equals(item.id()))
                 .count();
     }

@@ -21,10 +21,11 @@ import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Finds the hidden checks and the mutants of a course that would not count. It runs before each command. */
+/** Finds the checks and the mutants of a course that would not count. It runs before each command. */
 public final class CourseReview {
 
     private final CourseFolder course;
@@ -40,17 +41,29 @@ public final class CourseReview {
 
     /** @throws UsageError about the first check that would not run, or would count for nothing */
     public void requireChecks() {
+        for (String name : CourseFolder.labsIn(course.visibleChecks())) {
+            Lab lab = Labs.whole(name);
+            List<Class<?>> marked = CheckCatalogue.shownClasses(lab).stream()
+                    .sorted(Comparator.comparing(ActiveCourse::has))
+                    .toList();
+            classesIn("gossipkit.tests." + lab).forEach(type -> requireMarked(lab, type, marked));
+            requireNoFlaw(lab, course.visibleChecks());
+            requireOwnIds(marked, some -> new CheckCatalogue(lab, some, List.of()));
+        }
         for (String name : CourseFolder.labsIn(course.checks())) {
             Lab lab = Labs.whole(name);
             List<Class<?>> marked = CheckCatalogue.hiddenClasses(lab);
             hiddenClasses(lab).forEach(type -> requireMarked(lab, type, marked));
-            Path folder = course.checks().resolve(name);
-            for (Flaw flaw : CheckClasses.review(kit, lab).flaws()) {
-                if (flaw.file().startsWith(folder)) {
-                    throw refusal(flaw);
-                }
+            requireNoFlaw(lab, course.checks());
+            requireOwnIds(marked, some -> new CheckCatalogue(lab, CheckCatalogue.shownClasses(lab), some));
+        }
+    }
+
+    private void requireNoFlaw(Lab lab, Path checks) {
+        for (Flaw flaw : CheckClasses.review(kit, lab).flaws()) {
+            if (flaw.file().startsWith(checks.resolve(lab.id()))) {
+                throw refusal(flaw);
             }
-            requireOwnIds(lab, marked);
         }
     }
 
@@ -60,8 +73,14 @@ public final class CourseReview {
                     .filter(type -> type.getEnclosingClass() == null
                             && kit.sourceOf(type).startsWith(course.checks()));
         }
-        String hidden = "gossipkit.tests." + lab + ".hidden";
-        return ReflectionSupport.findAllClassesInPackage(hidden, ActiveCourse::has, name -> true).stream()
+        return classesIn("gossipkit.tests." + lab + ".hidden");
+    }
+
+    /** The course's classes in and below that package, without its subpackage {@code hidden}. */
+    private static Stream<Class<?>> classesIn(String packageName) {
+        return ReflectionSupport.findAllClassesInPackage(
+                        packageName, ActiveCourse::has, name -> !name.startsWith(packageName + ".hidden."))
+                .stream()
                 .sorted(Comparator.comparing(Class::getName));
     }
 
@@ -72,7 +91,10 @@ public final class CourseReview {
         if (marked.contains(type)) {
             for (String item : CheckCatalogue.tasksOf(type)) {
                 if (item.equals(Checks.GUARANTEES)) {
-                    throw refusal(source.flaw("a guarantee cannot be hidden: name a task", "@Checks"));
+                    String problem = kit.sourceOf(type).startsWith(course.visibleChecks())
+                            ? "a course cannot add a guarantee"
+                            : "a guarantee cannot be hidden";
+                    throw refusal(source.flaw(problem + ": name a task", "@Checks"));
                 }
                 if (item.isEmpty()) {
                     throw refusal(source.flaw("name the task of these checks: @Checks(\"TASK\")", "@Checks"));
@@ -91,14 +113,14 @@ public final class CourseReview {
         }
     }
 
-    /** The catalogue refuses two checks with one id, but does not know their files. */
-    private void requireOwnIds(Lab lab, List<Class<?>> hidden) {
-        for (int count = 1; count <= hidden.size(); count++) {
+    /** The catalogue refuses two checks with one id, but does not know their files. This blames the later class. */
+    private void requireOwnIds(List<Class<?>> classes, Consumer<List<Class<?>>> catalogue) {
+        for (int count = 1; count <= classes.size(); count++) {
             try {
-                new CheckCatalogue(lab, CheckCatalogue.shownClasses(lab), hidden.subList(0, count));
+                catalogue.accept(classes.subList(0, count));
             } catch (GraderFault refused) {
                 throw refusal(
-                        new Flaw(kit.sourceOf(hidden.get(count - 1)), refused.getMessage() + ": rename your method"));
+                        new Flaw(kit.sourceOf(classes.get(count - 1)), refused.getMessage() + ": rename your method"));
             }
         }
     }

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.review;
 
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Guarantee;
 import gossipkit.grading.core.lab.Item;
@@ -147,7 +148,8 @@ final class InstructionsReview {
 
     private static List<String> rulesOf(Item item, CheckCatalogue checks) {
         return checks.of(item).stream()
-                .filter(check -> !check.hidden())
+                .filter(check ->
+                        !check.hidden() && !ActiveCourse.adds(check.lab().id(), check.type()))
                 .flatMap(check -> check.rules().stream())
                 .distinct()
                 .sorted()

@@ -6,7 +6,7 @@
 # Reports and handouts show the name.
 # name: Distributed Systems
 
-# The Java release of submissions, tests, hidden checks and your own labs: 17, 21 or 25.
+# The Java release of submissions, tests, your checks and your own labs: 17, 21 or 25.
 # You and your learners need a JDK that is at least as new.
 java: 17
 
