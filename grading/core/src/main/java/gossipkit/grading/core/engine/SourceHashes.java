@@ -3,16 +3,21 @@ package gossipkit.grading.core.engine;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Reachable;
+import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.SourceCode;
 import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.course.CourseFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -26,6 +31,9 @@ import java.util.regex.Pattern;
  * compiler writes other bytes. The build stores the hashes in this module's jar, for kits that come without the sources.
  */
 public final class SourceHashes {
+
+    /** Where the jar of this module has a hash of each Java file of the checks and the API types. */
+    public static final String OF_FILES = "META-INF/gossipkit/files.txt";
 
     /** Follows a lab's name in the key of its hash without the hidden checks. */
     static final String SHOWN = ".shown";
@@ -67,6 +75,31 @@ public final class SourceHashes {
     public static void main(String[] arguments) {
         OutputFolder.writeFile(
                 Path.of(arguments[1], Fingerprint.RESOURCE), Fingerprint.format(of(Path.of(arguments[0]))));
+        OutputFolder.writeFile(Path.of(arguments[1], OF_FILES), Fingerprint.format(ofFiles(Path.of(arguments[0]))));
+    }
+
+    /** The Java files of {@code exercise} and {@code tests} whose code was edited, added or deleted since Maven's build. */
+    public static SortedSet<String> editedIn(Path root) {
+        Properties built = Resource.properties(Resource.text(SourceHashes.class, "/" + OF_FILES));
+        SortedMap<String, String> now = ofFiles(root);
+        SortedSet<String> paths = new TreeSet<>(now.keySet());
+        paths.addAll(built.stringPropertyNames());
+        paths.removeIf(path -> Objects.equals(now.get(path), built.getProperty(path)));
+        return paths;
+    }
+
+    private static SortedMap<String, String> ofFiles(Path root) {
+        SortedMap<String, String> hashes = new TreeMap<>();
+        for (String folder : List.of("exercise/src/main/java", "tests/src/main/java")) {
+            for (Path file : CourseFolder.files(root.resolve(folder))) {
+                String path = PathOrder.nameIn(root, file);
+                if (path.endsWith(".java") && !path.contains("/gossipkit/exercise/")) {
+                    String code = SourceCode.ofJava(TextFile.read(file).replace("\r\n", "\n"));
+                    hashes.put(path, new Sha256().add(code).hex());
+                }
+            }
+        }
+        return hashes;
     }
 
     /** The hashes of a checkout, by lab. */

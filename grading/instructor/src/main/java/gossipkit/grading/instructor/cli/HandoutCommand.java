@@ -1,8 +1,10 @@
 package gossipkit.grading.instructor.cli;
 
 import gossipkit.grading.cli.ExitStatus;
+import gossipkit.grading.cli.Options;
 import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.cli.Subcommand;
+import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.Lab;
@@ -14,6 +16,7 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.authoring.CourseSummary;
+import gossipkit.grading.instructor.guard.ReferenceGuard;
 import gossipkit.grading.instructor.mutation.GradedMutants;
 import gossipkit.grading.instructor.publish.Handout;
 import gossipkit.grading.instructor.publish.HandoutForm;
@@ -76,7 +79,7 @@ final class HandoutCommand extends Subcommand {
         Handout handout = handout(labs);
         labs.forEach(this::requireStarter);
         Handout.Written written = handout.write(folder);
-        handout.notes().forEach(terminal::println);
+        printFindings(handout, labs);
         terminal.println("handout: " + folder + ", " + written.files() + " files");
         terminal.println(written.commit()
                 .map(commit -> "commit: " + commit)
@@ -96,7 +99,7 @@ final class HandoutCommand extends Subcommand {
         Handout handout = handout(labs);
         added.forEach(this::requireStarter);
         HandoutUpdate.Result done = handout.update(earlier);
-        handout.notes().forEach(terminal::println);
+        printFindings(handout, labs);
         String changed = done.changed() + (done.changed() == 1 ? " file changed" : " files changed");
         terminal.println("handout: " + folder + ", " + (done.commit().isPresent() ? changed : "already up to date"));
         terminal.println("labs: "
@@ -108,6 +111,13 @@ final class HandoutCommand extends Subcommand {
             terminal.println("commit: " + commit);
             terminal.println("Next: git push there. Learners get the update with git pull --no-rebase.");
         });
+    }
+
+    private void printFindings(Handout handout, List<Lab> labs) {
+        handout.notes().forEach(terminal::println);
+        handout.editedSourcesWarning().ifPresent(terminal::notice);
+        Seed seed = Seed.of(new Options.OpenSeed().value());
+        labs.forEach(lab -> new ReferenceGuard(equipment, terminal, lab, seed).warn());
     }
 
     private Handout handout(List<Lab> labs) {

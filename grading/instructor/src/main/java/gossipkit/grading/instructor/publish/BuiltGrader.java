@@ -7,6 +7,7 @@ import gossipkit.grading.core.base.JarBytes;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.engine.Fingerprint;
+import gossipkit.grading.core.engine.SourceHashes;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.lab.ProjectJar;
@@ -131,10 +132,11 @@ final class BuiltGrader {
         return jars;
     }
 
-    /** Not the starters, which are the learners' own. */
+    /** Not the starters, which are the learners' own, nor the list of the kit's files, which names hidden ones. */
     private static boolean isOfGrader(String path) {
         return !path.startsWith("gossipkit/exercise/")
                 && !path.startsWith("META-INF/maven/")
+                && !path.equals(SourceHashes.OF_FILES)
                 && !path.equals("META-INF/MANIFEST.MF");
     }
 

@@ -1,0 +1,123 @@
+package gossipkit.grading.instructor.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.cli.Kit;
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.fixtures.Checkout;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.search.Subjects;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.core.submission.SubjectLoader;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.mutation.FailureRecord;
+import gossipkit.grading.instructor.mutation.MutantRun;
+import gossipkit.grading.instructor.publish.Handout;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the kit says after an edit of its own files. */
+class EditedKitTest {
+
+    private static final Lab LAB = Labs.of("versions");
+    private static final String REFERENCE = "solution/src/main/java/gossipkit/solution/versions";
+    private static final String CHECKS = "tests/src/main/java/gossipkit/tests/";
+    private static final String RECORD = "mutants/failures/versions.txt";
+    private static final String REFUSAL = "the reference of versions fails";
+
+    @TempDir
+    private Path root;
+
+    private Subjects subjects;
+    private KnownMutant mutant;
+
+    /** The committed record may be stale between releases, so this records one mutant anew. */
+    @BeforeEach
+    void recordLab() throws IOException {
+        copy(REFERENCE);
+        // A pass of the unchanged reference may be in the user's cache.
+        edit(REFERENCE + "/VersionedRegister.java", "\\z", "class Unused {}\n");
+        subjects = new Subjects(new KitFolder(root));
+        mutant = KnownMutants.of(LAB, subjects.mutants().list()).get(0);
+        Grader grader = new Grader(CheckCatalogue.of(LAB), SuiteSettings.outcomesOnly());
+        FailureRecord.committed(root.resolve(RECORD), new MutantRun(subjects, grader, FailureRecord.SEED, 1))
+                .get(mutant);
+    }
+
+    @Test
+    void theReferenceIsGradedOnlyOnceItDiffersFromTheRecord() throws IOException {
+        assertThat(recordWithFailingReference(0)).doesNotContain(REFUSAL);
+
+        edit(REFERENCE + "/VersionedRegister.java", "Unused", "Edited");
+
+        assertThat(recordWithFailingReference(2))
+                .contains(REFUSAL, "with seed 1", root.resolve(REFERENCE).toString())
+                .doesNotContain("course");
+    }
+
+    @Test
+    void theReferenceIsGradedIfTheRecordIsOfOtherChecksOrMissing() throws IOException {
+        edit(RECORD, "(?m)^checks ", "checks 0");
+        assertThat(recordWithFailingReference(2)).contains(REFUSAL);
+
+        Files.delete(root.resolve(RECORD));
+        assertThat(recordWithFailingReference(2)).contains(REFUSAL);
+    }
+
+    @Test
+    void aHandoutOfTheZipNamesItsSourcesWhoseCodeHasChanged() throws IOException {
+        copy("tests/src/main/java");
+        copy("exercise/src/main/java");
+        copy("grading/src/handout");
+        Files.createFile(root.resolve("grading/gossipkit-grading.jar"));
+        Handout handout = new Handout(root, List.of(LAB), () -> null);
+        edit(CHECKS + "versions/MergeChecks.java", "\n", " // Why.\r\n");
+        edit(CHECKS + "swim/LeaveChecks.java", "\\z", "class OfAnotherLab {}");
+        assertThat(handout.editedSourcesWarning()).isEmpty();
+
+        edit(CHECKS + "versions/MergeChecks.java", "\\z", "class More {}");
+        Files.move(root.resolve(CHECKS + "versions/DeleteChecks.java"), root.resolve(CHECKS + "versions/Mine.java"));
+
+        assertThat(handout.editedSourcesWarning().orElseThrow())
+                .contains("MergeChecks.java", "DeleteChecks.java", "Mine.java", "visible-checks/LAB");
+    }
+
+    private String recordWithFailingReference(int exitCode) {
+        SubjectLoader failing = sources -> {
+            throw new Ungradable(Verdict.NOT_COMPILED, "solution", "';' expected");
+        };
+        Equipment equipment = new Equipment(
+                subjects, failing, () -> null, CheckCatalogue::of, SuiteSettings.outcomesOnly(), () -> List.of(mutant));
+        StringWriter screen = new StringWriter();
+        int found = Kit.commandLine(equipment)
+                .setOut(new PrintWriter(screen))
+                .setErr(new PrintWriter(screen))
+                .execute("mutants", "--record", "--lab", "versions");
+        assertThat(found).as(screen.toString()).isEqualTo(exitCode);
+        return screen.toString();
+    }
+
+    private void copy(String folder) throws IOException {
+        CodeSources.write(CodeSources.contents(Checkout.path(folder), any -> true), root.resolve(folder));
+    }
+
+    private void edit(String file, String pattern, String replacement) throws IOException {
+        Files.writeString(
+                root.resolve(file), Files.readString(root.resolve(file)).replaceFirst(pattern, replacement));
+    }
+}
