@@ -78,7 +78,7 @@ public final class SourceHashes {
         OutputFolder.writeFile(Path.of(arguments[1], OF_FILES), Fingerprint.format(ofFiles(Path.of(arguments[0]))));
     }
 
-    /** The Java files of {@code exercise} and {@code tests} whose code was edited, added or deleted since Maven's build. */
+    /** The Java files of {@code exercise} and {@code tests} whose code differs from what Maven has built. */
     public static SortedSet<String> editedIn(Path root) {
         Properties built = Resource.properties(Resource.text(SourceHashes.class, "/" + OF_FILES));
         SortedMap<String, String> now = ofFiles(root);

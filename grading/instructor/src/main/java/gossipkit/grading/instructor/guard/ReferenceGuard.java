@@ -32,8 +32,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Refuses a lab whose reference loses anything with that seed. It grades the reference if a course imports, writes or adds
- * checks to the lab, or if the lab differs from its {@link FailureRecord}.
+ * Refuses a lab whose reference loses anything with that seed. It grades the reference if a course imports, writes or
+ * adds checks to the lab, or if the lab differs from its {@link FailureRecord}.
  */
 public final class ReferenceGuard {
     private static final int LOSSES_SHOWN_MAX = 5;
@@ -90,8 +90,8 @@ public final class ReferenceGuard {
     }
 
     /**
-     * The checksum of a mutant's line covers the checks, the card and the reference, so one current line is enough. Only
-     * a mutant of the bonus has all files of the reference.
+     * The checksum of a mutant's line covers the checks, the card and the reference, so one current line is enough.
+     * Only a mutant of the bonus has all files of the reference.
      */
     private boolean differsFromRecord() {
         Lab whole = Labs.whole(lab.id());
