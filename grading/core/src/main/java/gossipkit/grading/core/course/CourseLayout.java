@@ -106,9 +106,8 @@ public final class CourseLayout {
         Path folder = course.visibleChecks().resolve(ownLab);
         if (Files.exists(folder)) {
             throw new UsageError(folder + ": visible-checks is only for the kit's labs. Move these checks into "
-                    + (course.isProject(ownLab)
-                            ? "your project, and import it again with --update"
-                            : "labs/" + ownLab + "/tests/src/main/java/gossipkit/tests/" + ownLab)
+                    + "labs/" + ownLab + "/tests/src/main/java/gossipkit/tests/" + ownLab
+                    + ". If the lab is imported, add them to your project instead, and import it with --update"
                     + ". Then delete this folder");
         }
     }
