@@ -1018,7 +1018,7 @@
       <id>exhaustive</id>
       <properties>
         <groups>long,exhaustive</groups>
-        <!-- A stale record of failures stops only a release, which is built with -Pfull. -->
+        <!-- A stale record of failures stops only CI, and a release, which is built with -Pfull. -->
         <excludedGroups>release</excludedGroups>
         <failIfNoTests>false</failIfNoTests>
         <lint.skip>false</lint.skip>

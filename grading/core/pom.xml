@@ -104,7 +104,7 @@
           <execution>
             <?m2e ignore?>
             <id>source-hashes</id>
-            <phase>process-classes</phase>
+            <phase>${whole.build}process-classes</phase>
             <goals>
               <goal>java</goal>
             </goals>

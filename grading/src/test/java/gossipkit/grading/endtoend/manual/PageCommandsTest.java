@@ -52,7 +52,7 @@ class PageCommandsTest {
             KitRun run =
                     KitRun.of(words.stream().map(word -> resolved(word, output)).toArray());
 
-            boolean gradesAMistake = words.stream().anyMatch(word -> word.startsWith("mutant:"));
+            boolean gradesAMistake = words.get(0).equals("grade") && !words.contains("solution");
             assertThat(run.ending(gradesAMistake ? 1 : 0)).isNotBlank();
         }
         assertThat(List.of("handout/.github/workflows/grade.yml", "grades/class.html", "report/index.html"))

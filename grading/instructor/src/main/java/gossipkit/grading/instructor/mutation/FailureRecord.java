@@ -63,7 +63,7 @@ public final class FailureRecord {
         return hash.hex();
     }
 
-    /** The committed record of a kit's lab is the same for all courses: it has none of their hidden checks. */
+    /** The committed record of a kit's lab is the same for all courses: it has none of the checks that they add. */
     public static boolean covers(CheckInfo check) {
         return !ActiveCourse.has(check.type()) || ActiveCourse.owns(check.lab().id());
     }
