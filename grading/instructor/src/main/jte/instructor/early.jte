@@ -6,9 +6,9 @@
 <header class="page-head">
 <h1>How good the checks are</h1>
 @template.piece.course()
-<p><span class="badge warn">incomplete</span> ${EarlyPage.NOTICE}</p>
 </header>
 <main class="stack">
+<p><span class="badge warn">incomplete</span> ${EarlyPage.NOTICE}</p>
 @for(var lab : page.findings().entrySet())
 <section class="card stack">
 <h2>${lab.getKey().id()}</h2>

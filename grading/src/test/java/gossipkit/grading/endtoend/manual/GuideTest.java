@@ -51,8 +51,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Whoever types the edits of the guide sees its outputs. After a change of the checks or of the report,
- * {@code mvn test -pl grading,mutants -am -Dtest=GuideTest -Dsurefire.failIfNoSpecifiedTests=false
- * -DfailIfNoTests=false -Dguide.refresh=true} writes the new
+ * {@code mvn test -Dtest=GuideTest -Dguide.refresh=true} writes the new
  * outputs into the guide. The explanations below them are for people to correct.
  */
 @Tag("slow")

@@ -29,10 +29,10 @@ class InstructorsGuideTest {
 
     @Test
     void theCheckCountsAndTheReferencePassesIt() throws Exception {
-        try (URLClassLoader compiled = compiled("gossipkit/tests/swim/LongValueChecks", block("java"));
+        try (URLClassLoader compiled = compiled("gossipkit/tests/swim/ValueChecks", block("java"));
                 LoadedSubject solution = new Subjects().load("solution");
                 LoadedSubject starter = new Subjects().load("exercise")) {
-            CheckCatalogue checks = Swim.checks(List.of(compiled.loadClass("gossipkit.tests.swim.LongValueChecks")));
+            CheckCatalogue checks = Swim.checks(List.of(compiled.loadClass("gossipkit.tests.swim.ValueChecks")));
             Grader grader = new Grader(checks, SuiteSettings.outcomesOnly());
 
             GradeReport right = grader.grade(solution, 1, Optional.empty());

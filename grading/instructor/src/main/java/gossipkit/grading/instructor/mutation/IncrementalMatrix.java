@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Fills a lab's kill matrix in two steps: first as far as the score needs, which is one kill for each mutant, and then
@@ -123,8 +124,11 @@ public final class IncrementalMatrix {
         }
 
         void queueEarlierKillers(MutantQueue queue) {
-            List<CheckInfo> killers = origin == Origin.NOW ? earlierKillers.of(mutant) : List.of();
-            if (killers.isEmpty()) {
+            // A course's checks are usually written for the mutants that have survived so far.
+            List<CheckInfo> killers = Stream.concat(earlierKillers.of(mutant).stream(), unrecorded.stream())
+                    .distinct()
+                    .toList();
+            if (killers.isEmpty() || origin == Origin.RECORD_AND_NOW) {
                 queueRest(queue);
             } else {
                 queue.add(Kind.FIRST_KILLER, mutant, seed, killers, found -> known = found);
