@@ -129,7 +129,7 @@ public final class LabBuild {
 
     private void updateFingerprints() throws IOException {
         Path folder = jars.newFolder();
-        SourceHashes.main(new String[] {root.toString(), folder.toString()});
+        SourceHashes.writeFingerprints(root, folder);
         jars.add("core", CodeSources.contents(folder, Fingerprint.RESOURCE::equals));
     }
 }

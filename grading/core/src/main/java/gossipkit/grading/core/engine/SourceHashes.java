@@ -73,9 +73,15 @@ public final class SourceHashes {
 
     /** A step of the build. The arguments are the root of the checkout and the folder of this module's classes. */
     public static void main(String[] arguments) {
-        OutputFolder.writeFile(
-                Path.of(arguments[1], Fingerprint.RESOURCE), Fingerprint.format(of(Path.of(arguments[0]))));
-        OutputFolder.writeFile(Path.of(arguments[1], OF_FILES), Fingerprint.format(ofFiles(Path.of(arguments[0]))));
+        Path root = Path.of(arguments[0]);
+        Path classes = Path.of(arguments[1]);
+        writeFingerprints(root, classes);
+        OutputFolder.writeFile(classes.resolve(OF_FILES), Fingerprint.format(ofFiles(root)));
+    }
+
+    /** Writes the hashes of that checkout's labs into a folder of classes. */
+    public static void writeFingerprints(Path root, Path classes) {
+        OutputFolder.writeFile(classes.resolve(Fingerprint.RESOURCE), Fingerprint.format(of(root)));
     }
 
     /** The Java files of {@code exercise} and {@code tests} whose code differs from what Maven has built. */
