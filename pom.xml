@@ -43,6 +43,13 @@
     <!-- Precedes the phase of each step that the shared checks do not need. Their profiles set it, so that the phase
          never comes. Unlike a skipped step, such a step downloads and prints nothing. -->
     <whole.build/>
+    <!-- The opposite of whole.build, for steps that run only with those profiles. -->
+    <checks.build>no-</checks.build>
+    <!-- Each of those profiles sets one part, so that two at once are noticed. -->
+    <checks.subject>${subject.exercise}${subject.solution}${subject.mutant}</checks.subject>
+    <subject.exercise/>
+    <subject.solution/>
+    <subject.mutant/>
     <!-- /not in the handout -->
     <!-- What a profile leaves out, said after the name. -->
     <left.out/>
@@ -569,6 +576,32 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
           <version>3.6.3</version>
+          <!-- not in the handout -->
+          <executions>
+            <!-- A build that would not run the checks on the code that it names must not be green. -->
+            <execution>
+              <id>checks</id>
+              <phase>${checks.build}validate</phase>
+              <goals>
+                <goal>enforce</goal>
+              </goals>
+              <configuration>
+                <rules>
+                  <requireProperty>
+                    <property>session.projects</property>
+                    <regex>.*:gossipkit-checks:.*</regex>
+                    <regexMessage>No check would run. Run this command in the kit's top folder, without -pl.</regexMessage>
+                  </requireProperty>
+                  <requireProperty>
+                    <property>checks.subject</property>
+                    <regex>exercise|solution|mutant:.*</regex>
+                    <regexMessage>Choose only one of -Pexercise, -Psolution and -Dmutant.</regexMessage>
+                  </requireProperty>
+                </rules>
+              </configuration>
+            </execution>
+          </executions>
+          <!-- /not in the handout -->
         </plugin>
         <plugin>
           <groupId>gg.jte</groupId>
@@ -911,7 +944,8 @@
     <profile>
       <id>exercise</id>
       <properties>
-        <checks.subject>exercise</checks.subject>
+        <subject.exercise>exercise</subject.exercise>
+        <checks.build/>
         <starter.excluded>gossipkit/exercise/**</starter.excluded>
         <whole.build>no-</whole.build>
       </properties>
@@ -920,7 +954,8 @@
     <profile>
       <id>solution</id>
       <properties>
-        <checks.subject>solution</checks.subject>
+        <subject.solution>solution</subject.solution>
+        <checks.build/>
         <starter.excluded>gossipkit/exercise/**</starter.excluded>
         <whole.build>no-</whole.build>
       </properties>
@@ -934,7 +969,8 @@
         </property>
       </activation>
       <properties>
-        <checks.subject>mutant:${mutant}</checks.subject>
+        <subject.mutant>mutant:${mutant}</subject.mutant>
+        <checks.build/>
         <starter.excluded>gossipkit/exercise/**</starter.excluded>
         <whole.build>no-</whole.build>
       </properties>
@@ -949,7 +985,6 @@
         </property>
       </activation>
       <properties>
-        <excludedGroups/>
         <surefire.failIfNoSpecifiedTests>${match.required}</surefire.failIfNoSpecifiedTests>
         <failIfNoTests>${surefire.failIfNoSpecifiedTests}</failIfNoTests>
       </properties>
@@ -970,6 +1005,14 @@
                 </configuration>
               </execution>
             </executions>
+          </plugin>
+          <!-- Not through the property excludedGroups, which Failsafe reads too. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <excludedGroups>${named.excludedGroups}</excludedGroups>
+            </configuration>
           </plugin>
         </plugins>
       </build>

@@ -37,6 +37,11 @@
 
   <build>
     <plugins>
+      <!-- The root's rule "checks", for a build of this module alone. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+      </plugin>
       <!-- A diff that was renamed or removed would otherwise live on in the output folder, and in the catalogue. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -153,6 +153,12 @@ public final class ItemTests {
             LoadedSubject subject =
                     compiled.isPresent() ? LoadedSubject.from(compiled.get()) : loader.load(starter.sources());
             compiled = subject.origin();
+            if (item.bonus() && subject.bonus().usable().isEmpty()) {
+                subject.close();
+                String missing = "there is no " + lab.bonus().orElseThrow().file();
+                throw failure("the bonus cannot be graded: "
+                        + subject.bonus().problem().orElse(missing));
+            }
             return subject;
         } catch (Ungradable why) {
             throw notGraded(grader.ungradable(why, Isolation.NONE, SEED, Optional.of(item)));
@@ -170,7 +176,7 @@ public final class ItemTests {
     private void run(LoadedSubject subject, CheckInfo check, boolean chosen) throws Ungradable {
         GradeReport report = steps.gradeCheck(subject, SEED, check);
         if (report.verdict() != Verdict.GRADED) {
-            throw failure(NotGraded.text(report));
+            throw notGraded(report);
         }
         CheckReport result = report.allChecks()
                 .filter(one -> one.id().equals(check.id()))

@@ -58,6 +58,12 @@ class ItemTestsTest {
     }
 
     @Test
+    void aTaskOfAMissingBonusNamesItsFile() {
+        assertThatThrownBy(() -> testsOf(FORGETFUL).tests(Swim.item("auto_tune"), true))
+                .hasMessageContaining("there is no AdvancedGossipProtocol.java");
+    }
+
+    @Test
     void oneThatFailsSaysWhatTheGraderSays() {
         Throwable thrown = runOnly(FORGETFUL, "indirect_probe.silence-asks-the-relays");
 

@@ -111,6 +111,12 @@ class MavenLinesIT {
     }
 
     @Test
+    void aBuildThatWouldNotCheckTheStarterIsRefused() throws Exception {
+        assertThat(run(RED, "mvn test -Pexercise -pl exercise")).contains("without -pl");
+        assertThat(run(RED, "mvn test -Pexercise,solution")).contains("only one of");
+    }
+
+    @Test
     void theExerciseModuleNamesTheCommandThatTestsTheStarter() throws Exception {
         assertThat(run(GREEN, "mvn -pl exercise test"))
                 .contains("only the simulator and the API", inReadme("-Pexercise"));

@@ -37,7 +37,7 @@ import org.pitest.util.Log;
 /** The mutants that PIT makes of one compiled class, after its usual filters. They are numbered from 0. */
 final class PitMutants {
 
-    /** The profile {@code mutation} in {@code solution/pom.xml} has the same. */
+    /** The property {@code mutators} in {@code solution/pom.xml} has the same. */
     static final String MUTATORS = "STRONGER";
 
     /** PIT's own order changes with the line numbers. */
