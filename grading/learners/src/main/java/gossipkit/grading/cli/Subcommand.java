@@ -1,6 +1,7 @@
 package gossipkit.grading.cli;
 
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.process.StoppedException;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -40,6 +41,9 @@ public abstract class Subcommand implements Callable<Integer> {
         } catch (Ungradable why) {
             terminal.notice(Harmless.block(why.reason().strip()));
             return ExitStatus.of(why.verdict(), false).code();
+        } catch (StoppedException signalled) {
+            // The user has stopped the command, and needs no message about it.
+            return ExitStatus.FAULT.code();
         }
     }
 }

@@ -47,6 +47,18 @@ class CourseMatrixTest {
         assertThat(reportDemanding(0)).contains("no longer killed by conflict.blind-writes-are-kept");
     }
 
+    @Test
+    void aMutantThatOnlyDroppedChecksKillIsNamed() throws Exception {
+        KitRun.of("course", "new", folder.resolve("course")).ending(0);
+        OutputFolder.writeFile(folder.resolve("course/course.yaml"), """
+                labs:
+                  versions:
+                    dropChecks: [compare.null-is-refused, delete.any-careless-caller]
+                """);
+
+        assertThat(kit("report")).contains("killed only by checks that the course drops: ");
+    }
+
     private String reportDemanding(int values) throws Exception {
         OutputFolder.writeFile(folder.resolve("course/checks/versions/SiblingChecks.java"), CHECK.formatted(values));
         String screen = kit("report");

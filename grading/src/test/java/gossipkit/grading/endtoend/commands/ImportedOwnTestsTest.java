@@ -174,7 +174,7 @@ class ImportedOwnTestsTest {
 
     @Test
     void pitsSurvivorsCanBeExcluded() throws Exception {
-        assertThat(kit(0, "report --lab post --with-pit --out report")).contains("written mutants killed: 0 / 0");
+        assertThat(kit(0, "report --lab post --with-pit --out report")).contains("no written mutants");
         Path page = folder.resolve("report/report.md");
         String survivor = Files.readAllLines(page).stream()
                 .filter(line -> line.contains("Stamp.untested"))

@@ -197,7 +197,8 @@ public final class PlainRun implements TestExecutionListener {
                 .filter(stop -> thrown != null || !(stop instanceof UnsupportedOperationException))
                 .map(Diagnosis::of)
                 .or(() -> Optional.ofNullable(thrown)
-                        .map(one -> TestFailure.of(one, which, loader::defines, GuardedObject.calls() > callsBefore)))
+                        .map(one -> TestFailure.of(
+                                one, check, which, loader::defines, GuardedObject.calls() > callsBefore)))
                 .map(diagnosis -> diagnosis.after(calls));
         boolean counts = found.filter(one -> failure == null || one.kind().equals(failure.kind()))
                 .isPresent();

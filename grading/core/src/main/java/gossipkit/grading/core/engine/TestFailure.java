@@ -2,6 +2,7 @@ package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.remote.testrunner.TextDifference;
@@ -89,7 +90,8 @@ public final class TestFailure {
      * @param isOfTest whether a class belongs to the test
      * @param subjectWasCalled if not, the subject cannot be to blame for an exception
      */
-    static Diagnosis of(Throwable thrown, String which, Predicate<String> isOfTest, boolean subjectWasCalled) {
+    static Diagnosis of(
+            Throwable thrown, CheckInfo check, String which, Predicate<String> isOfTest, boolean subjectWasCalled) {
         Throwable meant = thrown instanceof AssertionError
                 ? thrown
                 : Thrown.chainOf(thrown)
@@ -117,6 +119,10 @@ public final class TestFailure {
         String where = Stream.concat(line.stream(), Stream.of(which))
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(", "));
+        Diagnosis ofRule = Diagnosis.of(meant, check);
+        if (ofRule.failure().rule().isPresent()) {
+            return where.isEmpty() ? ofRule : ofRule.withNote(text("", where).strip());
+        }
         Failure failure = Failure.of(text(what, where)).shownAs(display(what, TextDifference.of(meant), where));
         return new Diagnosis(Outcome.FAILED, failure, found.kind() + " " + line.orElse(""), Optional.empty());
     }

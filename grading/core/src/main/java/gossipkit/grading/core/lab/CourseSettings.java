@@ -70,7 +70,7 @@ public final class CourseSettings {
     }
 
     /** That lab as the course sets it. */
-    Lab applyTo(Lab card) {
+    public Lab applyTo(Lab card) {
         return changed.getOrDefault(
                 card.id(), card.with(card.passMark(), Item::points, card.classicMistakes(), terms(), card.java()));
     }

@@ -104,7 +104,13 @@ public final class KnownMutants {
         String name = mutant.argument();
         try {
             return new SubjectSources(name, mutant.lab(), module().sources(mutant, kit.solution(mutant.lab())));
-        } catch (IOException | UsageError e) {
+        } catch (UsageError misfit) {
+            throw new Ungradable(
+                    Verdict.GRADER_ERROR,
+                    name,
+                    misfit.getMessage() + "\nIf the reference has changed, run: kit mutants --refresh --lab "
+                            + mutant.lab());
+        } catch (IOException e) {
             throw new Ungradable(Verdict.GRADER_ERROR, name, name + " cannot be made: " + e.getMessage());
         }
     }

@@ -39,12 +39,13 @@ class JupiterChecksTest {
     }
 
     @Test
-    void aFailureHasAMessageADiagramAHintAndAReplay() {
+    void aFailureHasItsRuleItsPlaceADiagramAHintAndAReplay() {
         CheckResult result = result(Specimen.idle(), "refutation.counts-actions");
         CheckReport report = CheckReport.of(result);
 
         assertThat(report.message().map(Message::found).orElseThrow())
-                .matches("expected: 2\\s+but was: 0 \\(at JupiterSpecimens.java:\\d+, in the case \\[2] .*2\\)");
+                .matches("0\\s+\\(at JupiterSpecimens.java:\\d+, in the case \\[2] .*2\\)");
+        assertThat(result.failure().orElseThrow().rule()).contains("S1");
         assertThat(report.diagram().orElseThrow().text()).containsOnlyOnce("tick()");
         assertThat(report.hints()).containsExactly("Count again.");
         assertThat(new Replay(catalogue, new KillSwitch(KillSwitch.limit()))

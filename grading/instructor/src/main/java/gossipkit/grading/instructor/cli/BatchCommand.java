@@ -7,7 +7,6 @@ import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.process.StoppedException;
 import gossipkit.grading.instructor.batch.BatchOrder;
 import gossipkit.grading.instructor.batch.Course;
 import gossipkit.grading.instructor.batch.GradeQueue;
@@ -143,18 +142,14 @@ final class BatchCommand extends Subcommand {
             kept.repeatWarnings();
             return status;
         };
-        try {
-            if (address.isPresent()) {
-                return leaveToOthers(address.get(), batch);
-            }
-            if (!isolation.insideGrader()) {
-                isolation.unsafe().start(equipment.isolated(), true).close();
-            }
-            int count = workers.count();
-            return batch.apply((jobs, answers) -> gradeHere(jobs, answers, count));
-        } catch (StoppedException signalled) {
-            return ExitStatus.FAULT;
+        if (address.isPresent()) {
+            return leaveToOthers(address.get(), batch);
         }
+        if (!isolation.insideGrader()) {
+            isolation.unsafe().start(equipment.isolated(), true).close();
+        }
+        int count = workers.count();
+        return batch.apply((jobs, answers) -> gradeHere(jobs, answers, count));
     }
 
     private Function<Graders, ExitStatus> batch(BatchOrder order, GradebookOptions.Opened opened) {

@@ -170,6 +170,7 @@ final class ReportCommand extends Subcommand {
         terminal.println(report.lab());
         Stream.of(
                         folder.describe(WrittenScore.of(report.matrix())),
+                        killedByDroppedChecks(report),
                         report.pit().referenceLines(),
                         report.pit().variantLines(),
                         changes(report))
@@ -184,6 +185,17 @@ final class ReportCommand extends Subcommand {
         Reruns.onTerminal(report, out)
                 .forEach(rerun -> terminal.println("  " + rerun.purpose() + ": " + rerun.command()));
         terminal.println("");
+    }
+
+    /** The score describes the whole lab, but these bugs cost the course's learners nothing. */
+    private static List<String> killedByDroppedChecks(InstructorReport report) {
+        List<String> dropped =
+                Labs.settings().applyTo(Labs.whole(report.lab().id())).terms().droppedChecks();
+        List<String> ids = report.matrix().mutants().stream()
+                .filter(result -> !result.killedBy().isEmpty() && dropped.containsAll(result.killedBy()))
+                .map(result -> result.mutant().id())
+                .toList();
+        return ids.isEmpty() ? ids : List.of("killed only by checks that the course drops: " + String.join(", ", ids));
     }
 
     private static List<String> changes(InstructorReport report) {
@@ -219,6 +231,9 @@ final class ReportCommand extends Subcommand {
         if (minScore != null) {
             terminal.println(shortfalls.isEmpty() ? "--min-score is reached." : "--min-score is not reached:");
             shortfalls.forEach(reason -> terminal.println("  " + reason));
+            if (reports.stream().anyMatch(report -> !report.pit().unmutated().isEmpty())) {
+                terminal.println("The score says nothing about the methods that are listed above with \"no mutant\".");
+            }
         }
     }
 }

@@ -2,14 +2,12 @@ package gossipkit.grading.instructor.cli;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.IsolationOption;
-import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.UserCache;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.process.StoppedException;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.CompiledSubject;
@@ -99,8 +97,6 @@ final class SuggestOptions {
                 SortedMap<String, CompiledSubject> classes = fullMarks.compile(sandbox);
                 return new Cohort(classes, all.size() - classes.size());
             }
-        } catch (StoppedException e) {
-            throw new GraderFault("grading was stopped", e);
         }
     }
 }

@@ -1,11 +1,9 @@
 package gossipkit.grading.instructor.mutation;
 
-import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.process.StoppedException;
 import gossipkit.grading.core.process.Worker;
 import gossipkit.grading.core.process.WorkerPool;
 import gossipkit.grading.core.submission.KnownMutant;
@@ -68,8 +66,6 @@ final class MutantQueue {
                 workHere();
             });
             WorkerPool.inParallel(threads.size(), threads, Runnable::run);
-        } catch (StoppedException e) {
-            throw new GraderFault("grading the mutants was stopped", e);
         }
         workHere();
     }

@@ -199,6 +199,11 @@ public final class MutantRun {
     private <T> Optional<T> withLoaded(SubjectLoader loader, KnownMutant mutant, Function<LoadedSubject, T> use) {
         try (LoadedSubject subject = loader.load(sources(mutant))) {
             return Optional.of(use.apply(subject));
+        } catch (GraderFault fault) {
+            String name = mutant.argument();
+            throw fault.getMessage().startsWith(name)
+                    ? fault
+                    : new GraderFault(name + ": " + fault.getMessage(), fault);
         } catch (Ungradable why) {
             if (why.verdict() != Verdict.NOT_COMPILED) {
                 throw why.asFault();

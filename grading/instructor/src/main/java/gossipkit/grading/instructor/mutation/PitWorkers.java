@@ -2,7 +2,6 @@ package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.engine.Progress;
-import gossipkit.grading.core.process.StoppedException;
 import gossipkit.grading.core.process.Worker;
 import gossipkit.grading.core.process.WorkerPool;
 import gossipkit.grading.core.search.Subjects;
@@ -80,8 +79,6 @@ final class PitWorkers {
         try (WorkerPool pool =
                 new WorkerPool((number, folder) -> WorkerProgram.of(PitWorker.class, folder, kit), size, () -> {})) {
             WorkerPool.inParallel(size, parts, part -> partDone(part, mutate(part, pool)));
-        } catch (StoppedException e) {
-            throw new GraderFault("PIT was stopped", e);
         }
     }
 

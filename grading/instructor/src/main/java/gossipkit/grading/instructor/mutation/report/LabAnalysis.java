@@ -62,9 +62,9 @@ public final class LabAnalysis {
         return new WrittenScore(grade.result(), statuses);
     }
 
-    /** Whether the matrix lacks nothing, so that the report will not take long. */
+    /** Whether the report will follow the score at once. What outdates the reference's grade outdates the verdicts too. */
     public boolean isComplete() {
-        return kills.isComplete();
+        return kills.isComplete() && grade.origin() == Origin.CACHE;
     }
 
     /** Completes the matrix. */

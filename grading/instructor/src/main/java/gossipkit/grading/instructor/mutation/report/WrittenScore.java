@@ -39,14 +39,16 @@ public record WrittenScore(GradeReport reference, Map<KnownMutant, Status> statu
 
     /** The score, how it has changed since that report, and each survivor. */
     List<String> lines(Optional<Snapshot> last) {
-        List<String> lines = new ArrayList<>(List.of("written mutants killed: " + score()));
+        List<String> lines = new ArrayList<>(
+                List.of(score().of() == 0 ? "no written mutants" : "written mutants killed: " + score()));
         reference.allFailures().stream()
                 .findFirst()
                 .ifPresent(check -> lines.add("WARNING: the reference fails " + check.id()
                         + ", so mutants may only seem killed. Correct that check or the reference"));
         last.map(this::scoreIn)
                 .filter(before -> !before.equals(score()))
-                .ifPresent(before -> lines.add("since the last report: " + count(before) + ", now " + count(score())));
+                .ifPresent(before ->
+                        lines.add("since the last complete report: " + count(before) + ", now " + count(score())));
         statuses.forEach((mutant, status) -> {
             Optional<Status> before =
                     last.map(report -> report.mutants().get(mutant.id())).map(Snapshot.Fate::status);
