@@ -22,6 +22,9 @@
 @template.instructor.tasks(page = page)
 @template.instructor.survivors(page = page)
 @template.instructor.matrix(page = page)
+@if(!report.lab().rules().isEmpty())
+@template.instructor.rules(page = page)
+@endif
 <section class="card">
 @template.piece.fold(id = "changes", summary = @`<h2>Since the last report: ${report.changesText()}</h2>`, content = @`
 <div class="stack">

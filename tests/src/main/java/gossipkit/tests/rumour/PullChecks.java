@@ -1,7 +1,6 @@
 package gossipkit.tests.rumour;
 
 import static gossipkit.tests.Demands.demand;
-import static gossipkit.tests.rumour.harness.Demands.demandFair;
 import static gossipkit.tests.rumour.harness.Demands.demandNo;
 import static gossipkit.tests.rumour.harness.Values.BOB;
 import static gossipkit.tests.rumour.harness.Values.CAKE;
@@ -12,7 +11,6 @@ import static gossipkit.tests.rumour.harness.Values.SOUP;
 import static gossipkit.tests.rumour.harness.Values.rumour;
 import static gossipkit.tests.rumour.harness.Values.rumours;
 
-import gossipkit.net.Address;
 import gossipkit.rumour.Rumour;
 import gossipkit.rumour.RumourMessage.Pull;
 import gossipkit.rumour.RumourMessage.Push;
@@ -24,7 +22,6 @@ import gossipkit.tests.rumour.harness.Conversation;
 import gossipkit.tests.rumour.harness.Member;
 import gossipkit.tests.rumour.harness.Step;
 import gossipkit.tests.rumour.harness.Step.Kind;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -41,7 +38,6 @@ import net.jqwik.api.constraints.Size;
 public class PullChecks {
 
     private static final RumourSettings PULL_ONLY = RumourSettings.defaults().withPullEvery(1);
-    private static final int DRAWS = 1_000;
 
     @Example
     @Check(rules = "Q2")
@@ -87,20 +83,14 @@ public class PullChecks {
     }
 
     @Example
-    @Check(rules = "Q1", falseAlarm = 1e-12)
+    @Check(rules = "Q1", falseAlarm = 4e-12)
     void eachPeerIsAskedAsOftenAsAnyOther() {
         Member ann = Member.start(PULL_ONLY);
         // Whoever has spoken to it is no more and no less likely.
         ann.hears(BOB, CAKE);
         ann.learnsKnown(CAT, CAKE);
         ann.isAsked(DAN);
-        List<Address> asked = new ArrayList<>();
-        Actions last = null;
-        for (int draw = 0; draw < DRAWS; draw++) {
-            last = ann.tick(PEERS);
-            asked.addAll(last.receivers(Pull.class));
-        }
-        ann.demand(last, any -> demandFair("Q1.fair-draw", asked, DRAWS, 1), "Q1");
+        ann.demandFairDraws("Q1.fair-draw", Pull.class, 1, () -> ann.tick(PEERS));
     }
 
     @Example

@@ -1,7 +1,6 @@
 package gossipkit.tests.rumour;
 
 import static gossipkit.tests.Demands.demandEqual;
-import static gossipkit.tests.rumour.harness.Demands.demandFair;
 import static gossipkit.tests.rumour.harness.Demands.demandNo;
 import static gossipkit.tests.rumour.harness.Values.BOB;
 import static gossipkit.tests.rumour.harness.Values.CAKE;
@@ -21,7 +20,6 @@ import gossipkit.tests.rumour.harness.Conversation;
 import gossipkit.tests.rumour.harness.Member;
 import gossipkit.tests.rumour.harness.Step;
 import gossipkit.tests.rumour.harness.Step.Kind;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -34,8 +32,6 @@ import net.jqwik.api.Provide;
 /** Task 3: each tick tells what is hot to a few peers. */
 @Checks("push")
 public class PushChecks {
-
-    private static final int DRAWS = 1_000;
 
     @Example
     @Check(rules = "P1")
@@ -73,19 +69,13 @@ public class PushChecks {
     }
 
     @Example
-    @Check(rules = "P1", falseAlarm = 1e-12)
+    @Check(rules = "P1", falseAlarm = 4e-12)
     void eachPeerIsAsLikelyAsAnyOther() {
         Member ann = Member.start(PUSH_ONLY.withFanout(2));
         // Whoever has told it something is no more and no less likely.
         ann.hears(BOB, CAKE);
         ann.hears(CAT, CAKE);
-        List<Address> told = new ArrayList<>();
-        Actions last = null;
-        for (int draw = 0; draw < DRAWS; draw++) {
-            last = ann.pushTick(PEERS);
-            told.addAll(last.receivers(Push.class));
-        }
-        ann.demand(last, any -> demandFair("P1.fair-draw", told, DRAWS, 2), "P1");
+        ann.demandFairDraws("P1.fair-draw", Push.class, 2, () -> ann.pushTick(PEERS));
     }
 
     @Example

@@ -244,6 +244,13 @@ exercise:
           in each tick?
         - Look at the bound of random.nextInt, and for a peer that you prefer or leave out.
         - Remove the peer at random.nextInt(left.size()) from a copy of the whole list, once for each Push.
+    P1.new-draw:
+      says: the peers that get a Push are drawn anew in each tick
+      hints:
+        - If members choose in a pattern, they tell the same few peers, and the rumour cools before the others hear it.
+          Does each tick draw from the given random?
+        - Look for a counter, a saved choice, or a generator with a seed of its own.
+        - Remove the peer at random.nextInt(left.size()) from a copy of the whole list, once for each Push.
     P2.only-hot-rumours:
       says: the Push of a tick has only hot rumours
       hints:
@@ -363,6 +370,13 @@ exercise:
       hints:
         - Over many ticks, one peer got far too many Pulls or far too few. How do you choose the peer to ask?
         - Look at the bound of random.nextInt, and for a peer that you prefer or leave out.
+        - Ask peers.get(random.nextInt(peers.size())).
+    Q1.new-draw:
+      says: the peer that gets a Pull is drawn anew in each pull tick
+      hints:
+        - If members choose in a pattern, they ask the same few peers, and miss what the others hold. Does each pull
+          tick draw from the given random?
+        - Look for a counter, a saved choice, or a generator with a seed of its own.
         - Ask peers.get(random.nextInt(peers.size())).
     Q1.everybody-hears:
       says: in a group, each member gets each rumour, by a Push or by asking

@@ -444,9 +444,9 @@ exercise:
     P1.shuffled-again:
       says: the list of members to probe is shuffled again after each pass
       hints:
-        - Look at what tick does at the end of its list. Does it shuffle the list that it then uses, with the given
-          random?
-        - Do new random numbers reach the shuffle in each pass (P1)?
+        - In a fixed pattern, members can keep pace with each other, and all find a crash late. Does tick shuffle the
+          whole list at its end, with the given random?
+        - Do new random numbers reach the shuffle in each pass, and can it give every order (P1)?
         - When a pass ends, shuffle the list with random before you take the first member.
     P1.no-other-ping:
       says: a member sends a Ping only in a tick, or as the relay of a PingReq
@@ -555,8 +555,9 @@ exercise:
     P4.random-relays:
       says: the relays are a random choice among all candidates
       hints:
-        - Look at how handleTimer picks its relays. Does it use random before it cuts the list?
-        - Each candidate must have a chance to be asked (P4).
+        - If the same relays are asked again and again, a few broken links get healthy members suspected. Does
+          handleTimer draw its relays from the given random?
+        - Each candidate must have a new chance to be asked in each probe (P4).
         - Shuffle all candidates with random, and then take the first indirectProbes of them.
     P4.broken-link-is-bridged:
       says: nobody is suspected when only the link between two members is broken, since relays answer
@@ -954,8 +955,9 @@ exercise:
     G3.random-receivers:
       says: the receivers of a tick's Gossip are a random choice among all candidates
       hints:
-        - Look at how tick picks the receivers of its Gossip. Does it use random before it cuts the list?
-        - Each candidate must have a chance to get Gossip (G3).
+        - If Gossip follows a pattern, some members hear the same news often, and others late or never. Does tick draw
+          its receivers from the given random?
+        - Each candidate must have a new chance to get Gossip in each tick (G3).
         - In each tick, shuffle all candidates with random, and then take the first ones.
     G3.news-is-sent:
       says: a member passes on what it has learned, with the Ping and the Gossip of its ticks
@@ -1001,9 +1003,9 @@ exercise:
     G4.random-receivers:
       says: the receivers of an announcement are a random choice among all candidates
       hints:
-        - Look at how the call that is named above picks the receivers of its Gossip. Does it use random before it cuts
-          the list?
-        - Each candidate must have a chance to get Gossip (G4).
+        - If announcements follow a pattern, a few members that are cut off can delay them all. Does the call that is
+          named above draw its receivers from the given random?
+        - Each candidate must have a new chance to get Gossip in each call (G4).
         - For each announcement, shuffle all candidates with random, and then take the first ones.
     G4.news-arrives:
       says: in a cluster of three, the new metadata of a member reaches both others at once
@@ -1364,6 +1366,10 @@ bonus:
           - If the same few are asked each time, how do the others ever hear from you?
           - Look at how antiEntropySync chooses, and whether the state of a member makes it less likely (A1).
           - Each of those that are not LEFT is chosen with the same probability, each time anew, from random.
+        the-next-partner-cannot-be-guessed:
+          - If all members choose in one pattern, they ask the same few, and a partition heals late. How do you choose?
+          - Look for a counter, or for a generator with a seed of its own (A1).
+          - Draw from the given random in each call of antiEntropySync.
         the-application-sees-the-view-that-is-compared:
           - "What you tell others of your view, and what you tell the application: can they differ?"
           - "Look at aliveMembers, isAlive and metadata: do they ask the view that antiEntropySync sends (A2)?"

@@ -93,6 +93,13 @@ class FairnessTest {
     }
 
     @Test
+    void relayingAfterLeaveWithIdleTicksCostsNothing() throws Ungradable {
+        GradeReport report = gradeFairly(Map.of(Choice.LAST_TASK, "10", Choice.RELAY_SERVICE, "third-tick"), 1);
+
+        assertThat(report.score()).isEqualTo(Points.of(100));
+    }
+
+    @Test
     void aPlainQueuePassesAndIsToldItsLimit() throws Ungradable {
         GradeReport report = gradeFairly(
                 Map.of(

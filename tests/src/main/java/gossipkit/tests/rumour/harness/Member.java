@@ -13,13 +13,17 @@ import gossipkit.tests.RuleBroken;
 import gossipkit.tests.protocol.ActionList;
 import gossipkit.tests.protocol.LoneMember;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /** One member under test, called ann, among peers that the check plays. Time passes with its ticks. */
 public final class Member {
@@ -27,6 +31,11 @@ public final class Member {
     private static final String NAME = "ann";
     /** Late enough for all that ends within this second, and before the next tick. */
     private static final Duration LATE = Duration.ofMillis(900);
+
+    private static final int TICKS_PER_ROUND = 1_000;
+
+    /** About three standard deviations of a peer's share in one round. */
+    private static final double DOUBTFUL_BIAS = 0.045;
 
     private final LoneMember<Rumours> lone;
     private final WatchedMember protocol;
@@ -180,6 +189,31 @@ public final class Member {
                 ? "K1.one-known"
                 : message instanceof Push ? "Q2.one-push" : "Q1.one-pull-and-nothing-else";
         demand(actions, found -> Demands.demandSent(clause, found, to, message), clause.substring(0, 2));
+    }
+
+    /**
+     * Each peer should get that kind of message about as often as any other. Counts that leave a doubt get up to four
+     * rounds of ticks, so that a small bias shows too.
+     *
+     * @param each how many peers get one in a tick
+     */
+    @API(status = API.Status.INTERNAL)
+    public void demandFairDraws(String clause, Class<? extends RumourMessage> kind, int each, Supplier<Actions> tick) {
+        List<Address> drawn = new ArrayList<>();
+        for (int ticks = 1; ticks <= 4 * TICKS_PER_ROUND; ticks++) {
+            Actions last = tick.get();
+            drawn.addAll(last.receivers(kind));
+            if (ticks % TICKS_PER_ROUND == 0) {
+                int draws = ticks;
+                demand(last, any -> Demands.demandFair(clause, drawn, draws, each), RuleBroken.ruleOf(clause));
+                int usual = draws * each / Values.PEERS.size();
+                if (Values.PEERS.stream()
+                        .allMatch(
+                                peer -> Math.abs(Collections.frequency(drawn, peer) - usual) < DOUBTFUL_BIAS * draws)) {
+                    return;
+                }
+            }
+        }
     }
 
     /** That condition should hold for what the last call, a push tick, returned. */

@@ -101,7 +101,6 @@ public final class Model {
 
     /** The host has called {@code tick}. */
     public void tick(Call call) {
-        relays.ticked(call);
         if (view.hasLeft()) {
             judgeView(call, difference -> IDLE);
             finishIdle(sends(call, false), call);
@@ -109,6 +108,7 @@ public final class Model {
         }
         List<Member> candidates = view.activeOthers();
         Sends sends = sends(call, false);
+        relays.ticked(call);
         probes.ticked(call);
         List<MemberUpdate> replaced = new ArrayList<>(beliefs.forget(config.deadRetention(), call));
         Set<MemberId> onlyRelayed = new HashSet<>(relays.unanswered(call));

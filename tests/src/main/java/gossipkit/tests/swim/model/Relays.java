@@ -47,6 +47,7 @@ final class Relays {
         this.referee = referee;
     }
 
+    /** Not called after leave: then ticks do nothing (L2), so they need not end a relay. */
     void ticked(Call call) {
         ticks++;
         lastTick = call.now();

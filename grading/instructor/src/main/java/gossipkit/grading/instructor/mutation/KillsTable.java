@@ -17,7 +17,7 @@ import java.util.TreeMap;
  */
 public record KillsTable(List<String> remarks, Map<String, Integer> checks) {
 
-    /** In place of the number: no test can kill that mutant, so tests are not graded by it. */
+    /** In place of the number: tests are not graded by that mutant. */
     public static final int LEFT_OUT = 0;
 
     /**

@@ -76,6 +76,8 @@ public enum Choice {
     MERGES_AFTER_LEAVE("yes", "no"),
     /** L2: a member that has left may go on relaying, or stop. */
     RELAYS_AFTER_LEAVE("yes", "no"),
+    /** L2: "ticks do nothing", so they need not count towards the end of a relay. */
+    RELAYS_AGE_AFTER_LEAVE("no", "yes"),
     /** L2: a member that has left may go on answering SyncRequests, or stop. */
     SYNCS_AFTER_LEAVE("yes", "no"),
     /** L2: a member that has left may go on running suspicions, or stop. */

@@ -176,7 +176,18 @@ public final class InstructorMarkdown {
                         ? "Each of the "
                                 + report.matrix().reference().lab().rules().size() + " rules has a check.\n"
                         : "**Without a check: " + String.join(", ", unguarded) + "**\n")
-                + "\n";
+                + RuleCoverage.of(report).stream()
+                        .map(InstructorMarkdown::row)
+                        .collect(
+                                Collectors.joining("", "\n| rule | checks | written mutants |\n|---|---|---|\n", "\n"));
+    }
+
+    private static String row(RuleCoverage rule) {
+        List<String> mutants =
+                rule.mutants().stream().map(result -> result.mutant().id()).toList();
+        List<String> checks =
+                rule.checks().stream().map(check -> "`" + check + "`").toList();
+        return MarkdownText.row(rule.rule(), String.join(", ", checks), String.join(", ", mutants));
     }
 
     private static String checks(InstructorReport report) {

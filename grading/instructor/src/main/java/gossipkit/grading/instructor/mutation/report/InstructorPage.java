@@ -36,6 +36,10 @@ public record InstructorPage(InstructorReport report, List<CheckKills> checks, S
         return TaskKills.of(report);
     }
 
+    public List<RuleCoverage> rules() {
+        return RuleCoverage.of(report);
+    }
+
     /** The command that repeats the smallest run of that mutant, if it has one. */
     public Optional<String> replay(ExplainedMutant mutant) {
         return mutant.verdict()

@@ -1,0 +1,160 @@
+package gossipkit.tests.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/**
+ * Follows one member through many random choices, and tries to guess each of them. A fair choice is guessed no more
+ * often than chance allows. That also holds for dealing from a list that is shuffled after each round, and for taking
+ * the neighbours of a random place, so these pass too.
+ */
+@API(status = API.Status.INTERNAL)
+public final class Draws {
+
+    /** How many others the member must know. One of them may be no candidate, as the target of a Ping is. */
+    public static final int PEERS = 20;
+
+    /** For one call of {@link #assertRandom}: 25 counts with {@link #TAIL} each, and the peers that are left out. */
+    public static final double FALSE_ALARM = 4e-12;
+
+    private static final double TAIL = 1e-13;
+    private static final int DRAWS = 160;
+    private static final int DRAWS_OF_TWIN = 50;
+
+    /** Five peers are left out with a probability of at most (20 choose 5) x (15/19)^160, which is 6e-13. */
+    private static final int LEFT_OUT_MAX = 4;
+
+    private final List<Draw> draws;
+
+    /**
+     * One choice.
+     *
+     * @param pinged whom the member has pinged in that period, if it might choose by that
+     */
+    public record Draw(List<?> chosen, List<?> pinged) {
+
+        public Draw(List<?> chosen) {
+            this(chosen, List.of());
+        }
+    }
+
+    private Draws(Supplier<Draw> member, int count) {
+        draws = Stream.generate(member).limit(count).toList();
+    }
+
+    /**
+     * Fails if the choices are predictable. A member that chooses too few or too many has another bug, for which the
+     * bounds do not hold. It is left to the checks of that.
+     *
+     * @param calls the calls that choose, in the plural
+     * @param size how many peers each call must choose
+     * @param member starts a member with that stream of random numbers, and returns what makes it choose once
+     */
+    public static void assertRandom(String calls, int size, long stream, LongFunction<Supplier<Draw>> member) {
+        Draws twin = new Draws(member.apply(stream + 1), DRAWS_OF_TWIN);
+        Draws own = new Draws(member.apply(stream), DRAWS);
+        if (own.allChoose(size) && twin.allChoose(size)) {
+            // A fair draw may also avoid its last choice.
+            double chance = (double) size / (PEERS - 1 - size);
+            own.assertSpread(calls, limit(DRAWS, chance));
+            own.assertNoPattern(calls, limit(DRAWS, chance));
+            assertThat(twin.count(draw -> own.hits(twin.guessFrom(draw), draw)))
+                    .as(
+                            "the number of %s, of %d, in which a member with other random numbers chooses alike",
+                            calls, DRAWS_OF_TWIN)
+                    .isLessThanOrEqualTo(limit(DRAWS_OF_TWIN, chance));
+        }
+    }
+
+    private boolean allChoose(int size) {
+        return draws.stream()
+                .allMatch(draw -> draw.chosen().size() == size
+                        && Set.copyOf(draw.chosen()).size() == size);
+    }
+
+    private void assertSpread(String calls, long limit) {
+        Map<Object, Long> times = new HashMap<>();
+        draws.forEach(draw -> draw.chosen().forEach(peer -> times.merge(peer, 1L, Long::sum)));
+        assertThat(times.size())
+                .as("the number of peers, of %d, that are chosen in %d %s", PEERS, DRAWS, calls)
+                .isGreaterThanOrEqualTo(PEERS - LEFT_OUT_MAX);
+        assertThat(Collections.max(times.values()))
+                .as("the number of %s, of %d, that choose one and the same peer", calls, DRAWS)
+                .isLessThanOrEqualTo(limit);
+    }
+
+    private void assertNoPattern(String calls, long limit) {
+        assertThat(count(draw -> newIn(draw).isEmpty()))
+                .as("the number of %s, of %d, that repeat the choice before", calls, DRAWS)
+                .isLessThanOrEqualTo(limit);
+        assertThat(guessedBy(draw -> draw == 0 ? Optional.empty() : guessFrom(draw - 1)))
+                .as("the number of %s, of %d, whose choice can be guessed from the one before", calls, DRAWS)
+                .isLessThanOrEqualTo(limit);
+        assertThat(guessedBy(draw -> draw % PEERS))
+                .as("the number of %s, of %d, whose choice can be guessed from the one %d earlier", calls, DRAWS, PEERS)
+                .isLessThanOrEqualTo(limit);
+        assertThat(guessedBy(draw -> draws.get(draw).pinged()))
+                .as("the number of %s, of %d, whose choice can be guessed from the pinged member", calls, DRAWS)
+                .isLessThanOrEqualTo(limit);
+    }
+
+    /** How often it is right to guess what came with the same clue the last time. */
+    private long guessedBy(IntFunction<Object> clueOfDraw) {
+        Map<Object, Optional<?>> guesses = new HashMap<>();
+        long right = 0;
+        for (int draw = 0; draw < draws.size(); draw++) {
+            Object clue = clueOfDraw.apply(draw);
+            if (hits(guesses.getOrDefault(clue, Optional.empty()), draw)) {
+                right++;
+            }
+            guesses.put(clue, guessFrom(draw));
+        }
+        return right;
+    }
+
+    private Optional<?> guessFrom(int draw) {
+        return newIn(draw).stream().findFirst();
+    }
+
+    private boolean hits(Optional<?> guess, int draw) {
+        return guess.filter(newIn(draw)::contains).isPresent();
+    }
+
+    /** Guesses are only about these peers, since a window that slides over a shuffled list keeps the others. */
+    private List<?> newIn(int draw) {
+        List<?> before = draw == 0 ? List.of() : draws.get(draw - 1).chosen();
+        return draws.get(draw).chosen().stream()
+                .filter(peer -> !before.contains(peer))
+                .toList();
+    }
+
+    private long count(IntPredicate draw) {
+        return IntStream.range(0, draws.size()).filter(draw).count();
+    }
+
+    /** By Chernoff's bound, more hits than this have a probability below {@link #TAIL}. */
+    private static long limit(int tries, double chance) {
+        return IntStream.range((int) Math.ceil(tries * chance), tries)
+                .filter(hits -> tries * divergence((double) hits / tries, chance) > -StrictMath.log(TAIL))
+                .findFirst()
+                .orElse(tries);
+    }
+
+    /** The Kullback-Leibler divergence of two coins. */
+    private static double divergence(double share, double chance) {
+        return share * StrictMath.log(share / chance) + (1 - share) * StrictMath.log((1 - share) / (1 - chance));
+    }
+}
