@@ -30,7 +30,7 @@
 @template.report.guarantees(page = page)
 @endif
 @if(!page.todos().isEmpty())
-@template.report.todos(todos = page.todos(), next = page.next())
+@template.report.todos(todos = page.todos())
 @endif
 </div>
 @if(page.isGraded())

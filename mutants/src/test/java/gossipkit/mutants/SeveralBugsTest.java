@@ -108,7 +108,7 @@ class SeveralBugsTest {
         }
         for (KnownMutant mutant : mutants) {
             GradeReport alone = grade(SUBJECTS.mutant(mutant).sources(), SuiteSettings.outcomesOnly());
-            if (alone.diagnosis().failureGroups().stream()
+            if (FailureGroup.withLaterTasks(alone.items()).stream()
                     .map(FailureGroup::rule)
                     .anyMatch(failure.rule()::equals)) {
                 return true;

@@ -35,7 +35,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -56,7 +55,6 @@ import picocli.CommandLine.Parameters;
         })
 final class GradeCommand extends Subcommand {
 
-    private Predicate<Item> hasTodo = task -> false;
     private int hintSteps;
 
     @Parameters(
@@ -186,7 +184,6 @@ final class GradeCommand extends Subcommand {
         Optional<FileSelection> files = Optional.empty();
         try (ProgressLine line = terminal.progress("checks")) {
             SubjectSources sources = subject.sources();
-            hasTodo = sources::hasTodo;
             if (!(subject instanceof Subject.Reference)) {
                 files = sources.selection();
             }
@@ -197,8 +194,8 @@ final class GradeCommand extends Subcommand {
             List<Token> earlier = LastGrades.of(equipment.kit()).mistakes(subject);
             CompletableFuture<LikelyFailures> likely = grader.thenApplyAsync(
                     ready -> new LikelyFailures(ready.catalogue(), equipment.settings(), seed, item, earlier));
-            EarlyFailure early =
-                    new EarlyFailure(terminal, line, likely, hasTodo.and(task -> item.isEmpty()), hintSteps);
+            EarlyFailure early = new EarlyFailure(
+                    terminal, line, likely, task -> item.isEmpty() && sources.hasTodo(task), hintSteps);
             GradeReport report = grade(grader, early.load(loader, graded), seed, item, early);
             early.noteIfPassedIn(report);
             return report.withFiles(files);
@@ -222,7 +219,7 @@ final class GradeCommand extends Subcommand {
             terminal.print(
                     allFailures
                             ? TextReport.withAllFailures(report, paint, subject.argument(), hintSteps)
-                            : TextReport.focused(report, paint, subject.argument(), hintSteps, hasTodo));
+                            : TextReport.focused(report, paint, subject.argument(), hintSteps));
         }
         if (report.verdict() != Verdict.GRADED) {
             terminal.notice(NotGraded.text(report));

@@ -171,7 +171,14 @@ final class ReplayCommand extends Subcommand {
 
     /** Only a page shows the state after each call. */
     private Told told(LoadedSubject loaded, CheckResult result, String printed) {
-        return new Told(html == null ? result : equipment.replay(subject.lab()).withStates(loaded, result), printed);
+        CheckResult shown =
+                html == null ? result : equipment.replay(subject.lab()).withStates(loaded, result);
+        boolean isOmission = CheckReport.of(result).showsClassicMistake()
+                && equipment
+                        .suite(subject.lab())
+                        .stageOf(loaded, result.token().orElseThrow().seed(), List.of(result))
+                        .isUnfinished(result.check().item());
+        return new Told(isOmission ? shown.asOmission() : shown, printed);
     }
 
     private void show(Told told, List<Told> runs, boolean seedIsHidden, int hintSteps) {

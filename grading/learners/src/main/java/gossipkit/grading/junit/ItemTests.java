@@ -26,11 +26,14 @@ import gossipkit.grading.debug.FailureFrame;
 import gossipkit.grading.report.text.FailureText;
 import gossipkit.grading.report.text.NotGraded;
 import gossipkit.grading.report.text.Paint;
+import gossipkit.grading.report.text.Result;
 import java.net.URI;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -70,6 +73,7 @@ public final class ItemTests {
     private final StepwiseGrader steps;
     private final LastGrades lastGrades;
     private final SortedMap<CheckInfo, CheckReport> red;
+    private final Set<CheckInfo> green = new HashSet<>();
     private Optional<Origin> compiled = Optional.empty();
     private boolean toldWhyUngradable;
 
@@ -183,10 +187,14 @@ public final class ItemTests {
                 .findFirst()
                 .orElseThrow();
         if (result.passed()) {
+            green.add(check);
             return;
         }
-        boolean inFull =
-                result.isUnwritten() ? red.isEmpty() : red.values().stream().allMatch(CheckReport::isUnwritten);
+        boolean inFull = red.isEmpty()
+                || !result.isUnwritten()
+                        && red.values().stream().allMatch(CheckReport::isUnwritten)
+                        && red.firstKey().item().compareTo(check.item()) >= 0;
+        String next = red.isEmpty() && isNext(check.item()) ? "\n  Next: " + Result.nameOf(check.item()) : "";
         boolean skipped = !chosen && repeatsAFailure(check, result);
         red.put(check, result);
         lastGrades.rememberTests(starter, List.copyOf(red.values()));
@@ -198,8 +206,16 @@ public final class ItemTests {
                 FailureFrame.of(result, subject.origin().orElseThrow(), grader.catalogue());
         throw new CheckFailure(
                 reason,
-                inFull ? "\n" + fullText(result).stripTrailing() : shortText(result, reason),
+                inFull ? "\n" + fullText(result).stripTrailing() + next : shortText(result, reason),
                 frame.stream().toArray(StackTraceElement[]::new));
+    }
+
+    /** An editor may run a later task alone, so this is known only if all earlier checks have passed in this run. */
+    private boolean isNext(Item task) {
+        return grader.catalogue().checks().stream()
+                        .takeWhile(check -> !check.item().equals(task))
+                        .allMatch(green::contains)
+                && !task.equals(Item.GUARANTEES);
     }
 
     /** One red test for a task's TODO, or for a line that throws, is enough: dozens would bury the other bugs. */

@@ -6,6 +6,7 @@ import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.FailureGroup;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
+import gossipkit.grading.core.result.Stage;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -56,10 +57,11 @@ record Grades(Optional<GradeReport> newest, Set<Item> fresh, Optional<GradeRepor
 
     /** One failure for each cause: what is known of the newest sources comes first; then the order is that of a report. */
     List<CheckReport> failures() {
-        Map<Boolean, List<ItemReport>> byAge =
-                items().stream().collect(Collectors.partitioningBy(item -> fresh.contains(item.item())));
+        Map<Boolean, List<ItemReport>> byAge = items().stream()
+                .filter(item -> !new Stage(items()).stopsBefore(item.item()))
+                .collect(Collectors.partitioningBy(item -> fresh.contains(item.item())));
         List<CheckReport> ofItems = Stream.of(byAge.get(true), byAge.get(false))
-                .flatMap(items -> FailureGroup.of(items).stream())
+                .flatMap(items -> FailureGroup.withLaterTasks(items).stream())
                 .map(FailureGroup::first)
                 .toList();
         return newest.map(report -> report.diagnosis().withUnmetGuarantees(ofItems))

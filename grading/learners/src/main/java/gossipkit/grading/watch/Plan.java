@@ -3,9 +3,9 @@ package gossipkit.grading.watch;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.ItemReport;
+import gossipkit.grading.core.result.Stage;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,7 +13,7 @@ import java.util.Optional;
  * What to grade next.
  *
  * @param items the items in turn
- * @param untilFailure whether to stop after the first that fails by itself
+ * @param untilFailure whether to stop after the first that fails
  */
 record Plan(List<Item> items, boolean untilFailure) {
 
@@ -24,7 +24,7 @@ record Plan(List<Item> items, boolean untilFailure) {
 
     /**
      * After a save: the item whose failure the user looks at; and only when that passes, those after it, and those
-     * before it. Items that only wait for TODOs of others come last.
+     * before it.
      */
     static Plan afterSave(Lab lab, Standing standing) {
         Grades grades = standing.grades();
@@ -35,26 +35,18 @@ record Plan(List<Item> items, boolean untilFailure) {
         Collections.rotate(
                 items,
                 -first(standing).filter(items::contains).map(items::indexOf).orElse(0));
-        List<Item> waiting = grades.items().stream()
-                .filter(item -> !item.failures().isEmpty() && !item.hasOwnFailure())
-                .map(ItemReport::item)
-                .toList();
-        items.sort(Comparator.comparing(waiting::contains));
         return new Plan(List.copyOf(items), true);
     }
 
     /** Whether to stop at what came of an item. After the last there is a score, and its verdict needs the guarantees. */
     boolean endsAt(ItemReport graded) {
-        return untilFailure && graded.hasOwnFailure() && !graded.item().equals(items.get(items.size() - 1));
+        return untilFailure && !graded.isFull() && !graded.item().equals(items.get(items.size() - 1));
     }
 
     private static Optional<Item> first(Standing standing) {
         Grades grades = standing.grades();
         return standing.shown()
                 .map(grades::itemOf)
-                .or(() -> grades.items().stream()
-                        .filter(ItemReport::hasOwnFailure)
-                        .map(ItemReport::item)
-                        .findFirst());
+                .or(() -> new Stage(grades.items()).next().map(ItemReport::item));
     }
 }

@@ -58,7 +58,7 @@ class KitTest {
     void statusOneIsForThoseBelow() {
         assertThat(kit("grade")).isOne();
         assertThat(out.toString())
-                .contains("0.0 /  5   not written yet\n", "Not written yet", "Next: TODO 3 (Specimen.java:");
+                .contains("0.0 /  5   not written yet\n", "Not written yet", "TODO 3 (Specimen.java:", "Next: task 1");
     }
 
     @Test

@@ -52,13 +52,12 @@ class PlanTest {
     }
 
     @Test
-    void whatWaitsForATodoOfAnotherTaskComesLast() {
+    void theNextTaskComesFirstWhateverNumberItsTodoHas() {
         GradeReport waiting = Reports.todo(Swim.item("bootstrap"), Swim.item("metadata_propagation"));
         Standing standing = Reports.graded(
                 waiting, Reports.todo(Swim.item("metadata_propagation"), Swim.item("metadata_propagation")));
 
-        assertThat(first(standing)).isEqualTo(Swim.item("metadata_propagation"));
-        assertThat(Plan.afterSave(Swim.LAB, standing).items()).last().isEqualTo(Swim.item("bootstrap"));
+        assertThat(first(standing)).isEqualTo(Swim.item("bootstrap"));
     }
 
     private static Item first(Standing standing) {

@@ -105,9 +105,7 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
     private static Diagnosis ofRule(RuleBroken broken) {
         Mismatch texts = Mismatch.of(broken.expected(), broken.found()).within(CHARS_MAX, CHARS_MAX);
         Failure failure = Failure.ofRule(broken.clause(), texts.expected(), texts.found(), broken.about());
-        if (broken.isOmission()) {
-            failure = failure.asOmission();
-        }
+
         return broken.isSymptom()
                 ? of(Outcome.FAILED, failure.asSymptom(), broken.clause() + " symptom")
                 : of(Outcome.FAILED, failure, broken.clause());

@@ -155,7 +155,17 @@ public record CheckReport(
                 .isPresent();
     }
 
-    /** Whether its symptom only shows that its task is not begun. */
+    /** This check in a task that is unfinished, where a symptom names no classic mistake, or in one that is not. */
+    public CheckReport asOmission(Lab lab, boolean unfinished) {
+        if (lab.classicMistakes().stream().noneMatch(this::shows)) {
+            return this;
+        }
+        Optional<Message> anew =
+                message.map(told -> Message.of(lab, id, told.failure().asOmission(unfinished)));
+        return explainedBy(anew, hints, replay, diagram, suspects);
+    }
+
+    /** Whether its symptom only shows that its task is unfinished. */
     boolean isOmission() {
         return message.filter(told -> told.failure().omission()).isPresent();
     }

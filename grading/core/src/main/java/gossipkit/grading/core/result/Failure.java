@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
  * @param calls how many calls the check made in the first try that failed; 0 if that is not known
  * @param state what the member held then, if the lab tells it
  * @param symptom whether the check has marked it as the symptom of a classic mistake
- * @param omission whether that symptom only shows that the check's task is not begun, nor any later one
+ * @param omission whether that symptom only shows that the check's task is {@linkplain Stage#isUnfinished unfinished}
  * @param clause the id of the clause that is broken, or of its rule if it has no clauses
  * @param awkward the unusual values of the run without which it does not fail in this way
  * @param exception the simple name of the exception that the submission threw, if it did
@@ -147,9 +147,9 @@ public record Failure(
         return with(copy -> copy.symptom = true);
     }
 
-    /** This symptom, as that of a task that is not begun. */
-    public Failure asOmission() {
-        return with(copy -> copy.omission = true);
+    /** This failure in a task that is unfinished, or in one that is not. */
+    public Failure asOmission(boolean unfinished) {
+        return with(copy -> copy.omission = unfinished);
     }
 
     /** This, with a sentence added to what was found. */

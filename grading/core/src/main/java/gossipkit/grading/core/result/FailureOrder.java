@@ -13,9 +13,9 @@ final class FailureOrder {
 
     private static final int SHORT_RUN_CALLS_MAX = 50;
 
-    /** Failures that say nothing about the code come last. */
-    private static final Comparator<Failed> BY_KIND = Comparator.comparing(
-                    (Failed failed) -> failed.check().outcome() == Outcome.NOT_RUN)
+    /** Failures of later tasks come last, and before them those that say nothing about the code. */
+    private static final Comparator<Failed> BY_KIND = Comparator.comparing(Failed::later)
+            .thenComparing(failed -> failed.check().outcome() == Outcome.NOT_RUN)
             .thenComparing(failed -> failed.check().hidden());
 
     private static final Comparator<Failed> BY_TASK = Comparator.comparing(
@@ -35,7 +35,8 @@ final class FailureOrder {
 
     private FailureOrder() {}
 
-    private record Failed(ItemReport item, CheckReport check) {
+    /** @param later whether the work stops before its task */
+    private record Failed(ItemReport item, CheckReport check, boolean later) {
 
         /** Counted before shrinking, so that a grade without shrinking has the same order of causes. */
         Optional<Integer> calls() {
@@ -79,13 +80,9 @@ final class FailureOrder {
                     && (unconfirmed || shown().isLongExample());
         }
 
-        /**
-         * A classic mistake prevents the pass. But its symptom may only mean that its task is not begun, or that an
-         * earlier task does not work.
-         */
-        boolean isUrgent(List<ItemReport> items, boolean allWritten) {
+        /** A classic mistake prevents the pass. But its symptom may only mean that an earlier task does not work. */
+        boolean isUrgent(List<ItemReport> items) {
             return shown().check().showsClassicMistake()
-                    && (allWritten || shown().item().points().tenths() > 0)
                     && items.stream()
                             .takeWhile(
                                     item -> !item.item().equals(shown().item().item()))
@@ -106,17 +103,18 @@ final class FailureOrder {
 
     /** The earliest task first; within a task, an essential check, and then the shortest run. */
     static List<FailureGroup> of(List<ItemReport> items) {
+        Stage stage = new Stage(items);
         Map<Object, List<Failed>> byCause = items.stream()
-                .flatMap(item -> item.failures().stream().map(check -> new Failed(item, check)))
+                .flatMap(item ->
+                        item.failures().stream().map(check -> new Failed(item, check, stage.stopsBefore(item.item()))))
                 .filter(failed -> !failed.check().isUnwritten())
                 .collect(Collectors.groupingBy(Failed::cause, LinkedHashMap::new, Collectors.toList()));
-        // While a TODO is open, a later task may fail only because it is not begun: not every TODO throws.
-        boolean allWritten = ItemReport.failures(items).stream().noneMatch(CheckReport::isUnwritten);
+        boolean allWritten = stage.stop().isEmpty();
         return byCause.values().stream()
                 .map(failures ->
                         new Cause(failures.stream().sorted(PLAINEST_FIRST).toList()))
                 .sorted(Comparator.comparing(Cause::shown, BY_KIND)
-                        .thenComparing(cause -> !cause.isUrgent(items, allWritten))
+                        .thenComparing(cause -> !cause.isUrgent(items))
                         .thenComparing(cause -> allWritten && cause.mayBeConsequence())
                         .thenComparing(Cause::shown, BY_TASK)
                         .thenComparingInt(Cause::fewestCalls))

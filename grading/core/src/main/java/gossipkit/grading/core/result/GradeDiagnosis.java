@@ -22,7 +22,10 @@ public record GradeDiagnosis(GradeReport report) {
 
     /** The failure to read first, with those of the same cause; one of the bonus only if there is no other. */
     public Optional<FailureGroup> firstFailure() {
-        return failureGroups().stream().findFirst();
+        return Stream.of(report.items(), report.bonusItems())
+                .filter(part -> report.verdict() == Verdict.GRADED)
+                .flatMap(part -> FailureGroup.of(part).stream())
+                .findFirst();
     }
 
     /** The lines that may cause the first failure of a public check. */
@@ -32,14 +35,6 @@ public record GradeDiagnosis(GradeReport report) {
                 .filter(found -> !found.lines().isEmpty())
                 .findFirst()
                 .orElse(Suspects.NONE);
-    }
-
-    /** The failures of code that is written, by cause; those of the bonus last. None if there is no grade. */
-    public List<FailureGroup> failureGroups() {
-        return Stream.of(report.items(), report.bonusItems())
-                .filter(part -> report.verdict() == Verdict.GRADED)
-                .flatMap(part -> FailureGroup.of(part).stream())
-                .toList();
     }
 
     /** What the subject printed in all runs; nothing if the first failure shows what it printed in its own. */
@@ -66,6 +61,6 @@ public record GradeDiagnosis(GradeReport report) {
                 .findFirst()
                 .filter(first -> report.classicMistakes().isEmpty()
                         && report.omittedTask().isEmpty()
-                        && (report.hasEnoughPoints() || !ItemReport.anyIsNotBegun(report.items())));
+                        && (report.hasEnoughPoints() || report.stage().stop().isEmpty() && !first.isUnwritten()));
     }
 }

@@ -100,6 +100,19 @@ public record GradeReport(
         return new GradeDiagnosis(this);
     }
 
+    /** How far the tasks of this report have come, without the bonus. */
+    public Stage stage() {
+        return new Stage(items);
+    }
+
+    /** This report, in which no task that is unfinished at that stage is accused of a classic mistake. */
+    public GradeReport at(Stage stage) {
+        List<ItemReport> marked = items.stream()
+                .map(task -> task.withEachCheck(check -> check.asOmission(lab(), stage.isUnfinished(task.item()))))
+                .toList();
+        return with(marked, bonusItems);
+    }
+
     /** The same, had the subject run elsewhere. */
     public GradeReport withIsolation(Isolation another) {
         return with(new GradeHeader(header.kit(), lab(), subject(), header.seed(), another));
@@ -283,7 +296,7 @@ public record GradeReport(
                 .toList();
     }
 
-    /** The next task to write, if its absence has the symptom of a classic mistake. */
+    /** The first unfinished task that has the symptom of a classic mistake. It prevents a pass too. */
     public Optional<Item> omittedTask() {
         return items.stream()
                 .filter(task -> task.failures().stream()

@@ -38,23 +38,6 @@ public record ItemReport(Item item, Points points, List<CheckReport> checks) {
         return FailureGroup.checksOf(FailureGroup.of(List.of(this)));
     }
 
-    /** Whether it failed by itself, and does not only wait for TODOs of other tasks. */
-    public boolean hasOwnFailure() {
-        return failures().stream()
-                .anyMatch(check -> check.todo().map(todo -> todo.isOf(item)).orElse(true));
-    }
-
-    /**
-     * Whether one of the tasks is not begun. Not every TODO throws, so an essential check that fails counts too, unless
-     * the last task is done.
-     */
-    static boolean anyIsNotBegun(List<ItemReport> items) {
-        List<CheckReport> failures = failures(items);
-        return failures.stream().anyMatch(CheckReport::isUnwritten)
-                || failures.stream().anyMatch(CheckReport::essential)
-                        && !items.get(items.size() - 1).isFull();
-    }
-
     /** How many checks failed, in words; empty if none did. */
     public String remark() {
         String none = item.points() == 0 ? "only your instructor has its checks" : "no checks";

@@ -130,8 +130,8 @@ public record ReportPage(GradeReport report, String subject, int hintSteps, Feed
     }
 
     /** The task to go on with. */
-    public String next() {
-        return OpenTodos.next(report.lab(), report.allItems());
+    public Optional<String> next() {
+        return Result.next(report).filter(task -> isGraded());
     }
 
     /** How to get at the hints that are not shown, if there are any. */

@@ -12,6 +12,7 @@ import gossipkit.grading.report.text.Result;
 import gossipkit.grading.report.text.TextReport;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * {@code report.md}, for the summary of a GitHub job: the items as a table, what there is to say of the whole, the
@@ -82,7 +83,10 @@ final class MarkdownReport {
     private void writeFailures() {
         int taken = text.toString().getBytes(StandardCharsets.UTF_8).length;
         Room room = new Room(BYTES_MAX - NOTE_BYTES_MAX - taken);
-        List<CheckReport> checks = FailureGroup.checksOf(report.diagnosis().failureGroups());
+        List<CheckReport> checks = FailureGroup.checksOf(Stream.of(report.items(), report.bonusItems())
+                .filter(part -> report.verdict() == Verdict.GRADED)
+                .flatMap(part -> FailureGroup.withLaterTasks(part).stream())
+                .toList());
         if (!checks.isEmpty()) {
             text.append(room.take("\n## First failure\n\n" + fenced(failures.full(checks.get(0)))));
         }

@@ -1,7 +1,5 @@
 package gossipkit.grading.report.text;
 
-import gossipkit.grading.core.lab.Item;
-import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
@@ -39,59 +37,23 @@ public final class OpenTodos {
                 .toList();
     }
 
-    /** The same with a heading, and the task to go on with; empty if none is left. */
-    public static String text(Lab lab, List<ItemReport> items, Paint paint) {
-        List<String> lines = lines(ItemReport.failures(items));
-        return lines.isEmpty()
-                ? ""
-                : "\n  " + paint.strong("Not written yet") + ": where the checks stop\n" + String.join("\n", lines)
-                        + nextLine(next(lab, items), paint);
+    /** The TODOs of a report with a heading, and the task to go on with. Either may be missing. */
+    public static String text(GradeReport report, Paint paint) {
+        List<String> lines = lines(report.allFailures());
+        String todos =
+                "\n  " + paint.strong("Not written yet") + ": where the checks stop\n" + String.join("\n", lines);
+        String next = Result.next(report)
+                .map(task -> "\n  Next: " + paint.strong(task))
+                .orElse("");
+        String both = (lines.isEmpty() ? "" : todos) + next;
+        return both.isEmpty() ? "" : both + "\n";
     }
 
-    static String nextLine(String next, Paint paint) {
-        return "\n  Next: " + paint.strong(next) + "\n";
-    }
-
-    /** The next task after a single one that is done, where no check stops at a TODO that could show the way. */
-    static Optional<Item> afterDoneTask(GradeReport report) {
-        boolean done = Result.isOfOneTask(report) && Result.isSuccess(report);
-        return done ? afterAll(report.lab(), report.items(), List.of()) : Optional.empty();
-    }
-
-    /**
-     * The next task in the order of the instructions: its TODO, or its name if no check got as far as that. To be asked
-     * only if there is a TODO.
-     */
-    public static String next(Lab lab, List<ItemReport> items) {
-        List<Todo> todos = inOrder(ItemReport.failures(items));
-        return items.stream()
-                .filter(ItemReport::hasOwnFailure)
-                .map(ItemReport::item)
-                .findFirst()
-                .or(() -> afterAll(lab, items, todos))
-                .map(task -> named(task, todos))
-                .orElseGet(() -> todos.get(0).text());
-    }
-
-    /** Where the graded items only wait for others: the task after them, or an earlier one that they wait for. */
-    private static Optional<Item> afterAll(Lab lab, List<ItemReport> items, List<Todo> todos) {
-        List<Item> all = lab.items();
-        int after = all.indexOf(items.get(items.size() - 1).item()) + 1;
-        return all.stream()
-                .limit(after + 1L)
-                .filter(item -> all.indexOf(item) == after || todos.stream().anyMatch(todo -> todo.isOf(item)))
-                .findFirst();
-    }
-
-    private static String named(Item task, List<Todo> todos) {
-        return todos.stream()
-                .filter(todo -> todo.isOf(task))
+    /** The first TODO of that task at which one of its checks stops. */
+    static Optional<String> placeOf(ItemReport task) {
+        return inOrder(task.failures()).stream()
+                .filter(todo -> todo.isOf(task.item()))
                 .map(Todo::text)
-                .findFirst()
-                .orElse(nameOf(task));
-    }
-
-    static String nameOf(Item task) {
-        return "task " + task.task() + ", " + task.id();
+                .findFirst();
     }
 }

@@ -2,10 +2,13 @@ package gossipkit.grading.report.text;
 
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.ClassicMistake;
+import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.GuaranteeReport;
+import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.result.Stage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -118,7 +121,7 @@ public final class Result {
     /** What prevents the pass, as a noun: {@code classic mistake A (no indirect probe)}. */
     public static Optional<String> cause(GradeReport report) {
         return mistakes(report)
-                .or(() -> report.omittedTask().map(task -> "the unwritten task " + task.task()))
+                .or(() -> report.omittedTask().map(task -> "the unfinished task " + task.task()))
                 .or(() -> report.diagnosis()
                         .leadingGuarantee()
                         .map(check -> (check.breaksGuarantee()
@@ -128,7 +131,30 @@ public final class Result {
     }
 
     private static Optional<String> nextTask(GradeReport report) {
-        return report.omittedTask().map(task -> "task " + task.task() + " is next");
+        return report.omittedTask()
+                .flatMap(any -> report.stage().next())
+                .map(task -> "task " + task.item().task() + (isOfOneTask(report) ? " is unfinished" : " is next"));
+    }
+
+    /** The task to go on with, by its TODO if a check stops there. A single task that is done leads to the one after it. */
+    public static Optional<String> next(GradeReport report) {
+        Optional<ItemReport> open = new Stage(report.allItems()).next();
+        Optional<String> todo = open.flatMap(OpenTodos::placeOf);
+        if (!isOfOneTask(report)) {
+            return todo.or(() -> open.map(task -> nameOf(task.item())));
+        }
+        Item graded = report.items().get(0).item();
+        return open.isPresent()
+                ? todo
+                : report.lab().items().stream()
+                        .filter(task -> task.compareTo(graded) > 0 && task.bonus() == graded.bonus())
+                        .findFirst()
+                        .map(Result::nameOf);
+    }
+
+    /** {@code task 2, probe_cycle}. */
+    public static String nameOf(Item task) {
+        return "task " + task.task() + ", " + task.id();
     }
 
     private static Optional<String> mistakes(GradeReport report) {

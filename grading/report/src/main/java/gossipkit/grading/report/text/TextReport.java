@@ -3,16 +3,14 @@ package gossipkit.grading.report.text;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Fingerprint;
-import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.FailureGroup;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
+import gossipkit.grading.core.result.Stage;
 import gossipkit.grading.core.search.SubjectFinder;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -24,8 +22,7 @@ public final class TextReport {
     private final Paint paint;
     private final FailureText failures;
     private final boolean allFailures;
-    private UnwrittenTasks unwritten = new UnwrittenTasks(List.of());
-    private Optional<Item> next = Optional.empty();
+    private boolean foldsLaterTasks;
     private final StringBuilder text = new StringBuilder();
 
     private TextReport(Paint paint, String subject, int hintSteps, boolean allFailures) {
@@ -44,12 +41,10 @@ public final class TextReport {
         return new TextReport(paint, subject, hintSteps, false).write(report);
     }
 
-    /** The report for a learner at work: while tasks are unwritten, it shortens what they explain. */
-    public static String focused(
-            GradeReport report, Paint paint, String subject, int hintSteps, Predicate<Item> hasTodo) {
+    /** The report for a learner at work. It leaves out what fails only because later tasks are unwritten. */
+    public static String focused(GradeReport report, Paint paint, String subject, int hintSteps) {
         TextReport focused = new TextReport(paint, subject, hintSteps, false);
-        focused.unwritten = UnwrittenTasks.of(report, hasTodo);
-        focused.next = OpenTodos.afterDoneTask(report).filter(hasTodo);
+        focused.foldsLaterTasks = true;
         return focused.write(report);
     }
 
@@ -95,7 +90,6 @@ public final class TextReport {
                 + report.header().seedText());
         report.lab().terms().heading().ifPresent(this::line);
         report.lab().terms().noteOnDroppedChecks().ifPresent(this::line);
-        unwritten.noteOnMistakes().ifPresent(this::line);
         text.append(files(report));
     }
 
@@ -113,16 +107,12 @@ public final class TextReport {
 
     private String finish(GradeReport report) {
         if (report.verdict() == Verdict.GRADED) {
-            text.append(OpenTodos.text(report.lab(), report.allItems(), paint));
-            next.ifPresent(task -> text.append(OpenTodos.nextLine(OpenTodos.nameOf(task), paint)));
+            text.append(OpenTodos.text(report, paint));
         } else {
             line("");
             line(paint.bad(NotGraded.text(report)));
         }
-        boolean firstIsShortened =
-                report.diagnosis().firstFailure().filter(unwritten::explain).isPresent();
-        text.append(PrintedText.of(
-                firstIsShortened ? report.printed() : report.diagnosis().printedElsewhere()));
+        text.append(PrintedText.of(report.diagnosis().printedElsewhere()));
         end(report);
         return text.toString();
     }
@@ -130,7 +120,19 @@ public final class TextReport {
     private void guarantees(GradeReport report) {
         GuaranteesText guarantees = new GuaranteesText(paint, failures);
         text.append(
-                unwritten.explainGuarantees(report) ? guarantees.brief(report) : guarantees.of(report, allFailures));
+                foldsLaterTasks && waitForTasks(report)
+                        ? guarantees.brief(report)
+                        : guarantees.of(report, allFailures));
+    }
+
+    /** Whether guarantees are unmet, and need the task where the work stops. */
+    private static boolean waitForTasks(GradeReport report) {
+        return !report.unmetGuarantees().isEmpty()
+                && report.diagnosis().leadingGuarantee().isEmpty()
+                && report.stage()
+                        .stop()
+                        .filter(task -> task.number() <= GuaranteesText.lastTaskNeeded(report.lab()))
+                        .isPresent();
     }
 
     private void bonus(List<ItemReport> items) {
@@ -143,9 +145,7 @@ public final class TextReport {
     }
 
     private List<FailureGroup> shownGroups(List<ItemReport> items) {
-        return FailureGroup.of(items).stream()
-                .filter(group -> !unwritten.explain(group))
-                .toList();
+        return allFailures ? FailureGroup.withLaterTasks(items) : FailureGroup.of(items);
     }
 
     private void failuresOf(List<ItemReport> items) {
@@ -154,10 +154,16 @@ public final class TextReport {
         if (groups.size() > 1) {
             otherFailures(groups.subList(1, groups.size()));
         }
-        Optional<String> later = unwritten.brokenRules(FailureGroup.of(items));
-        later.ifPresent(
-                rules -> line((groups.size() > 1 ? "" : "\n") + "  Later tasks look unwritten, and fail on " + rules));
-        if (!allFailures && (groups.size() > 1 || later.isPresent())) {
+        List<FailureGroup> later =
+                FailureGroup.withLaterTasks(items).stream().skip(groups.size()).toList();
+        if (!later.isEmpty()) {
+            line("\n  Tasks after " + new Stage(items).stop().orElseThrow().task() + " fail too, and may be unwritten");
+            later.stream()
+                    .filter(group -> !foldsLaterTasks)
+                    .map(failures::brief)
+                    .forEach(this::line);
+        }
+        if (!allFailures && (groups.size() > 1 || !later.isEmpty())) {
             line(paint.weak("  to see all in full: grade again with --all-failures"));
         }
     }

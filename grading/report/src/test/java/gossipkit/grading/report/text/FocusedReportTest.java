@@ -14,6 +14,7 @@ import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Message;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.result.Stage;
 import gossipkit.grading.core.result.Suspects;
 import gossipkit.grading.report.platform.ReportFiles;
 import java.util.List;
@@ -31,33 +32,28 @@ class FocusedReportTest {
     private static final String GUARANTEE = "guarantee.every-crash-is-noticed";
 
     @Test
-    void theNextTaskIsShownInFullAndALaterOneByItsRules() {
-        assertThat(withTodos(report(DONE, NEXT, LATER)))
-                .contains("probe_cycle.a  FAILED  essential", "look unwritten, and fail on rule S1\n", "--all-failures")
-                .doesNotContain("refutation.a");
+    void theNextTaskIsShownInFullAndLaterOnesAreFolded() {
+        ItemReport stub = task("leave", 0, check("leave.a", Outcome.CRASHED, Messages.found("it returned null")));
+
+        assertThat(screen(report(DONE, NEXT, LATER, stub)))
+                .contains(
+                        "probe_cycle.a  FAILED  essential", "Tasks after 2 fail too", "--all-failures", "Next: task 2")
+                .doesNotContain("refutation.a", "leave.a");
     }
 
     @Test
-    void aTaskWithoutATodoOrWithPointsIsNotShortened() {
-        assertThat(TextReport.focused(report(DONE, NEXT, LATER), Paint.PLAIN, "exercise", 1, NEXT.item()::equals))
-                .contains("refutation.a");
-        assertThat(withTodos(report(DONE, NEXT, task("refutation", 4, broken("refutation.a", "S1")))))
-                .contains("refutation.a");
+    void theWorkDoesNotStopBeforeATaskWithPoints() {
+        assertThat(screen(report(DONE, NEXT, task("refutation", 4, broken("refutation.b", "S1")))))
+                .contains("refutation.b", "Next: task 2");
     }
 
     @Test
-    void aRuleThatAlsoFailsInAWrittenTaskIsNotShortened() {
-        assertThat(withTodos(report(NEXT, LATER, task("leave", 2, broken("leave.a", "S1")))))
-                .contains("refutation.a", "1 more like it");
-    }
+    void theWorkDoesNotStopIfMostLaterTasksHavePoints() {
+        ItemReport leave = task("leave", 2, broken("leave.b", "L1"));
+        ItemReport fanout = task("fanout_limit", 3, broken("fanout_limit.b", "G3"));
 
-    @Test
-    void aCrashIsNeverShortened() {
-        GradeReport report = report(
-                        NEXT, task("leave", 0, check("leave.a", Outcome.CRASHED, Messages.found("it threw"))))
-                .withGuarantees(List.of(check(GUARANTEE, Outcome.CRASHED, Messages.found("tick threw"))));
-
-        assertThat(withTodos(report)).contains("leave.a  CRASHED", "tick threw");
+        assertThat(report(NEXT, LATER, leave).stage().stop()).contains(NEXT.item());
+        assertThat(report(NEXT, LATER, leave, fanout).stage().stop()).isEmpty();
     }
 
     @Test
@@ -65,7 +61,7 @@ class FocusedReportTest {
         GradeReport report = report(DONE, NEXT, LATER)
                 .withGuarantees(List.of(check(GUARANTEE, Outcome.FAILED, Messages.found("node5 lives on"))));
 
-        assertThat(withTodos(report))
+        assertThat(screen(report))
                 .doesNotContain("node5")
                 .endsWith("not passed (too few points; guarantees: 1 broken)\n");
         assertThat(ReportFiles.of(report, "exercise", 1))
@@ -78,40 +74,41 @@ class FocusedReportTest {
         GradeReport report = report(task("leave", 4, check("leave.a", Outcome.PASSED), broken("leave.b", "L2")));
 
         assertThat(report.passed()).isTrue();
-        assertThat(withTodos(report)).startsWith("not done: 4.0 of 5").endsWith("not done (1 of 2 checks failed)\n");
-        assertThat(withTodos(report(DONE))).startsWith("done: 5.0 of 5");
+        assertThat(screen(report)).startsWith("not done: 4.0 of 5").endsWith("not done (1 of 2 checks failed)\n");
+        assertThat(screen(report(DONE))).startsWith("done: 5.0 of 5");
     }
 
     @Test
-    void aTaskThatIsDoneLeadsToTheNextIfThatHasATodo() {
-        assertThat(withTodos(report(DONE))).contains("Next: task 2, probe_cycle\n");
-        assertThat(withTodos(report(NEXT))).doesNotContain("Next:");
-        assertThat(TextReport.focused(report(DONE), Paint.PLAIN, "exercise", 1, task -> false))
-                .doesNotContain("Next:");
+    void aTaskThatIsDoneLeadsToTheNext() {
+        assertThat(screen(report(DONE))).contains("Next: task 2, probe_cycle\n");
+        assertThat(screen(report(NEXT))).doesNotContain("Next:");
     }
 
     @Test
-    void aClassicMistakeOfAnUnwrittenTaskIsExplainedAtTheTop() {
-        Message mistake = new Message(
-                Optional.of(Swim.rule("P4")),
-                Failure.of("no PingReq"),
-                Optional.empty(),
-                Optional.of("no indirect probe (A)"),
-                Optional.empty());
-        CheckReport check = check("indirect_probe.a", Outcome.FAILED, mistake);
+    void aSymptomWhereTheWorkStopsPreventsAPassButAccusesNobody() {
+        Failure symptom =
+                Failure.ofRule("P4", "PingReqs", "none", Optional.empty()).asSymptom();
+        Message message = new Message(Optional.empty(), symptom, Optional.empty(), Optional.empty(), Optional.empty());
+        ItemReport relays =
+                task("indirect_probe", 0, check("indirect_probe.silence-asks-the-relays", Outcome.FAILED, message));
+        GradeReport unfinished = report(DONE, relays, LATER);
+        GradeReport finished = report(DONE, relays, task("refutation", 15, check("refutation.a", Outcome.PASSED)));
 
-        assertThat(withTodos(report(DONE, task("indirect_probe", 0, check))))
-                .contains("seed 1\n  Task 5 still has a TODO");
-        assertThat(withTodos(report(DONE, task("indirect_probe", 4, check)))).doesNotContain("still has a TODO");
+        assertThat(unfinished.works()).isFalse();
+        assertThat(screen(unfinished)).startsWith("not passed: 5.0 of 30, and task 5 is next");
+        assertThat(ReportFiles.of(unfinished, "exercise", 1).values())
+                .noneMatch(file -> file.contains("no indirect probe"));
+        assertThat(screen(finished)).contains("it makes classic mistake A");
     }
 
-    private static String withTodos(GradeReport report) {
-        return TextReport.focused(report, Paint.PLAIN, "exercise", 1, task -> true);
+    private static String screen(GradeReport report) {
+        return TextReport.focused(report, Paint.PLAIN, "exercise", 1);
     }
 
     private static GradeReport report(ItemReport... tasks) {
         GradeHeader header = new GradeHeader("1.0.0", Swim.LAB, "exercise", OptionalLong.of(1), Isolation.NONE);
-        return new GradeReport(header, Verdict.GRADED, Optional.empty(), List.of(tasks), "");
+        return new GradeReport(header, Verdict.GRADED, Optional.empty(), List.of(tasks), "")
+                .at(new Stage(List.of(tasks)));
     }
 
     private static ItemReport task(String id, int points, CheckReport... checks) {

@@ -138,25 +138,13 @@ class ReportTest {
     }
 
     @Test
-    void aRuleThatOnlyOneCheckBlamesComesLaterUnlessATodoIsOpen() {
+    void aRuleThatOnlyOneCheckBlamesComesLaterUnlessTheWorkStopsThere() {
         ItemReport early = new ItemReport(Swim.item("ping_ack"), Points.of(2), List.of(broken("ping_ack.a", "P4", 9)));
-        CheckReport essential = drawn("leave.b", true, true, "a");
-
-        assertThat(ids(early, new ItemReport(Swim.item("leave"), Points.ZERO, List.of(essential))))
-                .containsExactly("leave.b", "ping_ack.a");
-        assertThat(ids(early, new ItemReport(Swim.item("leave"), Points.ZERO, List.of(essential, OPEN))))
-                .containsExactly("ping_ack.a", "leave.b");
-    }
-
-    @Test
-    void aTaskThatIsNotBegunNeedNotThrowToKeepTheOrder() {
-        ItemReport begun = new ItemReport(
-                Swim.item("ping_ack"),
-                Points.of(9),
-                List.of(broken("ping_ack.a", "P4", 40), broken("ping_ack.b", "P4", 40)));
+        ItemReport done = new ItemReport(Swim.item("refutation"), Points.of(15), List.of());
         ItemReport later = new ItemReport(Swim.item("leave"), Points.ZERO, List.of(drawn("leave.b", true, true, "a")));
 
-        assertThat(ids(begun, later)).containsExactly("ping_ack.a", "leave.b");
+        assertThat(ids(early, done, later)).containsExactly("leave.b", "ping_ack.a");
+        assertThat(ids(early, later)).containsExactly("ping_ack.a", "leave.b");
     }
 
     @Test
@@ -186,9 +174,9 @@ class ReportTest {
                 new ItemReport(Swim.item("suspicion_timeout"), Points.ZERO, List.of(failed("suspicion_timeout.a")));
         ItemReport open = new ItemReport(Swim.item("leave"), Points.ZERO, List.of(OPEN));
 
-        assertThat(next(waiting, silent, open)).isEqualTo("task 4, suspicion_timeout");
-        assertThat(next(waiting, open)).isEqualTo("TODO 9 (GossipProtocol.java:187)");
-        assertThat(next(waiting)).isEqualTo("task 2, probe_cycle");
+        assertThat(next(waiting, silent, open)).isEqualTo("task 1, bootstrap");
+        assertThat(next(silent, open)).isEqualTo("task 4, suspicion_timeout");
+        assertThat(next(open)).isEqualTo("TODO 9 (GossipProtocol.java:187)");
     }
 
     @Test
