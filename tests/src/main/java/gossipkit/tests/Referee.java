@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * Gets what a lab's model finds in one run, and decides whether the check fails. The model watches all rules, and says
@@ -51,8 +52,9 @@ public final class Referee {
         this.gap = gap;
     }
 
-    /** A referee for which those rules count, whatever their tasks are. No other finding ends the run. */
+    /** A referee for which those rules or clauses count, whatever their tasks are. No other finding ends the run. */
     public static Referee ofRules(String... rules) {
+        NamedRules.report(task -> true, rules);
         return new Referee(null, Set.of(rules), 1);
     }
 
@@ -62,6 +64,7 @@ public final class Referee {
      * have begun, the scene goes on and the referee {@linkplain #isLost is lost}.
      */
     public static Referee ofScene(int task, String... rules) {
+        NamedRules.report(other -> other <= task, rules);
         Referee referee = ofRules(rules);
         referee.sceneTask = task;
         return referee;
@@ -98,9 +101,19 @@ public final class Referee {
         return lost;
     }
 
-    /** Whether it was made for that rule, or for the rule of that clause. */
+    /** Whether a scene may have gone wrong for a mistake that is left to another check. */
+    @API(status = API.Status.INTERNAL)
+    public boolean hasExcused() {
+        return lost || blamed.stream().anyMatch(task -> task <= sceneTask);
+    }
+
+    /** Whether it judges that clause, or any part of that rule. */
     public boolean isFor(String rule) {
-        return rules.contains(RuleBroken.ruleOf(rule));
+        return counts(rule) || rules.stream().map(RuleBroken::ruleOf).anyMatch(rule::equals);
+    }
+
+    private boolean counts(String clause) {
+        return rules.contains(clause) || rules.contains(RuleBroken.ruleOf(clause));
     }
 
     /** Whether {@link #stop} ends a run. */
@@ -128,7 +141,7 @@ public final class Referee {
 
     /** Reports a mistake after which the model still knows what the class holds. The run goes on, unless it counts. */
     public void note(int task, RuleBroken broken) {
-        if (endsRuns() ? tasks.test(task) : isFor(broken.rule()) && (sceneTask == NO_SCENE || task <= sceneTask)) {
+        if (endsRuns() ? tasks.test(task) : counts(broken.clause()) && (sceneTask == NO_SCENE || task <= sceneTask)) {
             thrown = broken;
             throw broken;
         }
@@ -205,7 +218,7 @@ public final class Referee {
     public void demand(boolean holds, Supplier<String> expected, Object found, String... demanding) {
         if (!holds) {
             Stream.of(demanding)
-                    .filter(rule -> endsRuns() || isFor(rule))
+                    .filter(rule -> endsRuns() || counts(rule))
                     .findFirst()
                     .ifPresent(rule -> stop(playing, new RuleBroken(rule, expected.get(), String.valueOf(found))));
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +42,30 @@ class RefereeTest {
 
         assertThat(Referee.watchTask(4, run)).containsExactlyInAnyOrder(2, 3);
         assertThatThrownBy(() -> Referee.watchTask(3, run)).hasMessageStartingWith("C1");
+    }
+
+    @Test
+    void aClauseCountsWithoutTheRestOfItsRule() {
+        for (Referee referee : List.of(Referee.ofRules("C1.one"), Referee.ofScene(3, "C1.one"))) {
+            assertThat(referee.isFor("C1")).isTrue();
+            assertThatCode(() -> referee.note(3, broken("C1.other"))).doesNotThrowAnyException();
+            assertThatThrownBy(() -> referee.note(3, broken("C1.one"))).hasMessageStartingWith("C1.one");
+            assertThatThrownBy(() -> referee.demand(false, () -> "one", "none", "C1.other", "C1.one"))
+                    .hasMessageStartingWith("C1.one");
+        }
+    }
+
+    @Test
+    void aSceneIsExcusedByAnotherRuleOfItsTasksOrByLosingTrack() {
+        Referee later = Referee.ofScene(3, "C1");
+        later.note(4, broken("D1"));
+        assertThat(later.hasExcused()).isFalse();
+        later.stop(4, broken("D1"));
+        assertThat(later.hasExcused()).isTrue();
+
+        Referee earlier = Referee.ofScene(3, "C1");
+        earlier.note(2, broken("B1"));
+        assertThat(earlier.hasExcused()).isTrue();
     }
 
     @Test

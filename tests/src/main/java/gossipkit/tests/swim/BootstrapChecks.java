@@ -2,6 +2,7 @@ package gossipkit.tests.swim;
 
 import static gossipkit.tests.swim.harness.Demands.demand;
 import static gossipkit.tests.swim.harness.Demands.demandEqual;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.net.Address;
 import gossipkit.swim.GossipConfig;
@@ -60,23 +61,49 @@ public class BootstrapChecks {
     @Property(tries = 20)
     @Check(rules = "J1")
     void eachSeedGetsOneRequestWithTheOwnClaim(@ForAll @Size(max = 6) List<@IntRange(min = 1, max = 5) Integer> seeds) {
-        Scene.judging(TASK, "J1").learns(Peer.numbers(2, 3)).bootstrap(addresses(seeds));
+        Scene scene = Scene.start().learns(Peer.numbers(2, 3)).bootstrap(addresses(seeds));
+
+        List<String> others = seeds.stream()
+                .filter(seed -> seed != 1)
+                .distinct()
+                .sorted()
+                .map(seed -> "node" + seed)
+                .toList();
+        scene.expect(() -> assertThat(scene.actions().receivers(SyncRequest.class))
+                .as("the receivers of a SyncRequest")
+                .isEqualTo(others));
+        for (SyncRequest request : scene.actions().messages(SyncRequest.class)) {
+            scene.expect(() -> assertThat(request.updates())
+                    .as("the updates in a SyncRequest")
+                    .containsExactly(scene.self().alive(0)));
+        }
     }
 
     @Example
     @Check(rules = "V2")
     void isBornKnowingOnlyItself() {
-        Scene.judging(TASK, "V2");
+        Scene scene = Scene.start();
+
+        scene.expect(() -> assertThat(scene.view())
+                .as("the view of a new member")
+                .containsExactly(scene.self().alive(0)));
     }
 
     @Property(tries = 10)
     @Check(rules = "V1")
     void viewsAgreeWithEachOther(@ForAll(supplier = Claim.Sequences.class) List<Claim> claims) {
         // By id, node10 comes before node2, and the member itself after both.
-        Scene scene = new Scene(SoloMember.start(Peer.number(7), GossipConfig.defaults()), TASK, "V1");
+        SoloMember member = SoloMember.start(Peer.number(7), GossipConfig.defaults());
+        Scene scene = Scene.start(member);
         scene.learns(List.of(Peer.number(10)));
         claims.forEach(claim -> scene.hears(claim.update()).ask(claim.peer()));
         scene.ask(scene.self()).ask(Peer.number(9));
+
+        List<Member> alive = member.allMembers().stream()
+                .filter(one -> one.state() == MemberState.ALIVE)
+                .toList();
+        scene.expect(
+                () -> assertThat(member.aliveMembers()).as("aliveMembers()").isEqualTo(alive));
     }
 
     @Property(tries = 20)

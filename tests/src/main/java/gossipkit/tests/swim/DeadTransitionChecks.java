@@ -1,5 +1,7 @@
 package gossipkit.tests.swim;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import gossipkit.sim.ScheduleSearch;
 import gossipkit.sim.SimulationSettings;
 import gossipkit.swim.GossipConfig;
@@ -8,6 +10,7 @@ import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
+import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Claim;
 import gossipkit.tests.swim.harness.Cluster;
 import gossipkit.tests.swim.harness.Invariants;
@@ -74,7 +77,7 @@ public class DeadTransitionChecks {
     @Check(rules = {"T3", "M4"})
     void deathComesWhenTheTimerFires(
             @ForAll @IntRange(min = 1, max = 9) int others, @ForAll boolean heardAgain, @ForAll boolean oftenRenewed) {
-        Scene scene = Scene.judging(TASK, "T3", "M4").learns(Peer.numbers(2, others + 1));
+        Scene scene = Scene.start().learns(Peer.numbers(2, others + 1));
         Peer suspect = Peer.number(2);
         MemberUpdate suspicion = new MemberUpdate(
                 suspect.id(), MemberState.SUSPECT, oftenRenewed ? Claim.BEYOND_INT : 0, suspect.address(), Map.of());
@@ -83,12 +86,18 @@ public class DeadTransitionChecks {
             scene.hears(suspicion);
         }
         scene.answeredTicks(12);
+
+        scene.expect(
+                "T3",
+                () -> assertThat(scene.held(suspect).state())
+                        .as("the state of %s after the time to refute", suspect)
+                        .isEqualTo(MemberState.DEAD));
     }
 
     @Property(tries = 20)
     @Check(rules = "T3")
     void aTimerBelongsToOneSuspicion(@ForAll boolean refuted, @ForAll boolean suspectedAgain) {
-        Scene scene = Scene.judging(TASK, "T3").learns(Peer.numbers(2, 5));
+        Scene scene = Scene.start().learns(Peer.numbers(2, 5));
         Peer suspect = Peer.number(5);
         Duration third = Active.suspicionTime(scene.config(), 4).dividedBy(3);
         scene.hears(suspect.suspect(0)).pass(third);
@@ -100,26 +109,41 @@ public class DeadTransitionChecks {
             scene.hears(suspect.suspect(1));
         }
         scene.pass(third.multipliedBy(4));
+
+        scene.expect(() -> assertThat(scene.held(suspect).state())
+                .as("the state of %s after all timers", suspect)
+                .isEqualTo(refuted && !suspectedAgain ? MemberState.ALIVE : MemberState.DEAD));
     }
 
     /** The name is short, because jqwik needs many seconds to shrink a long one. */
     @Property(tries = 8)
     @Check(rules = "T5")
     void unknownAndRepeatedTimersDoNothing(@ForAll @StringLength(max = 8) String unknown) {
-        Scene scene = Scene.judging(TASK, "T5").learns(Peer.numbers(2, 4)).ticks(2);
-        scene.fireStale(unknown)
-                .repeatTimers()
-                .pass(Active.suspicionTime(scene.config(), 3))
-                .repeatTimers();
+        Scene scene = Scene.start().learns(Peer.numbers(2, 4)).ticks(2);
+        Actions early = scene.during(() -> scene.fireStale(unknown).repeatTimers());
+        scene.pass(Active.suspicionTime(scene.config(), 3));
+        Actions late = scene.during(scene::repeatTimers);
+
+        scene.expect(() -> assertThat(early.and(late).sends())
+                .as("the messages from unknown and repeated timers")
+                .isEmpty());
     }
 
     @Property(tries = 15)
     @Check(rules = "M4")
     void everyChangeIsReportedOnce(@ForAll(supplier = Claim.Sequences.class) List<Claim> claims) {
         Peer first = Peer.number(8);
-        Scene scene =
-                Scene.judging(TASK, "M4").hears(first.alive(0), first.suspect(0), first.suspect(1), first.dead(1));
+        Scene scene = Scene.start().hears(first.alive(0), first.suspect(0), first.suspect(1), first.dead(1));
         claims.forEach(claim -> scene.hears(claim.update()));
+
+        List<MemberState> reported = scene.actions().changes().stream()
+                .filter(change -> change.member().equals(first.id()))
+                .map(change -> change.newState())
+                .toList();
+        scene.expect(() -> assertThat(reported)
+                .as("the reported states of %s", first)
+                .containsOnlyOnce(MemberState.DEAD)
+                .doesNotHaveDuplicates());
     }
 
     @Property(tries = 6)
@@ -128,10 +152,18 @@ public class DeadTransitionChecks {
             @ForAll @IntRange(min = 1, max = 8) int periods, @ForAll boolean left) {
         GossipConfig config = GossipConfig.defaults().withDeadRetention(Duration.ofSeconds(periods));
         Peer dead = Peer.number(5);
-        Scene scene =
-                Scene.judging(config, TASK, "M6").learns(Peer.numbers(2, 5)).answeredTicks(1);
-        scene.hears(dead.claim(left ? MemberState.LEFT : MemberState.DEAD, 2)).answeredTicks(periods);
-        scene.hears(dead.alive(1)).answeredTicks(1).hears(dead.alive(0));
+        Scene scene = Scene.start(config).learns(Peer.numbers(2, 5)).answeredTicks(1);
+        MemberState gone = left ? MemberState.LEFT : MemberState.DEAD;
+        scene.hears(dead.claim(gone, 2)).answeredTicks(periods - 1);
+        scene.expect(() -> assertThat(scene.held(dead).state())
+                .as("the state of %s before deadRetention is over", dead)
+                .isEqualTo(gone));
+
+        scene.answeredTicks(1).hears(dead.alive(1)).answeredTicks(1).hears(dead.alive(0));
+
+        scene.expect(() -> assertThat(scene.held(dead).state())
+                .as("the state of %s after it was forgotten and came back", dead)
+                .isEqualTo(MemberState.ALIVE));
     }
 
     @Property(tries = 2)

@@ -2,6 +2,7 @@ package gossipkit.tests.swim;
 
 import static gossipkit.tests.swim.harness.Demands.demand;
 import static gossipkit.tests.swim.harness.Demands.demandEqual;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.sim.ScheduleSearch;
 import gossipkit.sim.SimulationSettings;
@@ -78,9 +79,13 @@ public class FanoutLimitChecks {
     @Check(rules = "G3")
     void aTickContactsAsManyAsTheFanoutWhileThereIsNews(
             @ForAll @IntRange(min = 1, max = 5) int fanout, @ForAll @IntRange(min = 1, max = 9) int others) {
-        Scene.judging(TERSE.withFanout(fanout), TASK, "G3")
-                .learns(Peer.numbers(2, others + 1))
-                .answeredTicks(2);
+        Scene scene = Scene.start(TERSE.withFanout(fanout)).learns(Peer.numbers(2, others + 1));
+
+        Actions first = scene.during(() -> scene.answeredTicks(1));
+        scene.answeredTicks(1);
+
+        scene.expect(
+                () -> assertThat(first.sends()).as("messages in the first tick").hasSize(Math.min(fanout, others)));
     }
 
     /**
@@ -147,26 +152,31 @@ public class FanoutLimitChecks {
             @ForAll @Size(min = 1, max = 8) List<MemberState> states,
             @ForAll boolean leaving,
             @ForAll boolean busy) {
-        Scene scene = Scene.judging(TERSE.withFanout(fanout), TASK, "G4").learns(Peer.numbers(2, states.size() + 1));
+        Scene scene = Scene.start(TERSE.withFanout(fanout)).learns(Peer.numbers(2, states.size() + 1));
         scene.answeredTicks(busy ? 0 : 4);
         for (int index = 0; index < states.size(); index++) {
             scene.hears(Peer.number(index + 2).claim(states.get(index), 1));
         }
-        if (leaving) {
-            scene.leave();
-        } else {
-            scene.updateMetadata("role", "leader");
-        }
+        Actions announcement = scene.during(leaving ? scene::leave : () -> scene.updateMetadata("role", "leader"));
+
+        int active = (int) states.stream().filter(Active::is).count();
+        scene.expect(() -> assertThat(announcement.receivers(Gossip.class))
+                .as("receivers of the announcement")
+                .hasSize(Math.min(fanout, active)));
     }
 
     @Property(tries = 10)
     @Check(rules = "G4")
     void newsOfOthersWaitsForTheNextTick(
             @ForAll @Size(min = 1, max = 6) List<MemberState> states, @ForAll boolean later) {
-        Scene scene = Scene.judging(TERSE, TASK, "G4").learns(Peer.numbers(2, 8));
+        Scene scene = Scene.start(TERSE).learns(Peer.numbers(2, 8));
         states.forEach(
                 state -> scene.hears(Peer.number(2 + states.indexOf(state)).claim(state, 1)));
         scene.pass(scene.config().probeInterval().multipliedBy(later ? 30 : 0));
+
+        scene.expect(() -> assertThat(scene.actions().receivers(Gossip.class))
+                .as("the receivers of Gossip before the first tick")
+                .isEmpty());
     }
 
     @Property(tries = 1)

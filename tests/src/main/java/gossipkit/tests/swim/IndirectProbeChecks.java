@@ -3,6 +3,7 @@ package gossipkit.tests.swim;
 import static gossipkit.tests.swim.harness.Demands.demand;
 import static gossipkit.tests.swim.harness.Demands.demandEqual;
 import static gossipkit.tests.swim.harness.Demands.demandNoSymptom;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage.Ping;
@@ -115,12 +116,18 @@ public class IndirectProbeChecks {
     @Check(rules = "P4")
     void relaysAreDistinctAliveOthers(
             @ForAll @IntRange(min = 1, max = 5) int relays, @ForAll @Size(min = 1, max = 7) List<MemberState> states) {
-        Scene scene = Scene.judging(PATIENT.withIndirectProbes(relays), TASK, "P4")
-                .learns(Peer.numbers(2, states.size() + 2));
+        Scene scene = Scene.start(PATIENT.withIndirectProbes(relays)).learns(Peer.numbers(2, states.size() + 2));
         for (int index = 0; index < states.size(); index++) {
             scene.hears(Peer.number(index + 2).claim(states.get(index), 1));
         }
         scene.ticks(1).pass(scene.config().probeTimeout());
+
+        List<String> candidates = new ArrayList<>(scene.others(MemberState.ALIVE));
+        candidates.removeAll(scene.actions().receivers(Ping.class));
+        scene.expect(() -> assertThat(scene.actions().receivers(PingReq.class))
+                .as("the relays")
+                .doesNotHaveDuplicates()
+                .isSubsetOf(candidates));
     }
 
     /**
@@ -152,23 +159,33 @@ public class IndirectProbeChecks {
     @Property(tries = 8)
     @Check(rules = {"P4", "P6"})
     void oneAnswerThroughARelayIsEnough(@ForAll @IntRange(min = 1, max = 499) int laterMillis) {
-        Scene scene = Scene.judging(TASK, "P4", "P6").learns(Peer.numbers(2, 4));
+        Scene scene = Scene.start().learns(Peer.numbers(2, 4));
         Pinged ping = scene.probe();
         scene.pass(scene.config().probeTimeout().plusMillis(laterMillis));
         scene.receive(ping.target().another(), ping.ack());
         scene.ticks(1);
+
+        scene.expect(
+                "P6",
+                () -> assertThat(scene.held(ping.target()).state())
+                        .as("the state of %s after an Ack through a relay", ping.target())
+                        .isEqualTo(MemberState.ALIVE));
     }
 
     @Property(tries = 12)
     @Check(rules = "P6")
     void anAckThatDoesNotFitIsIgnored(@ForAll boolean fromAnother, @ForAll @IntRange(min = 1, max = 1000) int apart) {
-        Scene scene = Scene.judging(TASK, "P6").learns(Peer.numbers(2, 5));
+        Scene scene = Scene.start().learns(Peer.numbers(2, 5));
         Pinged ping = scene.probe();
         Peer sender = fromAnother ? ping.target().another() : ping.target();
         for (long wrong : fromAnother ? List.of(0L) : List.of(-(long) apart, (long) apart)) {
             scene.receive(sender, sender.ack(ping.seq() + wrong));
         }
         scene.ticks(1);
+
+        scene.expect(() -> assertThat(scene.held(ping.target()).state())
+                .as("the state of %s after Acks that do not fit", ping.target())
+                .isEqualTo(MemberState.SUSPECT));
     }
 
     @Property(tries = 2)

@@ -2,6 +2,7 @@ package gossipkit.tests.swim;
 
 import static gossipkit.tests.swim.harness.Demands.demand;
 import static gossipkit.tests.swim.harness.Demands.demandEqual;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.sim.ScheduleSearch;
 import gossipkit.sim.SimulationSettings;
@@ -38,9 +39,7 @@ public class LeaveChecks {
     void theGoodbyeIsAnnounced(@ForAll @IntRange(min = 2, max = 9) int other) {
         Scene.demandExplained(
                 () -> demandGoodbye(other),
-                () -> Scene.judging(TASK, "L1")
-                        .learns(List.of(Peer.number(other)))
-                        .leave());
+                () -> Scene.start().learns(List.of(Peer.number(other))).leave());
     }
 
     private static void demandGoodbye(int other) {
@@ -61,28 +60,43 @@ public class LeaveChecks {
     @Property(tries = 15)
     @Check(rules = "L1")
     void theGoodbyeHasAHigherIncarnation(@ForAll @IntRange(max = 3) int renewals) {
-        Scene scene = Scene.judging(TASK, "L1").learns(Peer.numbers(2, 4));
+        Scene scene = Scene.start().learns(Peer.numbers(2, 4));
         for (int renewal = 0; renewal < renewals; renewal++) {
             scene.updateMetadata("key" + renewal, "value");
         }
         scene.leave();
+
+        scene.expect(() -> assertThat(scene.held(scene.self()).incarnation())
+                .as("the incarnation of node1 after leave()")
+                .isEqualTo(renewals + 1L));
     }
 
     @Example
     @Check(rules = {"L1", "L2"})
     void afterTheGoodbyeNothingStarts() {
-        Scene scene = Scene.judging(TASK, "L1", "L2").learns(Peer.numbers(2, 5)).leave();
-        scene.leave()
+        Scene scene = Scene.start().learns(Peer.numbers(2, 5)).leave();
+        Actions calls = scene.during(() -> scene.leave()
                 .updateMetadata("role", "leader")
-                .bootstrap(List.of(Peer.number(2).address()))
-                .ticks(4);
+                .bootstrap(List.of(Peer.number(2).address())));
+        Actions ticks = scene.during(() -> scene.ticks(4));
+
+        scene.expect(
+                "L1",
+                () -> assertThat(calls.sends())
+                        .as("the messages from calls after leave()")
+                        .isEmpty());
+        scene.expect(
+                "L2",
+                () -> assertThat(ticks.sends())
+                        .as("the messages from ticks after leave()")
+                        .isEmpty());
     }
 
     @Property(tries = 20)
     @Check(rules = "L2")
     void theGoodbyeIsDefended(
             @ForAll MemberState state, @ForAll @IntRange(min = -2, max = 4) int above, @ForAll boolean stranger) {
-        Scene scene = Scene.judging(TASK, "L2")
+        Scene scene = Scene.start()
                 .learns(Peer.numbers(2, 7))
                 .updateMetadata("role", "leader")
                 .leave();
@@ -90,12 +104,24 @@ public class LeaveChecks {
         // The goodbye has incarnation 2.
         scene.receive(from, Peer.gossip(scene.self().claim(state, 2L + above)));
         scene.receive(from, from.ping(1));
+
+        scene.expect(() -> assertThat(scene.held(scene.self()).state())
+                .as("the state of %s after a rumour about it", scene.self())
+                .isEqualTo(MemberState.LEFT));
     }
 
     @Example
     @Check(rules = "L2")
     void openProbesAreDropped() {
-        Scene.judging(TASK, "L2").learns(Peer.numbers(2, 5)).ticks(1).leave().ticks(2);
+        Scene scene = Scene.start().learns(Peer.numbers(2, 5)).ticks(1).leave();
+
+        Actions later = scene.during(() -> scene.ticks(2));
+
+        scene.expect(
+                () -> assertThat(later.sends()).as("the messages after leave()").isEmpty());
+        scene.expect(() -> assertThat(scene.others(MemberState.SUSPECT))
+                .as("the suspects after leave()")
+                .isEmpty());
     }
 
     @Property(tries = 3)

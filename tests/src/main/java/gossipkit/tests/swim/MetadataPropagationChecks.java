@@ -3,6 +3,7 @@ package gossipkit.tests.swim;
 import static gossipkit.tests.CarelessCaller.copyOf;
 import static gossipkit.tests.CarelessCaller.tryToEmpty;
 import static gossipkit.tests.swim.harness.Demands.demandEqual;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage.Gossip;
@@ -42,7 +43,7 @@ public class MetadataPropagationChecks {
     void metadataReachesAnotherMember(@ForAll @AlphaChars @StringLength(min = 1, max = 3) String value) {
         Scene.demandExplained(
                 () -> demandArrival(value),
-                () -> Scene.judging(TASK, "K1").learns(Peer.numbers(2, 2)).updateMetadata("role", value));
+                () -> Scene.start().learns(Peer.numbers(2, 2)).updateMetadata("role", value));
     }
 
     private static void demandArrival(String value) {
@@ -67,43 +68,62 @@ public class MetadataPropagationChecks {
     @Check(rules = "K1")
     void eachUpdateIsStoredAndRaisesTheIncarnation(
             @ForAll @Size(min = 1, max = 6) List<@IntRange(max = 3) Integer> updates) {
-        Scene scene = Scene.judging(TASK, "K1").learns(Peer.numbers(2, 4));
+        Scene scene = Scene.start().learns(Peer.numbers(2, 4));
         // Two keys with two values each, so that one replaces the other, or comes again.
         updates.forEach(
                 update -> scene.pass(Duration.ofMillis(1)).updateMetadata("key" + update / 2, "value" + update % 2));
+
+        int last = updates.get(updates.size() - 1);
+        scene.expect(() -> assertThat(scene.held(scene.self()).metadata())
+                .as("the metadata of node1")
+                .containsEntry("key" + last / 2, "value" + last % 2));
+        scene.expect(() -> assertThat(scene.held(scene.self()).incarnation())
+                .as("the incarnation of node1 after the updates")
+                .isEqualTo(updates.size()));
     }
 
     @Property(tries = 6)
     @Check(rules = "G2")
     void anUpdateIsSentAsOftenAsTheClusterIsLarge(
             @ForAll @IntRange(min = 2, max = 12) int others, @ForAll boolean pinged) {
-        Scene scene = Scene.judging(TASK, "G2")
-                .learns(Peer.numbers(2, others + 1))
-                .drain()
-                .updateMetadata("role", "leader");
+        Scene scene = Scene.start().learns(Peer.numbers(2, others + 1)).drain().updateMetadata("role", "leader");
         if (pinged) {
             scene.receive(Peer.number(2), Peer.number(2).ping(1));
         }
         scene.drain();
+
+        scene.expect(() -> assertThat(scene.actions().transmissionsAbout(scene.self()))
+                .as("messages with the update")
+                .hasSizeGreaterThanOrEqualTo(Active.SENDS_PER_SIZE_FACTOR * Active.sizeFactor(others)));
     }
 
     @Property(tries = 4)
     @Check(rules = "G2")
     void whatDoesNotFitStaysQueued(
             @ForAll @IntRange(min = 1, max = 3) int maxPiggyback, @ForAll @IntRange(min = 4, max = 12) int others) {
-        Scene.judging(GossipConfig.defaults().withMaxPiggyback(maxPiggyback), TASK, "G2")
+        Scene scene = Scene.start(GossipConfig.defaults().withMaxPiggyback(maxPiggyback))
                 .learns(Peer.numbers(2, others + 1))
                 .drain();
+
+        for (Peer peer : Peer.numbers(2, others + 1)) {
+            scene.expect(() -> assertThat(scene.actions().transmissionsAbout(peer))
+                    .as("the updates sent about %s", peer)
+                    .isNotEmpty());
+        }
     }
 
     @Property(tries = 15)
     @Check(rules = "M2")
     void aNewerClaimBringsItsAddressAndMetadata(@ForAll @IntRange(min = 1, max = 5) int incarnation) {
         Peer moved = Peer.number(3).moved();
-        Scene.judging(TASK, "M2")
+        Scene scene = Scene.start()
                 .learns(Peer.numbers(2, 3))
                 .hears(moved.alive(incarnation))
                 .answeredTicks(4);
+
+        scene.expect(() -> assertThat(scene.held(moved))
+                .as("the claim held about %s", moved)
+                .isEqualTo(moved.alive(incarnation)));
     }
 
     @Example
@@ -190,12 +210,17 @@ public class MetadataPropagationChecks {
     @Property(tries = 3)
     @Check(rules = "G2")
     void theLastSendIsTheLast(@ForAll @IntRange(min = 3, max = 12) int joiners) {
-        Scene scene = Scene.judging(TASK, "G2").learns(Peer.numbers(2, 3)).drain();
+        Scene scene = Scene.start().learns(Peer.numbers(2, 3)).drain();
         // Two messages announce it, and each tick has two more: the cluster grows just after the sixth and last.
         scene.updateMetadata("role", "leader")
                 .answeredTicks(2)
                 .learns(Peer.numbers(4, 3 + joiners))
                 .drain();
+
+        // G2 lets a member retire an update only when it is next in turn, so the larger cluster may set the limit.
+        scene.expect(() -> assertThat(scene.actions().transmissionsAbout(scene.self()))
+                .as("messages with the update")
+                .hasSizeLessThanOrEqualTo(Active.SENDS_PER_SIZE_FACTOR * Active.sizeFactor(2 + joiners)));
     }
 
     @Property(tries = Histories.COUNT)

@@ -1,14 +1,17 @@
 package gossipkit.tests.swim;
 
 import static gossipkit.tests.swim.harness.Demands.demand;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.sim.ScheduleSearch;
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage;
 import gossipkit.swim.GossipMessage.Ack;
+import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.GossipMessage.PingReq;
 import gossipkit.swim.MemberState;
+import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.HeldObjects;
@@ -55,17 +58,21 @@ public class PingAckChecks {
     @Property(tries = 3)
     @Check(rules = "P6")
     void anAckEndsTheProbe(@ForAll @IntRange(min = 1, max = 4) int others, @ForAll boolean afterManyProbes) {
-        Scene scene = Scene.judging(TASK, "P6").learns(Peer.numbers(2, others + 1));
+        Scene scene = Scene.start().learns(Peer.numbers(2, others + 1));
         // Otherwise a member that never probes would pass.
         Pinged first = scene.probe();
         scene.receive(first.target(), first.ack());
         scene.answeredTicks(afterManyProbes ? 132 : 2);
+
+        scene.expect(() -> assertThat(scene.others(MemberState.ALIVE))
+                .as("other members that are ALIVE after answering each Ping")
+                .hasSize(others));
     }
 
     @Property(tries = 4)
     @Check(rules = "P7")
     void aRelayForwardsTheAnswer(@ForAll boolean tickBetween) {
-        Scene scene = Scene.judging(TASK, "P7").learns(Peer.numbers(2, 4)).answeredTicks(1);
+        Scene scene = Scene.start().learns(Peer.numbers(2, 4)).answeredTicks(1);
         Duration timeout = scene.config().probeTimeout();
         Duration untilTick = tickBetween ? timeout.dividedBy(2) : Duration.ZERO;
         scene.pass(tickBetween ? scene.config().probeInterval().minus(untilTick) : Duration.ZERO);
@@ -73,17 +80,24 @@ public class PingAckChecks {
         scene.answeredTicks(tickBetween ? 1 : 0).pass(timeout.minus(untilTick).minus(MILLISECOND));
         scene.receive(relay.target(), relay.ack());
         scene.receive(relay.target(), relay.ack());
+
+        scene.expect(() -> assertThat(scene.actions().receivers(Ack.class))
+                .as("the receivers of a forwarded Ack")
+                .containsOnly("node2"));
     }
 
     @Property(tries = 10)
     @Check(rules = "P8")
     void answersThatAreTooLateAreNotForwarded(@ForAll @IntRange(min = 3, max = 6) int periods) {
         SoloMember member = SoloMember.start();
-        Scene scene = new Scene(member, TASK, "P8").learns(Peer.numbers(2, 4)).answeredTicks(1);
+        Scene scene = Scene.start(member).learns(Peer.numbers(2, 4)).answeredTicks(1);
         Pinged relay = relay(scene);
         scene.answeredTicks(periods);
         if (couldCleanUp(member)) {
-            scene.receive(relay.target(), relay.ack());
+            Actions late = scene.receive(relay.target(), relay.ack());
+            scene.expect(() -> assertThat(late.receivers(Ack.class))
+                    .as("the receivers of an Ack that came too late")
+                    .isEmpty());
         }
     }
 
@@ -91,7 +105,7 @@ public class PingAckChecks {
     @Check(rules = "P8")
     void nothingIsKeptOfPingsThatAreOver() {
         SoloMember member = SoloMember.start();
-        Scene scene = new Scene(member, TASK, "P8").learns(Peer.numbers(2, 4)).answeredTicks(1);
+        Scene scene = Scene.start(member).learns(Peer.numbers(2, 4)).answeredTicks(1);
         relayFor(scene, 0, FEW_PERIODS);
         OptionalLong few = member.heldObjects();
         int more = 9 * FEW_PERIODS;
@@ -131,19 +145,31 @@ public class PingAckChecks {
     @Property(tries = 12)
     @Check(rules = {"P7", "P3"})
     void aRelayPingsOnlyWhomItHoldsActive(@ForAll Optional<MemberState> held) {
-        Scene scene = Scene.judging(TASK, "P7", "P3").learns(Peer.numbers(2, 2));
+        Scene scene = Scene.start().learns(Peer.numbers(2, 2));
         Peer requester = Peer.number(2);
         Peer target = Peer.number(3);
         held.ifPresent(state -> scene.hears(target.claim(state, 0)));
-        scene.receive(requester, requester.pingReq(5, target));
+        Actions first = scene.receive(requester, requester.pingReq(5, target));
         scene.receive(requester, requester.pingReq(6, target, target.alive(1)));
         scene.receive(requester, requester.pingReq(7, scene.self()));
+
+        scene.expect(
+                "P7",
+                () -> assertThat(first.sends(Ping.class))
+                        .as("Pings for the first PingReq")
+                        .hasSize(held.filter(Active::is).isPresent() ? 1 : 0));
     }
 
     @Example
     @Check(rules = "R1")
     void nullIsRefusedAndChangesNothing() {
-        Scene.judging(TASK, "R1").passNulls().learns(Peer.numbers(2, 4)).passNulls();
+        Scene scene = Scene.start().passNulls().learns(Peer.numbers(2, 4));
+        List<MemberUpdate> before = scene.view();
+
+        scene.passNulls();
+
+        scene.expect(() ->
+                assertThat(scene.view()).as("the view after calls with null").isEqualTo(before));
     }
 
     private static void demandAck(Actions actions, Peer receiver, long seq, Peer from) {

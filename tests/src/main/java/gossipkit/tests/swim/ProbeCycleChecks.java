@@ -1,10 +1,12 @@
 package gossipkit.tests.swim;
 
 import static gossipkit.tests.swim.harness.Demands.demandEqual;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage.Ping;
+import gossipkit.swim.MemberState;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.RuleBroken;
@@ -12,10 +14,13 @@ import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Claim;
 import gossipkit.tests.swim.harness.Input;
 import gossipkit.tests.swim.harness.Peer;
+import gossipkit.tests.swim.harness.Pinged;
 import gossipkit.tests.swim.harness.SoloMember;
 import gossipkit.tests.swim.history.Histories;
 import gossipkit.tests.swim.history.Move;
 import gossipkit.tests.swim.history.Scene;
+import java.util.Collections;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitrary;
@@ -31,6 +36,9 @@ import net.jqwik.api.constraints.Size;
 public class ProbeCycleChecks {
 
     private static final int TASK = 2;
+
+    /** A member may sit out its first pass, and the last pass may not have reached it yet. */
+    private static final int PING_SPREAD_MAX = 2;
 
     /** Nobody answers here, for Acks are a later task; and whoever is suspected meanwhile does not die. */
     private static final GossipConfig PATIENT = GossipConfig.defaults().withSuspicionMultiplier(1000);
@@ -49,15 +57,26 @@ public class ProbeCycleChecks {
     @Property(tries = 15)
     @Check(rules = {"P1", "G5"})
     void oneActiveMemberIsPingedInEachTick(@ForAll(supplier = Claim.Sequences.class) List<Claim> claims) {
-        Scene scene = Scene.judging(PATIENT, TASK, "P1", "G5");
+        Scene scene = Scene.start(PATIENT);
         claims.forEach(claim -> scene.hears(claim.update()).ticks(1));
-        scene.ticks(5);
+        List<String> active = scene.others(MemberState.ALIVE, MemberState.SUSPECT);
+        List<String> pinged = scene.during(() -> scene.ticks(5)).receivers(Ping.class);
+
+        scene.expect("G5", () -> assertThat(pinged).as("the pinged members").isSubsetOf(active));
+        scene.expect("P1", () -> assertThat(pinged).as("Pings in 5 ticks").hasSize(active.isEmpty() ? 0 : 5));
     }
 
     @Property(tries = 5)
     @Check(rules = "P1")
     void everyMemberIsPingedWithinTwoPasses(@ForAll @IntRange(min = 2, max = 9) int others) {
-        Scene.judging(PATIENT, TASK, "P1").learns(Peer.numbers(2, others + 1)).ticks(4 * others);
+        Scene scene = Scene.start(PATIENT).learns(Peer.numbers(2, others + 1));
+
+        Actions twoPasses = scene.during(() -> scene.ticks(2 * others));
+        scene.ticks(2 * others);
+
+        scene.expect(() -> assertThat(twoPasses.receivers(Ping.class))
+                .as("the members pinged in two passes")
+                .containsAll(names(2, others + 1)));
     }
 
     /** The first pass may have an order of its own: eleven shuffles of five are all alike with probability 120^-10. */
@@ -82,7 +101,13 @@ public class ProbeCycleChecks {
     @Property(tries = 10)
     @Check(rules = "P2")
     void sequenceNumbersIncrease(@ForAll @IntRange(min = 1, max = 4) int others) {
-        Scene.judging(PATIENT, TASK, "P2").learns(Peer.numbers(2, others + 1)).ticks(6);
+        Scene scene = Scene.start(PATIENT).learns(Peer.numbers(2, others + 1)).ticks(6);
+
+        List<Long> numbers = Pinged.all(scene.actions()).map(Pinged::seq).toList();
+        scene.expect(() -> assertThat(numbers)
+                .as("the sequence numbers of the Pings")
+                .isSorted()
+                .doesNotHaveDuplicates());
     }
 
     @Property(tries = 15)
@@ -123,21 +148,22 @@ public class ProbeCycleChecks {
     @Check(rules = "P1")
     void nobodyIsSkippedWhenOthersGo(@ForAll @Size(3) List<@IntRange(min = 1, max = 9) Integer> pauses) {
         int others = 8;
-        Scene scene = Scene.judging(PATIENT, TASK, "P1")
-                .learns(Peer.numbers(2, others + 1))
-                .ticks(others);
+        Scene scene = Scene.start(PATIENT).learns(Peer.numbers(2, others + 1)).ticks(others);
         pauses.forEach(
                 pause -> scene.hears(scene.ticks(pause - 1).probe().target().left(1)));
         scene.ticks(others);
+
+        List<String> stayed = scene.others(MemberState.ALIVE, MemberState.SUSPECT);
+        scene.expect(() -> assertThat(pingSpread(scene, stayed))
+                .as("the largest difference in Pings between two members that stayed")
+                .isLessThanOrEqualTo(PING_SPREAD_MAX));
     }
 
     @Property(tries = 8)
     @Check(rules = "P1")
     void nobodyIsProbedTwiceWhenOthersCome(@ForAll @Size(3) List<@IntRange(min = 1, max = 9) Integer> pauses) {
         int others = 4;
-        Scene scene = Scene.judging(PATIENT, TASK, "P1")
-                .learns(Peer.numbers(2, others + 1))
-                .ticks(others);
+        Scene scene = Scene.start(PATIENT).learns(Peer.numbers(2, others + 1)).ticks(others);
         for (int come = 0; come < pauses.size(); come++) {
             Peer refuter = Peer.number(2 + come);
             scene.ticks(pauses.get(come))
@@ -147,6 +173,23 @@ public class ProbeCycleChecks {
                             Peer.number(20 + come).alive(0));
         }
         scene.ticks(2 * others);
+
+        scene.expect(() -> assertThat(pingSpread(scene, names(2, others + 1)))
+                .as("the largest difference in Pings between two members that were there from the start")
+                .isLessThanOrEqualTo(PING_SPREAD_MAX));
+    }
+
+    /** How many more Pings the most pinged of those members has got than the least pinged. */
+    private static int pingSpread(Scene scene, List<String> members) {
+        List<String> pinged = scene.actions().receivers(Ping.class);
+        IntSummaryStatistics counts = members.stream()
+                .mapToInt(name -> Collections.frequency(pinged, name))
+                .summaryStatistics();
+        return counts.getMax() - counts.getMin();
+    }
+
+    private static List<String> names(int first, int last) {
+        return Peer.numbers(first, last).stream().map(Peer::toString).toList();
     }
 
     @Property(tries = Histories.COUNT)

@@ -2,6 +2,7 @@ package gossipkit.tests.swim;
 
 import static gossipkit.tests.swim.harness.Demands.demand;
 import static gossipkit.tests.swim.harness.Demands.demandNoSymptom;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.sim.ScheduleSearch;
 import gossipkit.sim.SimulationSettings;
@@ -25,6 +26,7 @@ import gossipkit.tests.swim.history.Move;
 import gossipkit.tests.swim.history.Scene;
 import gossipkit.tests.swim.model.Symptom;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +56,7 @@ public class RefutationChecks {
         demandNoRefutationAtTheSameIncarnation();
         Scene.demandExplained(
                 () -> demandRefutation(claimed),
-                () -> Scene.judging(TASK, "S1", "S2")
+                () -> Scene.start()
                         .learns(Peer.numbers(2, 5))
                         .receive(Peer.number(2), Peer.gossip(Peer.number(1).suspect(claimed))));
     }
@@ -139,14 +141,25 @@ public class RefutationChecks {
             @ForAll @IntRange(max = 4) int above,
             @ForAll boolean fromStranger,
             @ForAll @IntRange(min = 1, max = 4) int maxPiggyback) {
-        Scene scene = Scene.judging(GossipConfig.defaults().withMaxPiggyback(maxPiggyback), TASK, "S1", "S2")
+        Scene scene = Scene.start(GossipConfig.defaults().withMaxPiggyback(maxPiggyback))
                 .learns(Peer.numbers(2, 5));
         Peer self = scene.self();
         if (own > 0) {
             scene.hears(self.suspect(own - 1L));
         }
         Peer from = Peer.number(fromStranger ? 9 : 2);
-        scene.receive(from, carrier.message(self, from, self.claim(state, (long) own + above)));
+        Actions answer = scene.receive(from, carrier.message(self, from, self.claim(state, (long) own + above)));
+
+        scene.expect(
+                "S1",
+                () -> assertThat(scene.held(scene.self()).incarnation())
+                        .as("the incarnation of node1 after the accusation")
+                        .isGreaterThan((long) own + above));
+        scene.expect(
+                "S2",
+                () -> assertThat(answer.to(from))
+                        .as("the messages to %s, which brought the accusation,", from)
+                        .isNotEmpty());
     }
 
     @Provide
@@ -157,8 +170,12 @@ public class RefutationChecks {
     @Property(tries = 20)
     @Check(rules = "S3")
     void staleAccusationsAreIgnored(@ForAll MemberState state, @ForAll @IntRange(min = 1, max = 3) int behind) {
-        Scene scene = Scene.judging(TASK, "S3").learns(Peer.numbers(2, 5));
+        Scene scene = Scene.start().learns(Peer.numbers(2, 5));
         scene.hears(scene.self().suspect(4)).hears(scene.self().claim(state, 5L - behind));
+
+        scene.expect(() -> assertThat(scene.held(scene.self()).incarnation())
+                .as("the incarnation of node1 after a stale accusation")
+                .isEqualTo(5));
     }
 
     /** What may be said of a member by one who remembers an earlier life of it. */
@@ -172,7 +189,7 @@ public class RefutationChecks {
     @Property(tries = 20)
     @Check(rules = "S4")
     void anEarlierLifeIsOutbid(@ForAll EarlierLife life, @ForAll @IntRange(min = 1, max = 3) int above) {
-        Scene scene = Scene.judging(TASK, "S4").learns(Peer.numbers(2, 5));
+        Scene scene = Scene.start().learns(Peer.numbers(2, 5));
         Peer self = scene.self();
         boolean newer = life == EarlierLife.NEWER || life == EarlierLife.NEWER_WITH_OTHER_METADATA;
         boolean changed = life == EarlierLife.OTHER_METADATA || life == EarlierLife.NEWER_WITH_OTHER_METADATA;
@@ -183,23 +200,36 @@ public class RefutationChecks {
                         newer ? above : 0,
                         (life == EarlierLife.OTHER_ADDRESS ? self.moved() : self).address(),
                         changed ? Map.of("role", "follower") : Map.of()));
+
+        scene.expect(() -> assertThat(scene.held(scene.self()).incarnation())
+                .as("the incarnation of node1 after a claim from an earlier life")
+                .isGreaterThan(newer ? above : 0));
     }
 
     @Property(tries = 30)
     @Check(rules = {"M1", "M2"})
     void theGreatestClaimWinsAndReplacesEverything(@ForAll(supplier = Claim.Sequences.class) List<Claim> claims) {
-        Scene scene = Scene.judging(TASK, "M1", "M2");
+        Scene scene = Scene.start();
         claims.forEach(claim -> scene.pass(Duration.ofMillis(1)).hears(claim.update()));
+
+        Map<Peer, MemberUpdate> greatest = new LinkedHashMap<>();
+        claims.forEach(claim ->
+                greatest.merge(claim.peer(), claim.update(), (held, next) -> next.supersedes(held) ? next : held));
+        scene.expect("M1", () -> assertThat(scene.view()).as("the view").containsAll(greatest.values()));
     }
 
     @Property(tries = 8)
     @Check(rules = "M5")
     void incarnationsThatCouldNotBeOutbidAreIgnored(
             @ForAll MemberState state, @ForAll("unbeatable") long incarnation, @ForAll boolean known) {
-        Scene scene = Scene.judging(TASK, "M5").learns(Peer.numbers(known ? 2 : 3, 3));
+        Scene scene = Scene.start().learns(Peer.numbers(known ? 2 : 3, 3));
         for (Peer peer : List.of(Peer.number(2), scene.self())) {
             scene.hears(new MemberUpdate(peer.id(), state, incarnation, peer.address(), Map.of()));
         }
+        scene.expect(() -> assertThat(scene.view().stream().map(MemberUpdate::incarnation))
+                .as("the incarnations in the view")
+                .containsOnly(0L));
+
         // The lower claims come first, so that M5 is not blamed for a bug that every large incarnation shows.
         for (long valid : List.of(INCARNATION_MAX / 2, INCARNATION_MAX)) {
             scene.hears(Peer.number(3).alive(valid)).hears(scene.self().suspect(valid));

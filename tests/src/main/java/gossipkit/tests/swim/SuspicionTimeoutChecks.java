@@ -2,9 +2,11 @@ package gossipkit.tests.swim;
 
 import static gossipkit.tests.swim.harness.Demands.demand;
 import static gossipkit.tests.swim.harness.Demands.demandNoSymptom;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage;
+import gossipkit.swim.GossipMessage.Ping;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Check;
@@ -57,7 +59,22 @@ public class SuspicionTimeoutChecks {
     @Property(tries = 20)
     @Check(rules = {"P5", "T1"})
     void suspicionComesAtTheEndOfThePeriodNotEarlier(@ForAll @IntRange(min = 2, max = 7) int others) {
-        Scene.judging(TASK, "P5", "T1").learns(Peer.numbers(2, others + 1)).ticks(2);
+        Scene scene = Scene.start().learns(Peer.numbers(2, others + 1)).ticks(1);
+        List<String> silent = scene.actions().receivers(Ping.class);
+
+        scene.pass(scene.config().probeTimeout());
+        scene.expect(
+                "P5",
+                () -> assertThat(scene.others(MemberState.SUSPECT))
+                        .as("the suspects at probeTimeout")
+                        .isEmpty());
+
+        scene.ticks(1);
+        scene.expect(
+                "P5",
+                () -> assertThat(scene.others(MemberState.SUSPECT))
+                        .as("the suspects at the end of the period")
+                        .isEqualTo(silent));
     }
 
     @Property(tries = 20)
@@ -71,13 +88,18 @@ public class SuspicionTimeoutChecks {
         GossipConfig config = GossipConfig.defaults()
                 .withProbeTimeout(Duration.ofMillis(100L * timeoutTenths))
                 .withSuspicionMultiplier(multiplier);
-        Scene scene = Scene.judging(config, TASK, "T2").learns(Peer.numbers(2, others + 1));
+        Scene scene = Scene.start(config).learns(Peer.numbers(2, others + 1));
         scene.hears(Peer.claims(Peer.numbers(31, 30 + dead), MemberState.DEAD, 0));
         if (byHearsay) {
             scene.hears(Peer.number(2).suspect(0));
         } else {
             scene.ticks(2);
         }
+        // A failed probe may have started the suspicion up to a period ago.
+        scene.pass(Active.suspicionTime(config, others).minus(config.probeInterval()));
+        scene.expect(() -> assertThat(scene.others(MemberState.ALIVE, MemberState.SUSPECT))
+                .as("other members that are ALIVE or SUSPECT just before the time to refute ends")
+                .hasSize(others));
         scene.awaitSuspicions();
     }
 
@@ -85,16 +107,20 @@ public class SuspicionTimeoutChecks {
     @Check(rules = "T4")
     void hearingASuspicionAgainChangesNothing(
             @ForAll @IntRange(min = 1, max = 4) int repeats, @ForAll boolean silentToo) {
-        Scene scene = Scene.judging(TASK, "T4").learns(Peer.numbers(2, 5));
+        Scene scene = Scene.start().learns(Peer.numbers(2, 5));
         MemberUpdate suspicion = Peer.number(5).suspect(0);
         Duration time = Active.suspicionTime(scene.config(), 4);
         scene.hears(suspicion);
         boolean setsTimer = false;
         for (int repeat = 0; repeat < repeats; repeat++) {
             scene.ticks(silentToo ? 1 : 0).pass(time.dividedBy(repeats + 1L));
+            List<MemberUpdate> before = scene.view();
             setsTimer |= !scene.receive(Peer.number(3), Peer.gossip(suspicion))
                     .timers()
                     .isEmpty();
+            scene.expect(() -> assertThat(scene.view())
+                    .as("the view after the same suspicion again")
+                    .isEqualTo(before));
         }
         // The end of a suspicion runs the code of a later task, so time passes only if something is in doubt.
         scene.pass(setsTimer ? time : Duration.ZERO).awaitSuspicions();
@@ -103,10 +129,14 @@ public class SuspicionTimeoutChecks {
     @Property(tries = 4)
     @Check(rules = "T6")
     void aBareAckDoesNotClearASuspicion(@ForAll @IntRange(min = 2, max = 8) int periods) {
-        Scene.judging(PATIENT, TASK, "T6")
+        Scene scene = Scene.start(PATIENT)
                 .learns(Peer.numbers(2, 3))
                 .hears(Peer.number(3).suspect(0))
                 .answeredTicks(periods);
+
+        scene.expect(() -> assertThat(scene.others(MemberState.SUSPECT))
+                .as("the suspects after Acks without a refutation")
+                .containsExactly("node3"));
     }
 
     @Property(tries = 36)
@@ -120,6 +150,12 @@ public class SuspicionTimeoutChecks {
             scene.learns(Peer.numbers(10, 12));
         }
         answer.ask(scene, accused);
+
+        List<MemberUpdate> told = scene.actions().to(accused).stream()
+                .flatMap(message -> message.updates().stream())
+                .toList();
+        scene.expect(() ->
+                assertThat(told).as("the updates in the answer to %s", accused).contains(scene.held(accused)));
     }
 
     /** What a member may be accused of. */

@@ -4,6 +4,7 @@ import static gossipkit.tests.quorum.history.Move.broadcast;
 
 import gossipkit.quorum.Quorum;
 import gossipkit.tests.Demands;
+import gossipkit.tests.NamedRules;
 import gossipkit.tests.Referee;
 import gossipkit.tests.protocol.Actions;
 import gossipkit.tests.protocol.LoneMember;
@@ -39,6 +40,7 @@ public final class Scene {
 
     /** Fails if that task breaks one of those rules. Other mistakes are left to their own checks. */
     public void demand(int task, String... rules) {
+        NamedRules.report(other -> other == task, rules);
         List<Diagnosis> found = play().values().stream().map(Diagnosis::new).toList();
         found.stream().filter(one -> one.task() == task).forEach(one -> one.reportTo(Referee.ofRules(rules)));
         if (!found.isEmpty()) {

@@ -39,7 +39,7 @@ public final class Conversation {
         try {
             play(steps, settings, Referee.ofRules(rules), rules);
         } catch (RuleBroken broken) {
-            if (List.of(rules).contains("V1")) {
+            if (Referee.ofRules(rules).isFor("V1")) {
                 throw broken;
             }
             play(withoutLostNews(steps), settings, Referee.ofRules(rules), rules);

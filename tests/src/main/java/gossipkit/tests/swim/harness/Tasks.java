@@ -5,6 +5,7 @@ import gossipkit.swim.GossipMessage.Gossip;
 import gossipkit.swim.GossipMessage.PingReq;
 import gossipkit.swim.MemberState;
 import gossipkit.tests.Referee;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apiguardian.api.API;
@@ -20,6 +21,19 @@ public final class Tasks {
     public static final int METADATA = 8;
     public static final int LEAVE = 9;
     public static final int FANOUT = 10;
+
+    /** The ids of the tasks in lab.yaml, from task 1 on. */
+    public static final List<String> IDS = List.of(
+            "bootstrap",
+            "probe_cycle",
+            "ping_ack",
+            "suspicion_timeout",
+            "indirect_probe",
+            "refutation",
+            "dead_transition",
+            "metadata_propagation",
+            "leave",
+            "fanout_limit");
 
     private static final Peer OTHER = Peer.number(2);
 

@@ -1,16 +1,22 @@
 package gossipkit.tests.swim.history;
 
 import gossipkit.net.Address;
+import gossipkit.swim.GossipAction;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage;
+import gossipkit.swim.Member;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
+import gossipkit.tests.CallingCheck;
+import gossipkit.tests.NamedRules;
 import gossipkit.tests.Referee;
+import gossipkit.tests.RuleAssertionError;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Pinged;
 import gossipkit.tests.swim.harness.SoloMember;
+import gossipkit.tests.swim.harness.Tasks;
 import gossipkit.tests.swim.model.Clause;
 import java.time.Duration;
 import java.util.List;
@@ -18,8 +24,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A short history that a check writes itself. It says only what happens: the model judges each call, and throws a {@link
- * gossipkit.tests.RuleBroken} if one of the scene's rules is broken.
+ * A short history that a check writes itself. The model judges each call, and throws a {@link RuleBroken} if one of the
+ * scene's rules or clauses is broken. The check then asserts its outcome in {@link #expect}.
  *
  * <p>If the model loses track of the member for a rule of the same or an earlier task, the scene fails too. If it is for
  * a rule of a later task, which the learner need not have begun, the rest of the scene is not judged. A timer that
@@ -33,6 +39,8 @@ public final class Scene {
     /** Brings the claims that come from nobody in particular. */
     private static final Peer BYSTANDER = Peer.number(9);
 
+    private final Referee referee;
+    private final List<String> rules;
     private final WatchedMember watched;
     private final Peers peers;
     private final Queries queries;
@@ -42,10 +50,40 @@ public final class Scene {
      * @param task the number of the task that the scene is about: clauses of later tasks do not count
      */
     public Scene(SoloMember member, int task, String... rules) {
-        Referee referee = Referee.ofScene(task, rules);
+        this.rules = List.of(rules);
+        this.rules.forEach(rule -> NamedRules.report(any -> isModelled(rule, task), rule));
+        referee = Referee.ofScene(task, rules);
         watched = new WatchedMember(member.forTask(task), false, referee);
         peers = new Peers(new Setup(List.of()), watched);
         queries = new Queries(watched, referee);
+    }
+
+    /** The clauses of one rule may belong to several tasks, and the model does not know all clauses of lab.yaml. */
+    private static boolean isModelled(String name, int task) {
+        return Stream.of(Clause.values())
+                .anyMatch(clause -> clause.task() <= task
+                        && (clause.id().equals(name) || clause.rule().equals(name)));
+    }
+
+    /** A scene of {@code node1} with the default settings, and with the task and rules of the calling check. */
+    public static Scene start() {
+        return start(GossipConfig.defaults());
+    }
+
+    /** A scene of {@code node1}, with the task and rules of the calling check. */
+    public static Scene start(GossipConfig config) {
+        return start(SoloMember.start(config));
+    }
+
+    /** A scene of a member that has not been called yet, with the task and rules of the calling check. */
+    public static Scene start(SoloMember member) {
+        CallingCheck check = CallingCheck.find()
+                .filter(found -> Tasks.IDS.contains(found.task()))
+                .orElseThrow(() -> new IllegalStateException(
+                        "Scene.start needs a calling method with @Check and a task from 1 to 10:"
+                                + " elsewhere, use Scene.judging(task, rules)"));
+        return new Scene(
+                member, Tasks.IDS.indexOf(check.task()) + 1, check.rules().toArray(String[]::new));
     }
 
     /** A scene of {@code node1} with the default settings. */
@@ -72,6 +110,68 @@ public final class Scene {
             check.run();
             throw broken;
         }
+    }
+
+    /** As {@link #expect(String, Runnable)}, in a scene with only one rule or clause. */
+    public void expect(Runnable assertions) {
+        if (rules.size() != 1) {
+            throw new IllegalStateException(
+                    "this scene judges " + rules + ": name the rule to blame, in expect(rule, ...)");
+        }
+        expect(rules.get(0), assertions);
+    }
+
+    /**
+     * Runs assertions whose failure blames that rule or clause. They are skipped if the model has lost track of the
+     * member, or has seen it break another rule of this or an earlier task: that bug costs points in its own check.
+     */
+    public void expect(String rule, Runnable assertions) {
+        NamedRules.report(task -> true, rule);
+        if (referee.hasExcused()) {
+            return;
+        }
+        try {
+            assertions.run();
+        } catch (RuleBroken broken) {
+            throw broken;
+        } catch (AssertionError failed) {
+            throw new RuleAssertionError(rule, failed);
+        }
+    }
+
+    /** All that the member has returned so far. */
+    public Actions actions() {
+        return new Actions(watched.returned());
+    }
+
+    /** Plays those steps, and returns what the member has returned in them. */
+    public Actions during(Runnable steps) {
+        List<GossipAction> returned = watched.returned();
+        int before = returned.size();
+        steps.run();
+        return new Actions(returned.subList(before, returned.size()));
+    }
+
+    /** The claims that the member holds now, including its own. */
+    public List<MemberUpdate> view() {
+        return watched.member().allMembers().stream().map(Member::toUpdate).toList();
+    }
+
+    /** The names of the other members that it holds in one of those states. */
+    public List<String> others(MemberState... states) {
+        return view().stream()
+                .filter(claim ->
+                        !claim.id().equals(self().id()) && List.of(states).contains(claim.state()))
+                .map(claim -> claim.id().value())
+                .toList();
+    }
+
+    /** The claim that it holds about that peer. Call it inside {@link #expect}, because it fails if there is none. */
+    public MemberUpdate held(Peer peer) {
+        return watched.member()
+                .belief(peer)
+                .map(Member::toUpdate)
+                .orElseThrow(() -> new AssertionError("no " + peer + " in allMembers()"));
     }
 
     /** The name and address of the member. */

@@ -2,6 +2,7 @@ package gossipkit.tests.swim.history;
 
 import gossipkit.net.Address;
 import gossipkit.sim.ProtocolCrash;
+import gossipkit.swim.GossipAction;
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipMessage;
 import gossipkit.swim.GossipMessage.Ping;
@@ -35,6 +36,7 @@ final class WatchedMember {
     private final Referee referee;
     private final boolean tickFirst;
     private final List<Send> pings = new ArrayList<>();
+    private final List<GossipAction> returned = new ArrayList<>();
     private final List<String> firedTimers = new ArrayList<>();
     private Duration nextTick = Duration.ZERO;
 
@@ -58,6 +60,11 @@ final class WatchedMember {
     /** All Pings that it has sent, the oldest first. */
     List<Send> pings() {
         return pings;
+    }
+
+    /** All actions that it has returned, the oldest first. */
+    List<GossipAction> returned() {
+        return returned;
     }
 
     /** The names of all timers that have fired, the oldest first. */
@@ -193,6 +200,7 @@ final class WatchedMember {
     }
 
     private void judge(Actions actions, Consumer<Call> judgement) {
+        returned.addAll(actions.all());
         pings.addAll(actions.sends(Ping.class));
         if (!referee.isLost()) {
             judgement.accept(result(actions));

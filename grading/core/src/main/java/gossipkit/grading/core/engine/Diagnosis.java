@@ -14,6 +14,7 @@ import gossipkit.grading.remote.host.ForbiddenCall;
 import gossipkit.sim.InvariantBroken;
 import gossipkit.sim.ProtocolCrash;
 import gossipkit.tests.GuaranteeBroken;
+import gossipkit.tests.RuleAssertionError;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.RunState;
 import java.util.Objects;
@@ -83,8 +84,14 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
                 : byOrigin(thrown);
     }
 
-    /** As {@link #of(Throwable)}, but a failed assertion of a check with one rule blames that rule. */
+    /** As {@link #of(Throwable)}, but a failed assertion blames its own rule, or else the check's only one. */
     static Diagnosis of(Throwable thrown, CheckInfo check) {
+        return thrown instanceof RuleAssertionError named
+                ? ofAssertion(named.getCause(), check, Optional.of(named.clause()))
+                : ofAssertion(thrown, check, check.assertedClause());
+    }
+
+    private static Diagnosis ofAssertion(Throwable thrown, CheckInfo check, Optional<String> blamed) {
         Diagnosis found = of(thrown);
         boolean isAssertion = thrown.getClass() == AssertionError.class
                 || thrown instanceof AssertionFailedError
@@ -96,8 +103,8 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
                 ? all.getFailures().get(0)
                 : thrown;
         String message = Objects.requireNonNullElse(first.getMessage(), "an assertion failed");
-        return check.assertedClause()
-                .map(clause -> ofRule(FailedAssertion.of(clause, check.method().getName(), message)))
+        return blamed.map(clause ->
+                        ofRule(FailedAssertion.of(clause, check.method().getName(), message)))
                 .orElse(found);
     }
 

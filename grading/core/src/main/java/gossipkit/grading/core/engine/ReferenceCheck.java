@@ -78,13 +78,22 @@ public final class ReferenceCheck {
 
     /** What that grade loses, unless a pass is cached. A loss is never cached, since the machine may be its cause. */
     public List<Loss> losses(Seed seed, Supplier<List<Loss>> grade) {
-        File passed = passes.resolve(new Sha256().add(seed.toString()).hex()).toFile();
+        File passed = entry(seed);
         List<Loss> losses = passed.exists() ? List.of() : grade.get();
         if (losses.isEmpty()) {
             // On a full disk this does nothing, and the next command grades the reference again.
             passed.mkdirs();
         }
         return losses;
+    }
+
+    /** Drops a cached pass, so that the next command grades the reference again and repeats its warnings. */
+    public void forget(Seed seed) {
+        entry(seed).delete();
+    }
+
+    private File entry(Seed seed) {
+        return passes.resolve(new Sha256().add(seed.toString()).hex()).toFile();
     }
 
     /**

@@ -39,6 +39,14 @@ class ReferenceCheckTest {
     }
 
     @Test
+    void aForgottenPassIsGradedAgain() {
+        check().losses(SEED, List::of);
+        check().forget(SEED);
+
+        assertThat(check().losses(SEED, () -> LOST)).isEqualTo(LOST);
+    }
+
+    @Test
     void theCacheKnowsAHiddenSeedOnlyByItsFingerprint() {
         Seed hidden = new Seed(7, Optional.of("ab"));
         check().losses(hidden, List::of);

@@ -12,6 +12,7 @@ import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.ReferenceCheck;
 import gossipkit.grading.core.engine.ReferenceCheck.Loss;
 import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.engine.UnjudgedRules;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
@@ -109,11 +110,18 @@ public final class ReferenceGuard {
 
     private List<Loss> losses(SubjectSources reference, SubjectLoader loader, Isolation isolation) {
         CheckCatalogue checks = equipment.checks().apply(lab);
-        return ReferenceCheck.of(reference, checks, isolation.box()).losses(seed, () -> {
+        ReferenceCheck check = ReferenceCheck.of(reference, checks, isolation.box());
+        UnjudgedRules unjudged = new UnjudgedRules(lab);
+        List<Loss> losses = check.losses(seed, () -> {
             try (ProgressLine progress = terminal.progress("checks of the reference")) {
-                return ReferenceCheck.grade(() -> loader.load(reference), checks, seed, progress);
+                return unjudged.watch(() -> ReferenceCheck.grade(() -> loader.load(reference), checks, seed, progress));
             }
         });
+        if (!unjudged.problems().isEmpty()) {
+            check.forget(seed);
+            unjudged.problems().forEach(problem -> terminal.notice("warning: " + problem));
+        }
+        return losses;
     }
 
     /** Assistants may have a course without the reference, and a queue's workers may have a newer JDK. */

@@ -5,6 +5,7 @@ import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.engine.UnjudgedRules;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.process.Program;
 import gossipkit.grading.core.process.WorkerPool;
@@ -66,7 +67,16 @@ public final class Soak {
     }
 
     Finding reference(Consumer<String> doing) {
-        List<String> failures = failures(Optional.empty(), doing);
+        UnjudgedRules unjudged = new UnjudgedRules(lab);
+        List<String> failures = unjudged.watch(() -> failures(Optional.empty(), doing));
+        if (seeds > SEEDS_HERE_MAX) {
+            // Those grades ran in other JVMs, unwatched.
+            unjudged.watch(() -> new Soak(subjects, grader, firstSeed, 1).failures(Optional.empty(), doing));
+        }
+        if (failures.isEmpty() && !unjudged.problems().isEmpty()) {
+            return new Finding(
+                    "the model judges each rule that a check names", false, String.join("; ", unjudged.problems()));
+        }
         String bonus = lab.bonus().isPresent() ? " and bonus 100.0" : "";
         return finding("the reference gets 100.0" + bonus, failures, "no failures")
                 .blaming(

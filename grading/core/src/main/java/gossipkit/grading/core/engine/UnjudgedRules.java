@@ -1,0 +1,70 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.base.NearestNames;
+import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.lab.Rule;
+import gossipkit.tests.CallingCheck;
+import gossipkit.tests.NamedRules;
+import gossipkit.tests.RuleBroken;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Finds the checks that ask a model for a rule that it can never report, so that they pass whatever the code does. */
+public final class UnjudgedRules {
+
+    private final Lab lab;
+    private final Map<String, Set<Integer>> tasksByRule = new HashMap<>();
+    private final Set<String> problems = new ConcurrentSkipListSet<>();
+
+    /** A task can break the rules that the lab's own checks of it name, including those that a course drops. */
+    public UnjudgedRules(Lab graded) {
+        lab = Labs.whole(graded.id());
+        for (CheckInfo check : CheckCatalogue.unverified(lab).checks()) {
+            if (ActiveCourse.owns(lab.id()) || !ActiveCourse.has(check.type())) {
+                check.rules()
+                        .forEach(rule -> tasksByRule
+                                .computeIfAbsent(rule.id(), id -> new HashSet<>())
+                                .add(check.item().number()));
+            }
+        }
+    }
+
+    /** Watches the checks that this grade runs in this JVM. */
+    public <T> T watch(Supplier<T> grade) {
+        return NamedRules.reportingTo(this::examine, grade);
+    }
+
+    /** One line for each name, with its place and the remedy. */
+    public List<String> problems() {
+        return List.copyOf(problems);
+    }
+
+    private void examine(String name, IntPredicate tasks) {
+        Set<Integer> breaking = tasksByRule.get(RuleBroken.ruleOf(name));
+        if (lab.rule(name).isEmpty() && lab.clause(name).isEmpty()) {
+            List<String> known = Stream.concat(lab.rules().stream().map(Rule::id), lab.clauses().keySet().stream())
+                    .distinct()
+                    .sorted()
+                    .toList();
+            add(name, lab + " has no such rule or clause" + NearestNames.suggest(name, known));
+        } else if (breaking != null && breaking.stream().noneMatch(tasks::test)) {
+            add(name, "the model does not report it for this task; name another task or rule");
+        }
+    }
+
+    private void add(String name, String reason) {
+        problems.add(CallingCheck.place().orElse("a check of " + lab) + ": \"" + name + "\" is never judged, because "
+                + reason);
+    }
+}

@@ -1,0 +1,51 @@
+package gossipkit.tests;
+
+import java.lang.StackWalker.StackFrame;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+
+/**
+ * The annotations of the check that is running. They are read from the stack, because a replay calls a check without
+ * any test engine, and so without hooks.
+ *
+ * @param task the id of its task; empty if neither the method nor a class around it names one
+ */
+@API(status = API.Status.INTERNAL)
+public record CallingCheck(String task, List<String> rules) {
+
+    private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+
+    /** The nearest caller that is marked {@link Check}. */
+    public static Optional<CallingCheck> find() {
+        return STACK.walk(frames -> frames.flatMap(CallingCheck::checkAt).findFirst())
+                .map(CallingCheck::of);
+    }
+
+    /** The file and line of the nearest caller in a class that is marked {@link Checks}. */
+    public static Optional<String> place() {
+        return STACK.walk(frames -> frames.filter(
+                                frame -> marking(frame.getDeclaringClass()).isPresent())
+                        .findFirst())
+                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber());
+    }
+
+    private static Stream<Method> checkAt(StackFrame frame) {
+        return Stream.of(frame.getDeclaringClass().getDeclaredMethods())
+                .filter(method ->
+                        method.getName().equals(frame.getMethodName()) && method.isAnnotationPresent(Check.class));
+    }
+
+    private static CallingCheck of(Method method) {
+        Check check = method.getAnnotation(Check.class);
+        String ofClass = marking(method.getDeclaringClass()).map(Checks::value).orElse("");
+        return new CallingCheck(check.task().isEmpty() ? ofClass : check.task(), List.of(check.rules()));
+    }
+
+    private static Optional<Checks> marking(Class<?> type) {
+        return Optional.ofNullable(type.getAnnotation(Checks.class))
+                .or(() -> Optional.ofNullable(type.getEnclosingClass()).flatMap(CallingCheck::marking));
+    }
+}

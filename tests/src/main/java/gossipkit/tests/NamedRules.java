@@ -1,0 +1,38 @@
+package gossipkit.tests;
+
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+import org.apiguardian.api.API;
+
+/** Tells the grader which rules and clauses a check asks a model to judge. Only the grader knows which ones exist. */
+@API(status = API.Status.INTERNAL)
+public final class NamedRules {
+
+    private static volatile Listener listener = (name, tasks) -> {};
+
+    private NamedRules() {}
+
+    /** Is called on the thread of the check. */
+    public interface Listener {
+        /** @param tasks the tasks whose findings of that rule or clause would fail the check */
+        void named(String name, IntPredicate tasks);
+    }
+
+    /** Runs checks with that listener. */
+    public static <T> T reportingTo(Listener next, Supplier<T> checks) {
+        Listener before = listener;
+        listener = next;
+        try {
+            return checks.get();
+        } finally {
+            listener = before;
+        }
+    }
+
+    /** The running check relies on findings of those rules or clauses in those tasks. */
+    public static void report(IntPredicate tasks, String... names) {
+        for (String name : names) {
+            listener.named(name, tasks);
+        }
+    }
+}
