@@ -13,7 +13,6 @@ public final class RuleBroken extends AssertionError {
     private final String found;
     private final String about;
     private final boolean symptom;
-    private boolean omission;
 
     /**
      * @param rule the id of the clause that is broken, such as {@code G1.no-duplicate}, or that of its rule
@@ -45,17 +44,10 @@ public final class RuleBroken extends AssertionError {
         return new RuleBroken(clause, expected, found, about, true);
     }
 
-    /** This failure as a symptom that comes from a task that is not begun. It prevents a pass, but is no mistake. */
+    /** As {@link #asSymptom}: the grader reads from the points whether the task is unfinished. */
     @API(status = API.Status.INTERNAL)
     public RuleBroken asOmission() {
-        RuleBroken marked = asSymptom();
-        marked.omission = true;
-        return marked;
-    }
-
-    @API(status = API.Status.INTERNAL)
-    public boolean isOmission() {
-        return omission;
+        return asSymptom();
     }
 
     /** Whether what was found is the symptom of a classic mistake. */

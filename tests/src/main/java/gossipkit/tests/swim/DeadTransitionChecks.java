@@ -190,7 +190,6 @@ public class DeadTransitionChecks {
         int members = pair ? 2 : 4;
         // The author of a class that refutes nothing is at an earlier task.
         boolean deathsAreDue = Tasks.isBegun(Tasks.REFUTATION);
-        boolean isNext = Tasks.noneBegunFrom(TASK);
         PossibleCause ofFalseDeath = PossibleCause.in(DeadTransitionChecks::playAnsweredProbes);
         PossibleCause ofNoDeath = PossibleCause.in(DeadTransitionChecks::playSilence);
         GossipConfig config = hasty ? HASTY : GossipConfig.defaults();
@@ -215,8 +214,7 @@ public class DeadTransitionChecks {
                 RuleBroken unnoticed =
                         new RuleBroken("T3.crash-is-noticed", expected, Wording.ofAny(held), "node" + members);
                 RuleBroken explained = ofNoDeath.addedTo(unnoticed);
-                RuleBroken symptom = isNext ? explained.asOmission() : explained.asSymptom();
-                throw deathsAreDue ? symptom : explained;
+                throw deathsAreDue ? explained.asSymptom() : explained;
             }
         }
     }

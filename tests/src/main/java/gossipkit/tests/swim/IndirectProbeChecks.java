@@ -49,7 +49,7 @@ public class IndirectProbeChecks {
     }
 
     private static void demandRelays(int relays) {
-        SkippedRelays.demandNone(IndirectProbeChecks::demandNoSuspicionWithoutRelays);
+        demandNoSuspicionWithoutRelays();
         GossipConfig config = GossipConfig.defaults().withIndirectProbes(relays);
         Scene.demandExplained(
                 () -> demandRequests(config),

@@ -39,7 +39,8 @@ public final class Tasks {
 
     private Tasks() {}
 
-    /** Whether the submission shows no sign of that task, nor of a later one. It plays runs of its own. */
+    /** For copies of the checks of release 1.5.0: whether the submission shows no sign of that task or a later one. */
+    @Deprecated(since = "1.6.0")
     public static boolean noneBegunFrom(int task) {
         return IntStream.rangeClosed(task, FANOUT).noneMatch(Tasks::isBegun);
     }

@@ -164,7 +164,7 @@ public final class Grader {
             Stage stage = item.isPresent() && !report.classicMistakes().isEmpty()
                     ? suite.stageOf(subject, seed, checks)
                     : report.stage();
-            GradeReport shown = states.addTo(report.at(stage), subject, both);
+            GradeReport shown = states.addTo(report.at(stage), subject, both).at(stage);
             return suspects.addTo(shown, subject, both, all.passed());
         } catch (GraderFault fault) {
             String reason = told(fault);
