@@ -2,7 +2,7 @@
 // kind: endless
 // verdict: GRADED
 // outcome: TIMED_OUT
-// message: all calls together took more than 1,000,000,000 steps: your class is too slow$
+// message: all calls of this task together took more than 1,000,000,000 steps: your class is too slow$
 // item: fanout_limit
 package gossipkit.exercise.swim;
 

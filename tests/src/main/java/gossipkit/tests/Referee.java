@@ -231,7 +231,10 @@ public final class Referee {
         } catch (Stopped stopped) {
             Subject.rehearsed();
             return blamed;
-        } catch (RuntimeException | AssertionError | StackOverflowError failure) {
+        } catch (RuntimeException | Error failure) {
+            if (!(failure instanceof AssertionError)) {
+                RunState.current().requireLikeException(failure);
+            }
             List<Integer> stopped = tasksStoppedBy(failure);
             if (failure == thrown || stopped.stream().anyMatch(tasks::test)) {
                 throw failure;

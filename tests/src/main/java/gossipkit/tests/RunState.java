@@ -28,6 +28,7 @@ public final class RunState {
     private Run offeredIn;
     private Crash lastCrash;
     private String lastNull;
+    private Error lastLimit;
     private volatile Throwable firstStop;
 
     private record Crash(Throwable thrown, Supplier<String> call) {}
@@ -116,6 +117,18 @@ public final class RunState {
         return Optional.ofNullable(lastCrash)
                 .filter(crash -> crash.thrown() == thrown)
                 .map(crash -> crash.call().get());
+    }
+
+    /** A limit has stopped one call with this. */
+    public void stoppedCall(Error limit) {
+        lastLimit = limit;
+    }
+
+    /** Throws that error again, unless it costs what an exception in that call would cost. */
+    public void requireLikeException(Throwable thrown) {
+        if (thrown instanceof Error error && !(error instanceof StackOverflowError) && error != lastLimit) {
+            throw error;
+        }
     }
 
     public void returnedNull(String call) {

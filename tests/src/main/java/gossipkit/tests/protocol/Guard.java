@@ -1,6 +1,7 @@
 package gossipkit.tests.protocol;
 
 import gossipkit.sim.ProtocolCrash;
+import gossipkit.tests.RunState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -23,7 +24,8 @@ public final class Guard {
         T result;
         try {
             result = call.get();
-        } catch (Exception | StackOverflowError thrown) {
+        } catch (Exception | Error thrown) {
+            RunState.current().requireLikeException(thrown);
             throw new ProtocolCrash(member, text, thrown);
         }
         if (result == null) {

@@ -92,11 +92,11 @@ class GuaranteeStatesTest {
             GradeReport report = new Grader(catalogue, SuiteSettings.outcomesOnly())
                     .grade(subject, 1, Optional.empty(), (done, total) -> {
                         if (done == catalogue.base().size()) {
-                            subject.budget().spendSteps(Limits.STEPS_OF_GRADE);
+                            subject.budget().spendSteps(Limits.STEPS_OF_TASK);
                         }
                     });
 
-            assertThat(subject.budget().stepsOfGrade()).isGreaterThan(Limits.STEPS_OF_GRADE);
+            assertThat(subject.budget().stepsOfTask()).isGreaterThan(Limits.STEPS_OF_TASK);
             assertThat(report.passed()).isTrue();
         }
     }

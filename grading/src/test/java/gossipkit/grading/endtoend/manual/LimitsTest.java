@@ -3,6 +3,7 @@ package gossipkit.grading.endtoend.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.engine.KillSwitch;
+import gossipkit.grading.core.submission.Hangs;
 import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.remote.wire.Lists;
 import java.io.IOException;
@@ -18,10 +19,10 @@ class LimitsTest {
     void thePageOfLimitsHasEachLimit() throws IOException {
         assertThat(Files.readString(Path.of("../exercise/docs/GRADING.md")))
                 .contains("| one call | " + number(Limits.STEPS_OF_CALL) + " steps |")
-                .contains("| " + number(Limits.ROUNDS_OF_ENDLESS_LOOP) + " rounds in a row |")
-                .contains("| all calls of a grade, bonus included | " + number(Limits.STEPS_OF_GRADE) + " steps |")
+                .contains("for up to " + Hangs.EXCUSED_MAX)
+                .contains("| all calls of a task | " + number(Limits.STEPS_OF_TASK) + " steps |")
                 .contains(Limits.COMPUTING_OF_CALL.toSeconds() + " s for one call, "
-                        + Limits.COMPUTING_OF_GRADE.toSeconds() + " s in all |")
+                        + Limits.COMPUTING_OF_TASK.toSeconds() + " s for a task |")
                 .contains("| " + KillSwitch.limit().toSeconds() + " s for one run of a check |")
                 .contains("| " + Limits.MEMORY_MEGABYTES + " MB |")
                 .contains("| " + number(Lists.ELEMENTS_MAX) + " elements |")

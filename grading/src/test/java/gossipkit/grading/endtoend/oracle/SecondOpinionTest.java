@@ -47,7 +47,7 @@ class SecondOpinionTest {
             Pattern.compile(System.getProperty("mutants", "")).asPredicate();
 
     private final Subjects subjects = new Subjects();
-    private final KillSwitch killSwitch = new KillSwitch(Limits.COMPUTING_OF_GRADE);
+    private final KillSwitch killSwitch = new KillSwitch(Limits.COMPUTING_OF_TASK);
 
     static Stream<Lab> labs() {
         return Checkout.chosenLabs().filter(EditedReference::hasStages);

@@ -47,6 +47,11 @@ final class SubjectConstructor implements Instances {
         return submission.observations();
     }
 
+    @Override
+    public void beginTask() {
+        submission.endlessLoops().forget();
+    }
+
     private InvocationHandler newMember(boolean otherOrder, Object[] arguments) throws Throwable {
         observations().requireAllowed();
         if (unusable != null) {

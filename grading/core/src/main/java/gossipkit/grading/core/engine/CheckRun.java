@@ -4,9 +4,9 @@ import gossipkit.grading.core.lab.CheckInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import net.jqwik.api.lifecycle.TryExecutionResult;
-import net.jqwik.api.lifecycle.TryExecutor;
 import org.opentest4j.TestAbortedException;
 
 /** What is known of one check while jqwik tries it. */
@@ -34,13 +34,13 @@ final class CheckRun {
     }
 
     /** One try, or none any more once the tries for shrinking are used up. */
-    TryExecutionResult tryOnce(Stopwatch stopwatch, TryExecutor executor, List<Object> sample) {
+    TryExecutionResult tryOnce(Supplier<DiagnosedTry> play, List<Object> sample) {
         if (firstFailure != null && !mayShrinkOnceMore()) {
             return TryExecutionResult.satisfied();
         }
         lastSample = sample;
         long callsBefore = GuardedObject.calls();
-        DiagnosedTry tried = stopwatch.timed(() -> DiagnosedTry.of(check, executor, sample));
+        DiagnosedTry tried = play.get();
         if (tried.diagnosis().isPresent()) {
             return acceptFailure(tried.diagnosis().get(), sample) ? tried.result() : TryExecutionResult.satisfied();
         }

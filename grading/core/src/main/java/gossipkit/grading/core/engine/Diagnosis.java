@@ -189,6 +189,10 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
         return kind.equals(LOST);
     }
 
+    boolean isEndless() {
+        return kind.equals(ENDLESS);
+    }
+
     /** Whether another failure like it would take long to come: no smaller run is looked for. */
     public boolean isCostly() {
         return isLoss() || kind.equals(ENDLESS) || kind.equals(FORBIDDEN);

@@ -18,10 +18,7 @@ final class GuaranteeRun {
         this.suite = suite;
     }
 
-    /**
-     * The results of the tasks, followed by those of the guarantees. These have steps of their own: they must cost the
-     * bonus no points, and a slow later task must not cost the pass.
-     */
+    /** The results of the tasks, followed by those of the guarantees, which have a budget of their own. */
     SuiteResult after(SuiteResult ofTasks, LoadedSubject subject, long seed, Progress progress) {
         List<CheckInfo> checks = catalogue.guarantees().stream()
                 .filter(check -> catalogue
@@ -32,8 +29,7 @@ final class GuaranteeRun {
                 .toList();
         int all = ofTasks.checks().size() + catalogue.guarantees().size();
         Progress onward = (done, total) -> progress.ended(all - total + done, all);
-        return SuiteResult.of(
-                List.of(ofTasks, subject.budget().withOwnSteps(() -> suite.runMore(subject, seed, checks, onward))));
+        return SuiteResult.of(List.of(ofTasks, suite.runMore(subject, seed, checks, onward)));
     }
 
     /** Most TODOs of later tasks are comments, which throw nothing; and learners leave some in code that works. */

@@ -3,6 +3,7 @@ package gossipkit.grading.core.engine;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.sandbox.HostGone;
 import gossipkit.grading.core.submission.Budget;
+import gossipkit.grading.core.submission.Hangs;
 import gossipkit.grading.remote.client.SubjectThrew;
 import gossipkit.grading.remote.host.AsItIs;
 import gossipkit.grading.remote.host.CallName;
@@ -87,11 +88,26 @@ public final class GuardedObject implements InvocationHandler {
 
     private Object call(Object proxy, Method method, Object[] arguments) {
         Supplier<String> call = () -> CallName.of(method, arguments) + " of " + name;
-        Object result = guarded(() -> object.invoke(proxy, method, arguments), call, budget);
+        Object result = guarded(() -> invokeUnlessItHangs(proxy, method, arguments), call, budget);
         if (result == null && method.getReturnType() != void.class) {
             RunState.current().returnedNull(call.get());
         }
         return result;
+    }
+
+    private Object invokeUnlessItHangs(Object proxy, Method method, Object[] arguments) throws Throwable {
+        Hangs hangs = budget.hangs();
+        if (budget.cutsShort() && hangs.alwaysHangsIn(method)) {
+            throw EndlessCall.stopped("was cut short, since each earlier call of this method has hung");
+        }
+        try {
+            Object result = object.invoke(proxy, method, arguments);
+            hangs.returnedFrom(method);
+            return result;
+        } catch (HostGone | OutOfMemoryError lost) {
+            hangs.hungIn(method);
+            throw lost;
+        }
     }
 
     /**
@@ -107,6 +123,7 @@ public final class GuardedObject implements InvocationHandler {
         // All threads share the count of steps, so an abandoned run would spoil that of later checks.
         WorkerThread.requireNotAbandoned();
         calls++;
+        Steps.cutShort(budget.cutsShort());
         Steps.begin();
         try {
             result = call.make();
@@ -119,21 +136,34 @@ public final class GuardedObject implements InvocationHandler {
             throw RunState.current().stop(forbidden);
         }
         EndlessCall endless = Steps.spent() != null ? Steps.spent() : EndlessCall.in(thrown);
-        if (endless != null || isError(thrown)) {
-            budget.noteInterruption();
-        }
         if (endless != null) {
-            throw RunState.current().stop(endless.of(name.get()));
+            throw limit(endless.of(name.get()), !budget.isSpent(), budget);
         }
         try {
             budget.require();
         } catch (EndlessCall spent) {
-            throw RunState.current().stop(spent);
+            throw limit(spent, false, budget);
+        }
+        if (isError(thrown)) {
+            budget.noteInterruption();
+        }
+        if (thrown instanceof OutOfMemoryError
+                || thrown instanceof HostGone gone && gone.reason() != HostGone.Reason.GIVEN_UP) {
+            limit((Error) thrown, budget.hangs().canExcuse(), budget);
         }
         if (thrown != null) {
             threw(thrown, name);
             throw AsItIs.thrown(thrown);
         }
         return result;
+    }
+
+    /** @param ofCall whether the task can go on after it, so that a history may blame the task of that call */
+    private static Error limit(Error stop, boolean ofCall, Budget budget) {
+        budget.noteLimit();
+        if (ofCall) {
+            RunState.current().stoppedCall(stop);
+        }
+        return RunState.current().stop(stop);
     }
 }

@@ -86,7 +86,7 @@ public final class PlainRun implements TestExecutionListener {
                 LinkedClasses.NONE,
                 Optional.empty());
         subject.prepareFor(check.hidden());
-        subject.enter(check);
+        subject.budget().cutShort(false);
         Binding binding = Binding.bind(subject, seed, recorder);
         RepeatableJdk.reset(Subject.seedFor(check.id()));
         current = this;

@@ -118,7 +118,7 @@ public final class Replay {
                         .withToken(token);
             }
             subject.prepareFor(check.hidden());
-            subject.enter(check);
+            subject.budget().cutShort(false);
             Binding.bind(subject, token.seed(), recorder);
             Ran ran = killSwitch.call(() -> Ran.of(invoke(check, arguments), recorder));
             subject.endRun();

@@ -21,7 +21,7 @@ public record SamplePlayer(LoadedSubject subject, long seed, KillSwitch killSwit
     /** Why the run does not pass; empty if it does. A run that hangs counts as a loss. */
     public Optional<Diagnosis> play(CheckInfo check, List<Object> arguments, RunRecorder recorder) {
         subject.prepareFor(check.hidden());
-        subject.enter(check);
+        subject.budget().cutShort(true);
         try {
             return check.isPlain()
                     ? new PlainRun(check, 0, recorder).on(subject, seed, killSwitch)

@@ -51,7 +51,7 @@ final class CheckSession implements LinkedSubject.Sandbox {
             process.check(requests, progress -> {
                 if (progress.answer().isEmpty()
                         && progress.slowCall().isEmpty()
-                        && spent.getAsLong() > Limits.COMPUTING_OF_GRADE.toNanos()) {
+                        && spent.getAsLong() > Limits.COMPUTING_OF_TASK.toNanos()) {
                     process.close();
                     throw new EndlessCall(budget.whyNoComputingIsLeft());
                 }

@@ -117,13 +117,8 @@ public final class ClassRun {
         return answer != null && answer.ending().kind().isCutOff();
     }
 
-    /** Where no points are awarded, all tasks count as one. */
-    private String task() {
-        return limits.apply(check).grading().isPresent() ? check.item().id() : "";
-    }
-
     private Map<CheckRequest, CheckAnswer> execute(List<CheckRequest> requests) {
-        subject.hangs().whyGivenUp(task()).ifPresent(why -> {
+        subject.hangs().whyGivenUp().ifPresent(why -> {
             throw new HostGone(HostGone.Reason.GIVEN_UP, why);
         });
         Map<CheckRequest, CheckAnswer> answers = new LinkedHashMap<>();
@@ -139,7 +134,7 @@ public final class ClassRun {
             });
         } catch (HostGone gone) {
             if (gone.reason() == HostGone.Reason.TIMED_OUT) {
-                subject.hangs().add(task());
+                subject.hangs().add();
             }
             answers.put(
                     running,

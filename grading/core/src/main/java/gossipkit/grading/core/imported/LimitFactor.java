@@ -31,7 +31,7 @@ public final class LimitFactor {
 
     /** The factor for a reference that has used so much in each check. */
     public static int neededFor(Collection<Usage> checks) {
-        double share = (double) checks.stream().mapToLong(Usage::steps).sum() / Limits.STEPS_OF_GRADE;
+        double share = (double) checks.stream().mapToLong(Usage::steps).sum() / Limits.STEPS_OF_TASK;
         for (Usage used : checks) {
             share = Math.max(share, (double) used.stepsOfCallMax() / Limits.STEPS_OF_CALL);
             share = Math.max(share, (double) used.callsOfCaseMax() / Limits.CALLS_OF_CHECK);

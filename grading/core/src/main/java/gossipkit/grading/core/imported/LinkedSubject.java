@@ -31,7 +31,7 @@ public final class LinkedSubject implements Instances {
     private final Map<CheckRequest, CheckAnswer> answers = new HashMap<>();
     private final Map<String, Ending> lastEndings = new HashMap<>();
     private final Map<String, CallLimits> limits = new HashMap<>();
-    private final Hangs hangs = new Hangs();
+    private Hangs hangs = new Hangs();
     private boolean mutant;
     private LinkedSubject relinked;
     private long seedOfAnswers;
@@ -103,6 +103,12 @@ public final class LinkedSubject implements Instances {
             answers(first.seedOfAnswers).putAll(first.answers);
             answers.values().removeIf(answer -> !answer.ending().kind().isCutOff());
         }
+    }
+
+    /** A mutant gets no points, so all its tasks count as one. */
+    @Override
+    public void beginTask() {
+        hangs = mutant ? hangs : new Hangs();
     }
 
     Hangs hangs() {

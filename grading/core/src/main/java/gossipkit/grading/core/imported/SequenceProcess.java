@@ -177,8 +177,7 @@ public final class SequenceProcess implements AutoCloseable {
 
     /** Whether the classes have used up the CPU time of a grade, or have cost too many processes. */
     public boolean hasGivenUp() {
-        Duration limit =
-                Limits.COMPUTING_OF_GRADE.multipliedBy(subject.classes().limitFactor());
+        Duration limit = Limits.COMPUTING_OF_TASK.multipliedBy(subject.classes().limitFactor());
         return losses >= LOSSES_MAX || process.computed().minus(computedBefore).compareTo(limit) > 0;
     }
 

@@ -13,6 +13,7 @@ import gossipkit.tests.story.Event;
 import gossipkit.tests.story.Story;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -49,6 +50,9 @@ public record CheckReport(
         boolean history,
         Suspects suspects,
         Optional<Points> worth) {
+
+    /** Cached grades have only these words for it. */
+    private static final Pattern OUT_OF_MEMORY = Pattern.compile("ran out of memory|threw OutOfMemoryError");
 
     /** Makes the text safe to print. */
     public CheckReport {
@@ -277,9 +281,13 @@ public record CheckReport(
         return id.substring(id.indexOf('.') + 1).replace('-', ' ');
     }
 
-    /** Whether a limit of steps, calls or time has stopped it, or one of its rows. */
+    /** Whether a limit of steps, calls, time or memory has stopped it, or one of its rows. */
     public boolean hitLimit() {
-        return outcome == Outcome.TIMED_OUT;
+        return outcome == Outcome.TIMED_OUT
+                || outcome == Outcome.CRASHED
+                        && message.filter(told ->
+                                        OUT_OF_MEMORY.matcher(told.found()).find())
+                                .isPresent();
     }
 
     /** Whether it was skipped or given up, and so says nothing about the code. */

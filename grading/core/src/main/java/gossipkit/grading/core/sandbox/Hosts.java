@@ -16,6 +16,6 @@ public interface Hosts {
 
     /** Each is started when it is needed, by the thread that needs it. */
     static Hosts startedBy(List<String> command) {
-        return () -> new ChildProcess(command, Limits.COMPUTING_OF_CALL, Limits.COMPUTING_OF_GRADE);
+        return () -> new ChildProcess(command, Limits.COMPUTING_OF_CALL, Limits.COMPUTING_OF_TASK);
     }
 }

@@ -4,21 +4,23 @@ import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.Limits;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.function.Supplier;
 
 /**
- * What a subject may still use up in the grade under way. Its base and its bonus share it: whoever stays inside the
- * limit of each call can be too slow all the same.
+ * What a subject may still use up in the task under way: whoever stays inside the limit of each call can be too slow all
+ * the same.
  */
 public final class Budget {
 
     private long steps;
     private long stepsOfCallMax;
-    private long stepsOfGradeMax;
+    private long stepsOfTaskMax;
     private long nanos;
     private long stepsEver;
     private long nanosEver;
     private boolean interrupted;
+    private volatile boolean metLimit;
+    private volatile boolean cutsShort = true;
+    private volatile Hangs hangs = new Hangs();
 
     /** A whole one. */
     public Budget() {
@@ -27,27 +29,44 @@ public final class Budget {
 
     /** Another grade begins. */
     public synchronized void renew() {
-        steps = Limits.STEPS_OF_GRADE;
+        steps = Limits.STEPS_OF_TASK;
         stepsOfCallMax = 0;
-        stepsOfGradeMax = 0;
-        nanos = Limits.COMPUTING_OF_GRADE.toNanos();
+        stepsOfTaskMax = 0;
+        nanos = Limits.COMPUTING_OF_TASK.toNanos();
     }
 
-    /** Runs checks that get all the steps of a grade for themselves. They share the CPU time with the others. */
-    public <T> T withOwnSteps(Supplier<T> checks) {
-        long left = replaceSteps(Limits.STEPS_OF_GRADE);
-        try {
-            return checks.get();
-        } finally {
-            replaceSteps(left);
-        }
+    /** Another task begins, with all steps, CPU time and hangs. */
+    synchronized void beginTask() {
+        stepsOfTaskMax = stepsOfTask();
+        steps = Limits.STEPS_OF_TASK;
+        nanos = Limits.COMPUTING_OF_TASK.toNanos();
+        hangs = new Hangs();
+        metLimit = false;
     }
 
-    private synchronized long replaceSteps(long left) {
-        long before = steps;
-        stepsOfGradeMax = stepsOfGrade();
-        steps = left;
-        return before;
+    public Hangs hangs() {
+        return hangs;
+    }
+
+    /** Whether a call is stopped early in a loop or method in which another call of this task has met a limit. */
+    public boolean cutsShort() {
+        return cutsShort;
+    }
+
+    /** Chooses that for the next calls. A failure counts only if it happens with the full limits. */
+    public void cutShort(boolean wanted) {
+        cutsShort = wanted;
+    }
+
+    /** A limit has stopped a call. */
+    public void noteLimit() {
+        noteInterruption();
+        metLimit = true;
+    }
+
+    /** Whether a limit has stopped a call of this task. */
+    public boolean hasMetLimit() {
+        return metLimit;
     }
 
     /** A call took so many steps. */
@@ -63,9 +82,9 @@ public final class Budget {
         stepsOfCallMax = Math.max(stepsOfCallMax, ofLongestCall);
     }
 
-    /** The steps of all calls of this grade so far, or those of checks with their own steps if these took more. */
-    public synchronized long stepsOfGrade() {
-        return Math.max(stepsOfGradeMax, Limits.STEPS_OF_GRADE - steps);
+    /** The most steps that were spent from one budget in this grade. Tasks that run together share one. */
+    public synchronized long stepsOfTask() {
+        return Math.max(stepsOfTaskMax, Limits.STEPS_OF_TASK - steps);
     }
 
     /** The steps of its longest call. A separate process reports a call together with the view that follows it. */
@@ -85,12 +104,12 @@ public final class Budget {
     }
 
     /**
-     * The share of one grade's steps that was used over all renewals. It is 1 after an interruption, or after a third of
+     * The share of one task's steps that was used over all renewals. It is 1 after an interruption, or after a third of
      * the CPU time, which is known only when the subject is closed. Less time does not show, since it varies between runs.
      */
     public synchronized double shareUsed() {
-        boolean slow = nanosEver > Limits.COMPUTING_OF_GRADE.toNanos() / 3;
-        return interrupted || slow ? 1 : (double) stepsEver / Limits.STEPS_OF_GRADE;
+        boolean slow = nanosEver > Limits.COMPUTING_OF_TASK.toNanos() / 3;
+        return interrupted || slow ? 1 : (double) stepsEver / Limits.STEPS_OF_TASK;
     }
 
     /** For how long its next process may compute. */
@@ -98,24 +117,28 @@ public final class Budget {
         return Duration.ofNanos(Math.max(0, nanos));
     }
 
+    public synchronized boolean isSpent() {
+        return steps < 0 || nanos <= 0;
+    }
+
     /** @throws EndlessCall if nothing is left */
     public synchronized void require() {
         if (steps < 0) {
-            throw new EndlessCall(tookMoreThan(String.format(Locale.ROOT, "%,d steps", Limits.STEPS_OF_GRADE)));
+            throw new EndlessCall(tookMoreThan(String.format(Locale.ROOT, "%,d steps", Limits.STEPS_OF_TASK)));
         }
         if (nanos <= 0) {
             throw new EndlessCall(whyNoComputingIsLeft());
         }
     }
 
-    /** What the report says when the CPU time of the grade is used up. */
+    /** What the report says when the CPU time of the task is used up. */
     public synchronized String whyNoComputingIsLeft() {
-        return tookMoreThan(Limits.COMPUTING_OF_GRADE.toSeconds() + " s of CPU time");
+        return tookMoreThan(Limits.COMPUTING_OF_TASK.toSeconds() + " s of CPU time");
     }
 
     /** Calls that never end use up the budget too, each as much as one call may take. */
     private String tookMoreThan(String limit) {
-        return "all calls together took more than " + limit + ": your class is too slow"
+        return "all calls of this task together took more than " + limit + ": your class is too slow"
                 + (stepsOfCallMax > Limits.STEPS_OF_CALL ? ", or some of its calls never end" : "");
     }
 }

@@ -1,31 +1,64 @@
 package gossipkit.grading.core.submission;
 
-import java.util.Collections;
-import java.util.List;
+import java.lang.reflect.Method;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** Counts how often a subject has lost its process or thread, so that one task cannot use up the time of the others. */
+/** Counts how often a subject has lost its process or thread in one task, since each loss takes seconds. */
 public final class Hangs {
 
-    private static final int OF_TASK_MAX = 3;
+    /** After so many that have failed a check, the rest of the task does not run. */
+    public static final int MAX = 3;
 
-    /** After so many in all, a task ends at its first. */
-    private static final int MANY = 6;
+    /** So many more may end a history that leaves the blame to another task. */
+    public static final int EXCUSED_MAX = 20;
 
-    private final List<String> tasks = new CopyOnWriteArrayList<>();
+    private final Set<Method> returned = ConcurrentHashMap.newKeySet();
+    private final Set<Method> hung = ConcurrentHashMap.newKeySet();
+    private int counted;
+    private int excused;
 
-    /** A check of the task with that id has hung. */
-    public void add(String task) {
-        tasks.add(task);
+    public synchronized void add() {
+        counted++;
     }
 
-    /** Why no more checks of that task run; empty if they do. */
-    public Optional<String> whyGivenUp(String task) {
-        int count = Collections.frequency(tasks, task);
-        return count < (tasks.size() < MANY ? OF_TASK_MAX : 1)
+    public synchronized int count() {
+        return counted;
+    }
+
+    public synchronized boolean canExcuse() {
+        return excused < EXCUSED_MAX;
+    }
+
+    /** A run has passed, so the hangs since that {@link #count} belong to other tasks. */
+    public synchronized void excuseSince(int before) {
+        if (canExcuse()) {
+            excused += counted - before;
+            counted = before;
+        }
+    }
+
+    /** Why no more checks of the task run; empty if they do. */
+    public synchronized Optional<String> whyGivenUp() {
+        return counted < MAX
                 ? Optional.empty()
-                : Optional.of("your code had already hung or ended its process " + tasks.size() + " times, "
-                        + (count == tasks.size() ? "all" : count) + " of them in this task");
+                : Optional.of("your code had already hung or ended its process " + (counted + excused)
+                        + " times in this task");
+    }
+
+    public void returnedFrom(Method method) {
+        if (!returned.contains(method)) {
+            returned.add(method);
+        }
+    }
+
+    public void hungIn(Method method) {
+        hung.add(method);
+    }
+
+    /** Whether that method has hung, and has never returned. */
+    public boolean alwaysHangsIn(Method method) {
+        return !hung.isEmpty() && hung.contains(method) && !returned.contains(method);
     }
 }

@@ -1,7 +1,6 @@
 package gossipkit.grading.core.submission;
 
 import gossipkit.grading.core.base.Isolation;
-import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
 import java.util.Optional;
@@ -86,10 +85,11 @@ public record LoadedSubject(
         bonus.usable().ifPresent(second -> second.prepareFor(hidden));
     }
 
-    /** That check runs next, so a hang counts for its task. */
-    public void enter(CheckInfo check) {
-        instances.enterTask(check.item().id());
-        bonus.usable().ifPresent(second -> second.enterTask(check.item().id()));
+    /** Another task begins, with a budget of its own. */
+    public void beginTask() {
+        instances.beginTask();
+        bonus.usable().ifPresent(Instances::beginTask);
+        budget.beginTask();
     }
 
     /** A run is over, see {@link Instances#endRun()}. */
@@ -100,7 +100,8 @@ public record LoadedSubject(
 
     /** A run was given up, see {@link Instances#abandonRun()}. */
     public void abandonRun() {
-        budget.noteInterruption();
+        budget.noteLimit();
+        budget.hangs().add();
         instances.abandonRun();
         bonus.usable().ifPresent(Instances::abandonRun);
     }

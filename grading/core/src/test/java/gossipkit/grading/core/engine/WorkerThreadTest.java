@@ -53,7 +53,7 @@ class WorkerThreadTest {
                 () -> "a later call",
                 ofLaterCall);
 
-        assertThat(ofLaterCall.stepsOfGrade()).isEqualTo(1);
+        assertThat(ofLaterCall.stepsOfTask()).isEqualTo(1);
         assertThat(rounds).hasValue(0);
     }
 }

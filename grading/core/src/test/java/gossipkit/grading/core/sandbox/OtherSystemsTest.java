@@ -54,7 +54,7 @@ class OtherSystemsTest {
         Path jar = folder.resolve("host.jar");
         HostJar.write(jar);
         Hosts hosts = () -> new ChildProcess(
-                Jvm.host(Boxes.plain(), jar), Limits.COMPUTING_OF_CALL, Limits.COMPUTING_OF_GRADE, system.cpuTime());
+                Jvm.host(Boxes.plain(), jar), Limits.COMPUTING_OF_CALL, Limits.COMPUTING_OF_TASK, system.cpuTime());
         Lab lab = Labs.of("versions");
         Budget budget = new Budget();
         RemoteInstances instances = new RemoteInstances(hosts, endless(lab), lab.exercise(), budget);

@@ -161,7 +161,7 @@ class RemoteMemberTest {
                 assertThatThrownBy(member(there)::tick).hasMessageContaining("stopped early in the loop at");
             }
 
-            assertThat(there.budget().stepsOfGrade()).isLessThan(Limits.STEPS_OF_CALL * 11 / 10);
+            assertThat(there.budget().stepsOfTask()).isLessThan(Limits.STEPS_OF_CALL * 11 / 10);
             assertThat(there.instances().findNondeterminism()).isEmpty();
         }
     }

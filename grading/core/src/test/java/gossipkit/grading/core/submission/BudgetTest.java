@@ -12,7 +12,7 @@ class BudgetTest {
     private final Budget budget = new Budget();
 
     private void spendAllIn(long stepsOfCall) {
-        LongStream.rangeClosed(0, Limits.STEPS_OF_GRADE / stepsOfCall).forEach(call -> budget.spendSteps(stepsOfCall));
+        LongStream.rangeClosed(0, Limits.STEPS_OF_TASK / stepsOfCall).forEach(call -> budget.spendSteps(stepsOfCall));
     }
 
     @Test
@@ -20,7 +20,8 @@ class BudgetTest {
         spendAllIn(Limits.STEPS_OF_CALL);
 
         assertThatThrownBy(budget::require)
-                .hasMessage("all calls together took more than 1,000,000,000 steps: your class is too slow");
+                .hasMessage(
+                        "all calls of this task together took more than 1,000,000,000 steps: your class is too slow");
     }
 
     @Test
@@ -32,10 +33,10 @@ class BudgetTest {
 
     @Test
     void cpuTimeIsToldInTheSameWay() {
-        budget.spendComputing(Limits.COMPUTING_OF_GRADE.toNanos());
+        budget.spendComputing(Limits.COMPUTING_OF_TASK.toNanos());
 
         assertThatThrownBy(budget::require)
-                .hasMessage("all calls together took more than 60 s of CPU time: your class is too slow");
+                .hasMessage("all calls of this task together took more than 60 s of CPU time: your class is too slow");
     }
 
     @Test
@@ -46,6 +47,6 @@ class BudgetTest {
         budget.spendSteps(5);
 
         assertThat(budget.stepsOfCallMax()).isEqualTo(70);
-        assertThat(budget.stepsOfGrade()).isEqualTo(75);
+        assertThat(budget.stepsOfTask()).isEqualTo(75);
     }
 }

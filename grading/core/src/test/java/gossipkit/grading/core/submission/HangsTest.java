@@ -2,7 +2,6 @@ package gossipkit.grading.core.submission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class HangsTest {
@@ -10,19 +9,25 @@ class HangsTest {
     private final Hangs hangs = new Hangs();
 
     @Test
-    void threeHangsEndOnlyTheirTask() {
-        List.of("a", "b", "a", "b", "a").forEach(hangs::add);
+    void threeHangsEndATask() {
+        hangs.add();
+        hangs.add();
+        assertThat(hangs.whyGivenUp()).isEmpty();
 
-        assertThat(hangs.whyGivenUp("a")).isPresent();
-        assertThat(hangs.whyGivenUp("b")).isEmpty();
+        hangs.add();
+        assertThat(hangs.whyGivenUp()).contains("your code had already hung or ended its process 3 times in this task");
     }
 
     @Test
-    void afterSixHangsATaskEndsAtItsFirst() {
-        List.of("a", "a", "a", "b", "b", "c").forEach(hangs::add);
+    void onlySoManyHangsAreLeftToOtherTasks() {
+        for (int hang = 1; hang < Hangs.EXCUSED_MAX + Hangs.MAX; hang++) {
+            int before = hangs.count();
+            hangs.add();
+            hangs.excuseSince(before);
+        }
+        assertThat(hangs.whyGivenUp()).isEmpty();
 
-        assertThat(hangs.whyGivenUp("c"))
-                .contains("your code had already hung or ended its process 6 times, 1 of them in this task");
-        assertThat(hangs.whyGivenUp("d")).isEmpty();
+        hangs.add();
+        assertThat(hangs.whyGivenUp()).isPresent();
     }
 }

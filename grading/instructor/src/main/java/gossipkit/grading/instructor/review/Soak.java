@@ -140,7 +140,7 @@ public final class Soak {
     /** Learners write slower classes than any variant, and must still stay within the limits. */
     static Optional<String> nearLimit(Budget used) {
         return nearLimit("one call", used.stepsOfCallMax(), Limits.STEPS_OF_CALL)
-                .or(() -> nearLimit("the grade", used.stepsOfGrade(), Limits.STEPS_OF_GRADE));
+                .or(() -> nearLimit("the grade", used.stepsOfTask(), Limits.STEPS_OF_TASK));
     }
 
     private static Optional<String> nearLimit(String what, long steps, long limit) {

@@ -75,6 +75,10 @@ final class Calls {
             endRun();
             return;
         }
+        if (call == Protocol.CUT_SHORT) {
+            Steps.cutShort(request.bool());
+            return;
+        }
         int number = request.i32();
         if (call == Protocol.TURN) {
             Branches.turn(number);

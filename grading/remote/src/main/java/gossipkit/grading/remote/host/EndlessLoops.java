@@ -42,6 +42,10 @@ public final class EndlessLoops {
         }
     }
 
+    public void forget() {
+        known.clear();
+    }
+
     boolean isEmpty() {
         return known.isEmpty();
     }

@@ -16,8 +16,8 @@ public final class Limits {
     /** The steps of one call in an imported test that does not grade speed: a few seconds of a plain loop. */
     public static final long STEPS_OF_SLOW_CALL = 2_000_000_000;
 
-    /** The steps of all calls of one grade, the bonus included. */
-    public static final long STEPS_OF_GRADE = 1_000_000_000;
+    /** The steps of all calls of one task. */
+    public static final long STEPS_OF_TASK = 1_000_000_000;
 
     /** How often in a row a call may go round a loop in which an earlier call has used up its steps. */
     public static final int ROUNDS_OF_ENDLESS_LOOP = 5_000;
@@ -25,8 +25,8 @@ public final class Limits {
     /** What one call may compute. Only work inside the JDK gets there without being stopped by its steps. */
     public static final Duration COMPUTING_OF_CALL = Duration.ofSeconds(2);
 
-    /** What all calls of one grade may compute, the bonus included. */
-    public static final Duration COMPUTING_OF_GRADE = Duration.ofSeconds(60);
+    /** What all calls of one task may compute. */
+    public static final Duration COMPUTING_OF_TASK = Duration.ofSeconds(60);
 
     /** What the compiler may compute for one submission. */
     public static final Duration COMPILING = Duration.ofSeconds(10);

@@ -16,6 +16,7 @@ public final class Steps {
 
     private static long watchedBelow;
     private static boolean watching;
+    private static boolean cutsShort = true;
     private static EndlessLoops loops = new EndlessLoops();
     private static long budget = UNLIMITED;
     private static long left = UNLIMITED;
@@ -55,7 +56,7 @@ public final class Steps {
                     .map(line -> line.submission().endlessLoops())
                     .orElseGet(EndlessLoops::new);
             loops.beginCall();
-            watchedBelow = loops.isEmpty() ? budget / 2 : watchedBelow;
+            watchedBelow = loops.isEmpty() || !cutsShort ? budget / 2 : watchedBelow;
         }
         if (left < 0) {
             loops.rememberCall();
@@ -65,7 +66,7 @@ public final class Steps {
         if (left < budget / 2) {
             loops.noteLate(site);
         }
-        if (loops.isEndlessAt(site)) {
+        if (cutsShort && loops.isEndlessAt(site)) {
             throw stop(EndlessCall.againAt(StepSite.lineOf(site), budget));
         }
     }
@@ -80,6 +81,11 @@ public final class Steps {
         if (judge.stops(site, taken, budget)) {
             throw stop(EndlessCall.tooLongAt(StepSite.lineOf(site)));
         }
+    }
+
+    /** Whether the next calls are stopped early in the {@link EndlessLoops}. */
+    public static void cutShort(boolean wanted) {
+        cutsShort = wanted;
     }
 
     /** Until the next {@link #begin}, that judge decides when a call is stopped. */

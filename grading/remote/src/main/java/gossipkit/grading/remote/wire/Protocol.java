@@ -7,7 +7,7 @@ package gossipkit.grading.remote.wire;
 public final class Protocol {
 
     /** Both sides must speak the same version. */
-    public static final int VERSION = 10;
+    public static final int VERSION = 11;
 
     /** No request and no answer is longer. */
     public static final int FRAME_BYTES_MAX = 16 << 20;
@@ -61,8 +61,11 @@ public final class Protocol {
     /** Asks for the {@code Footprint} of an object. */
     public static final int FOOTPRINT = 6;
 
+    /** With a boolean: whether later calls are stopped early in known endless loops. It has no answer. */
+    public static final int CUT_SHORT = 7;
+
     /** The first method of the {@link Contract}; the others follow. */
-    public static final int FIRST_METHOD = 7;
+    public static final int FIRST_METHOD = 8;
 
     private Protocol() {}
 }

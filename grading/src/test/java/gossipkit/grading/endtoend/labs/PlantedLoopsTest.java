@@ -1,0 +1,182 @@
+package gossipkit.grading.endtoend.labs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.github.javaparser.JavaParser;
+import com.github.javaparser.ParserConfiguration;
+import com.github.javaparser.ast.CompilationUnit;
+import com.github.javaparser.ast.body.MethodDeclaration;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.fixtures.Checkout;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.ItemReport;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.sandbox.IsolatedSubjects;
+import gossipkit.grading.core.search.Subjects;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Plants a loop in a method of a reference. In the sandbox, each task must get the same points in the whole grade as
+ * alone. {@code -Dlab=LAB} chooses a lab, and {@code -Dmethods=N} how many of its methods are drawn.
+ */
+@Tag("exhaustive")
+class PlantedLoopsTest {
+
+    private static final long SEED = 1;
+
+    /** This lab is small enough to try all its methods. */
+    private static final String SMALL_LAB = "versions";
+
+    private static final JavaParser PARSER =
+            new JavaParser(new ParserConfiguration().setLanguageLevel(ParserConfiguration.LanguageLevel.JAVA_17));
+
+    private static IsolatedSubjects sandbox;
+
+    private enum Loop {
+        ENDLESS("for (long planted = 0; planted >= 0; planted |= 1) {}"),
+        SLOW("for (long planted = 0; planted < 2_000_000; planted++) {}"),
+        FILLS_MEMORY("for (var planted = new java.util.ArrayList<long[]>(); planted.add(new long[100_000]); ) {}");
+
+        private final String statement;
+
+        Loop(String statement) {
+            this.statement = statement;
+        }
+    }
+
+    /** @param index its place among the methods of that file */
+    private record Site(Lab lab, String file, int index, String name) {}
+
+    @BeforeAll
+    static void openSandbox() {
+        sandbox = IsolatedSubjects.start();
+    }
+
+    @AfterAll
+    static void closeSandbox() {
+        sandbox.close();
+    }
+
+    static Stream<Lab> labs() {
+        return Checkout.chosenLabs();
+    }
+
+    static Stream<Arguments> plantings() {
+        return labs().flatMap(lab -> shuffled(sitesOf(lab), SEED).stream()
+                        .limit(Integer.getInteger("methods", lab.id().equals(SMALL_LAB) ? Integer.MAX_VALUE : 1)))
+                .flatMap(site -> Stream.of(Loop.values()).map(loop -> Arguments.of(site, loop)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("plantings")
+    @Tag("weekly")
+    @Tag("by-lab")
+    void eachTaskHasTheSamePointsAloneInAnyOrder(Site site, Loop loop) throws Ungradable {
+        SubjectSources planted = plant(site, loop.statement);
+        Map<Item, Points> whole = pointsOf(planted);
+
+        Map<Item, Points> alone = new TreeMap<>();
+        try (LoadedSubject subject = sandbox.load(planted)) {
+            for (Item task : shuffled(site.lab().exercise().items(), site.name().hashCode() + loop.ordinal())) {
+                alone.put(
+                        task,
+                        grader(site.lab())
+                                .grade(subject, SEED, Optional.of(task))
+                                .score());
+            }
+        }
+
+        assertThat(whole).isEqualTo(alone);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ENDLESS", "FILLS_MEMORY"})
+    void aLimitCostsWhatAnExceptionInThatCallCosts(Loop loop) throws Ungradable {
+        Site compare = sitesOf(Labs.of(SMALL_LAB)).stream()
+                .filter(site -> site.name().equals("compare"))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(pointsOf(plant(compare, loop.statement)))
+                .isEqualTo(pointsOf(plant(compare, "if (true) throw new IllegalStateException();")));
+    }
+
+    private static Map<Item, Points> pointsOf(SubjectSources sources) throws Ungradable {
+        try (LoadedSubject subject = sandbox.load(sources)) {
+            GradeReport report = grader(sources.lab()).gradeTasks(subject, SEED);
+            assertThat(report.verdict()).as("%s", report.reason()).isEqualTo(Verdict.GRADED);
+            return new TreeMap<>(
+                    report.items().stream().collect(Collectors.toMap(ItemReport::item, ItemReport::points)));
+        }
+    }
+
+    private static Grader grader(Lab lab) {
+        return new Grader(CheckCatalogue.of(lab), SuiteSettings.outcomesOnly());
+    }
+
+    private static List<Site> sitesOf(Lab lab) {
+        List<Site> sites = new ArrayList<>();
+        reference(lab).forEach((file, source) -> {
+            List<MethodDeclaration> methods = methodsOf(parse(source));
+            for (int index = 0; index < methods.size(); index++) {
+                sites.add(new Site(lab, file, index, methods.get(index).getNameAsString()));
+            }
+        });
+        return sites;
+    }
+
+    private static SubjectSources plant(Site site, String statement) {
+        SortedMap<String, String> files = new TreeMap<>(reference(site.lab()));
+        CompilationUnit unit = parse(files.get(site.file()));
+        methodsOf(unit)
+                .get(site.index())
+                .getBody()
+                .orElseThrow()
+                .addStatement(0, PARSER.parseStatement(statement).getResult().orElseThrow());
+        files.put(site.file(), unit.toString());
+        return new SubjectSources("planted", site.lab(), files);
+    }
+
+    private static SortedMap<String, String> reference(Lab lab) {
+        return Ungradable.orFault(new Subjects().reference(lab)::sources).base().files();
+    }
+
+    private static CompilationUnit parse(String source) {
+        return PARSER.parse(source).getResult().orElseThrow();
+    }
+
+    private static List<MethodDeclaration> methodsOf(CompilationUnit unit) {
+        return unit.findAll(MethodDeclaration.class, method -> method.getBody().isPresent());
+    }
+
+    private static <T> List<T> shuffled(List<T> values, long seed) {
+        List<T> copy = new ArrayList<>(values);
+        Collections.shuffle(copy, new Random(seed));
+        return copy;
+    }
+}
