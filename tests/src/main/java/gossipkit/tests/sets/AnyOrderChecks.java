@@ -103,12 +103,13 @@ public class AnyOrderChecks {
     }
 
     @Example
-    @Check(rules = "E3")
+    @Check(rules = {"E3", "M1"})
     void theNextNumberFollowsTheHighestInTheCloud() {
         SetReplica before = Subject.make(SetReplica.class, "a");
         SetReplica after = Subject.make(SetReplica.class, "a");
         before.add("milk");
         after.merge(added(SECOND, "bread", before.add("bread")));
+        MergeChecks.demandSeen("M1.seen-dots-are-kept", after + " after the merge", after.state(), SECOND);
         Symptoms.demandNumberAbove(2, after);
         SetState state = after.state();
         boolean follows = state.alive().containsKey(new Dot("a", 3));

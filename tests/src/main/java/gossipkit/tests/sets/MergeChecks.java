@@ -142,6 +142,7 @@ public class MergeChecks {
         b.merge(before.state());
         SetReplica after = Subject.make(SetReplica.class, "a");
         after.merge(b.state());
+        demandSeen("M1.seen-dots-are-kept", after + " after the merge", after.state(), FIRST);
         demandNewNumber(after);
     }
 
@@ -153,7 +154,7 @@ public class MergeChecks {
         demandSeen("E3", a.toString(), a.state(), SECOND);
     }
 
-    private static void demandSeen(String rule, String replica, SetState state, Dot dot) {
+    static void demandSeen(String rule, String replica, SetState state, Dot dot) {
         demand(rule, state.seen(dot), dot + " seen in the state of " + replica, state);
     }
 
