@@ -36,20 +36,28 @@ public class EconomyChecks {
     private static final Bytes ONE = Bytes.of((byte) 1);
     private static final Bytes TWO = Bytes.of((byte) 2);
 
-    /** The tree is flat, since a correct class may hash all keys anew for each bucket. */
+    /**
+     * Only the cost counts here: task 4 judges what a sync repairs. The tree is flat, since a correct class may hash all
+     * keys anew for each bucket.
+     */
     @Example
-    @Check(rules = {"S4", "C1", "C2"})
+    @Check(rules = {"S4", "C2"})
     void oneDifferenceAmongManyCostsOneBucket() {
         RepairConfig flat = CONFIG.withDepth(1);
         Replicas replicas = Replicas.begin(flat);
         replicas.putAll("a", customers(MANY));
         replicas.putAll("b", customers(MANY));
         replicas.put("b", "customer7", Entry.of(2, TWO));
-        Map<String, Entry> merge = replicas.entries("b");
         List<Letter> letters = replicas.syncUndisturbed("a", "b");
-        replicas.demandRepaired("C1", "after one sync", merge, "a", "b");
-        demandCount(replicas, "C2", "messages in the sync", flat.depth() + 3, letters.size());
+        demandFewMessages(replicas, flat.depth(), letters.size());
         demandCount(replicas, "S3.only-what-differs", "buckets that are sent", 1, buckets(letters));
+    }
+
+    private static void demandFewMessages(Replicas replicas, int depth, int messages) {
+        if (messages > depth + 3) {
+            throw replicas.explained(
+                    new RuleBroken("C2", "at most " + (depth + 3) + " messages in a sync", messages + " messages"));
+        }
     }
 
     private static void demandCount(Replicas replicas, String clause, String what, int expected, int found) {
@@ -120,11 +128,8 @@ public class EconomyChecks {
         Map<String, Entry> merge = Tree.merged(replicas.entries("a"), replicas.entries("b"));
         int syncs = replicas.syncsNeeded("a", "b");
         for (int i = 0; i < syncs; i++) {
-            int messages = replicas.syncUndisturbed("a", "b").size();
-            if (messages > depth + 3) {
-                throw replicas.explained(
-                        new RuleBroken("C2", "at most " + (depth + 3) + " messages in a sync", messages + " messages"));
-            }
+            demandFewMessages(
+                    replicas, depth, replicas.syncUndisturbed("a", "b").size());
         }
         replicas.demandRepaired("C1", "after " + (syncs == 1 ? "one sync" : syncs + " syncs"), merge, "a", "b");
     }

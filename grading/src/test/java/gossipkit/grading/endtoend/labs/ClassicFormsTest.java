@@ -3,8 +3,10 @@ package gossipkit.grading.endtoend.labs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.engine.Rubric;
 import gossipkit.grading.core.engine.Suite;
@@ -15,12 +17,15 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.GradeHeader;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.search.Subjects;
+import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.endtoend.subjects.EditedReference;
 import java.io.IOException;
@@ -30,6 +35,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +54,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ClassicFormsTest {
 
     private static final Path FORMS = Path.of("src/test/resources/classic-mistakes");
+    private static final Path MUTANTS = Checkout.path("mutants/src/main/resources/gossipkit/mutants");
     private static final int SEEDS = Integer.getInteger("seeds", 1);
     private static final Predicate<String> CHOSEN =
             Pattern.compile(System.getProperty("forms", "")).asPredicate();
@@ -81,6 +88,42 @@ class ClassicFormsTest {
                 assertThat(named).as("%s with seed %d", form, seed).contains(letter);
             }
         }
+    }
+
+    /** Swim has too many forms to grade each one whole. */
+    static Stream<Arguments> mutantsAndForms() {
+        return labs().flatMap(lab -> (lab.equals(Labs.flagship()) ? Stream.of(MUTANTS) : Stream.of(MUTANTS, FORMS))
+                .flatMap(folder -> CourseFolder.entries(folder.resolve(lab.id())).stream())
+                .filter(file -> file.toString().endsWith(".diff")
+                        && CHOSEN.test(file.getFileName().toString()))
+                .flatMap(diff -> letterOf(diff).map(letter -> Arguments.of(lab, diff, letter)).stream()));
+    }
+
+    private static Optional<String> letterOf(Path diff) {
+        Matcher letter = diff.startsWith(FORMS)
+                ? Pattern.compile("^(\\w)-").matcher(diff.getFileName().toString())
+                : Pattern.compile("(?m)^letter: (\\w)").matcher(TextFile.read(diff));
+        return letter.results().findFirst().map(found -> found.group(1).toUpperCase(Locale.ROOT));
+    }
+
+    /** A mistake that costs several tasks all their points could be taken for unwritten work. */
+    @ParameterizedTest
+    @MethodSource("mutantsAndForms")
+    void aWholeGradeNamesIt(Lab lab, Path diff, String letter) throws IOException, Ungradable {
+        String name = diff.getFileName().toString().replace(".diff", "");
+        SubjectSources sources = diff.startsWith(FORMS)
+                ? EditedReference.with(name, lab, List.of(diff))
+                : subjects.find(KnownMutant.PREFIX + name).base();
+
+        GradeReport report = new Grader(CheckCatalogue.of(lab), SuiteSettings.outcomesOnly())
+                .grade(subjects.load(sources), 1, Optional.empty());
+
+        assertThat(report.classicMistakes())
+                .as(
+                        "%s with the points %s",
+                        name, report.items().stream().map(ItemReport::points).toList())
+                .map(ClassicMistake::letter)
+                .contains(letter);
     }
 
     /** Runs only the checks that look for symptoms. */
