@@ -235,24 +235,20 @@ public final class Referee {
             if (!(failure instanceof AssertionError)) {
                 RunState.current().requireLikeException(failure);
             }
-            List<Integer> stopped = tasksStoppedBy(failure);
-            if (failure == thrown || stopped.stream().anyMatch(tasks::test)) {
+            int stopped = taskStoppedBy(failure);
+            if (failure == thrown || tasks.test(stopped)) {
                 throw failure;
             }
-            blamed.addAll(stopped);
+            blamed.add(stopped);
         }
         Subject.rehearsed();
         return blamed;
     }
 
-    /** A TODO stops its own task, and the current one unless that comes earlier. */
-    private List<Integer> tasksStoppedBy(Throwable failure) {
+    /** A call may reach the TODO of a later task, which excuses the current one. An earlier task is never blamed. */
+    private int taskStoppedBy(Throwable failure) {
         OptionalInt todo = todoOf(failure instanceof ProtocolCrash ? failure.getCause() : failure);
-        if (todo.isEmpty()) {
-            return List.of(playing);
-        }
-        int unwritten = todo.getAsInt();
-        return List.of(unwritten, Math.max(unwritten, playing));
+        return Math.max(playing, todo.orElse(playing));
     }
 
     private static final class Stopped extends RuntimeException {

@@ -56,6 +56,17 @@ class TrialTest {
     }
 
     @Test
+    void aTodoWithTheNumberOfAnEarlierTaskStopsOnlyTheCurrentOne() {
+        Trial trial = trial(1, referee -> {
+            referee.begins(4);
+            throw new UnsupportedOperationException("TODO 1: handleMessage");
+        });
+
+        assertThatCode(() -> trial.demandTask(1)).doesNotThrowAnyException();
+        assertThatThrownBy(() -> trial.demandTask(4)).hasMessage("TODO 1: handleMessage");
+    }
+
+    @Test
     void aFindingOfALongRunIsBlamedOnTheStepThatCausedIt() {
         List<Integer> tasks = new ArrayList<>(Collections.nCopies(200, 4));
         tasks.set(0, 2);

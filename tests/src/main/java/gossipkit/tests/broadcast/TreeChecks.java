@@ -34,7 +34,7 @@ public class TreeChecks {
     @Example
     @Check(rules = {"F2", "F3", "F4"})
     void amongFourTheFirstBroadcastCostsNinePayloadsAndTheSecondThree() {
-        BroadcastCluster cluster = new BroadcastCluster("F4.comes-to-rest", Graph.complete(4));
+        BroadcastCluster cluster = BroadcastCluster.beforeRepair("F4.comes-to-rest", Graph.complete(4));
         demandEqual("F2", "Gossips of the first broadcast", 9L, cluster.broadcastAlone(1));
         demandEqual("F4", "Gossips of the second broadcast", 3L, cluster.broadcastAlone(1));
         cluster.demandHeard("F1");
@@ -102,13 +102,13 @@ public class TreeChecks {
     @Property(tries = 12)
     @Check(rules = "F2")
     void theFirstBroadcastCostsWhatAFloodCosts(@ForAll("graphs") Graph graph) {
-        new BroadcastCluster("F4.comes-to-rest", graph).demandFlood("F2", 1);
+        BroadcastCluster.beforeRepair("F4.comes-to-rest", graph).demandFlood("F2", 1);
     }
 
     @Property(tries = 12)
     @Check(rules = {"F3", "F4"})
     void anyClusterBecomesATree(@ForAll("graphs") Graph graph, @ForAll("speakers") List<Integer> speakers) {
-        BroadcastCluster cluster = new BroadcastCluster("F4.comes-to-rest", graph);
+        BroadcastCluster cluster = BroadcastCluster.beforeRepair("F4.comes-to-rest", graph);
         cluster.broadcastAlone(1);
         cluster.demandTree("F3", cluster.partOf(1));
         speakers.stream().filter(speaker -> speaker <= graph.members()).forEach(speaker -> {

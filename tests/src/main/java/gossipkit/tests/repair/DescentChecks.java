@@ -60,6 +60,8 @@ public class DescentChecks {
     private static Letter demandRootOnly(Replicas replicas, String from, String to) {
         Map<String, Bytes> root = Map.of(Tree.ROOT, replicas.root(from));
         List<Letter> letters = replicas.sync(from, to);
+        demandEqual(
+                "T2", "bytes in root()", OTHER_HASH.size(), root.get(Tree.ROOT).size());
         demandMessages("S1", "what sync sends", List.of(new Hashes(root)), letters);
         demandEqual("S1", "receiver", to, letters.get(0).to());
         return letters.get(0);

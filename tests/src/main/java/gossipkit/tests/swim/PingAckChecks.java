@@ -4,6 +4,7 @@ import static gossipkit.tests.swim.harness.Demands.demand;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.sim.ScheduleSearch;
+import gossipkit.swim.GossipAction.ScheduleTimer;
 import gossipkit.swim.GossipAction.Send;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage;
@@ -15,6 +16,7 @@ import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.HeldObjects;
+import gossipkit.tests.RuleBroken;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Cluster;
 import gossipkit.tests.swim.harness.Invariants;
@@ -110,7 +112,7 @@ public class PingAckChecks {
         OptionalLong few = member.heldObjects();
         int more = 9 * FEW_PERIODS;
         relayFor(scene, FEW_PERIODS, more);
-        if (couldCleanUp(member)) {
+        try {
             HeldObjects.demandBounded(
                     "P8.nothing-is-kept",
                     "node1",
@@ -118,12 +120,22 @@ public class PingAckChecks {
                     member.heldObjects(),
                     more,
                     more + " more periods of probes and relays");
+        } catch (RuleBroken growth) {
+            if (couldCleanUp(member) && !ignoresProbeTimer(member)) {
+                throw growth;
+            }
         }
     }
 
     /** P8 lets timers remove what is old. So a member with timers is judged once it has written handleTimer. */
     private static boolean couldCleanUp(SoloMember member) {
         return !member.hasSkippedTimer();
+    }
+
+    /** A handleTimer that does nothing about an unanswered Ping may still be an empty stub. */
+    private static boolean ignoresProbeTimer(SoloMember member) {
+        return member.nextTick().all().stream().anyMatch(ScheduleTimer.class::isInstance)
+                && member.advance(member.config().probeTimeout()).all().isEmpty();
     }
 
     /** In each period the member probes once and relays several Pings, of which half are answered. */

@@ -9,8 +9,10 @@ import gossipkit.net.Bytes;
 import gossipkit.sim.Cluster;
 import gossipkit.sim.ProtocolAdapter;
 import gossipkit.sim.SimulationSettings;
+import gossipkit.tests.Referee;
 import gossipkit.tests.Subject;
 import gossipkit.tests.protocol.Protocol;
+import gossipkit.tests.protocol.Protocol.Receiver;
 import gossipkit.tests.protocol.Roles;
 import gossipkit.tests.protocol.SimulatedGroup;
 import gossipkit.tests.simulation.Settings;
@@ -70,13 +72,32 @@ public final class BroadcastAdapter implements ProtocolAdapter<BroadcastProtocol
 
     /** @param maker makes a member with those settings */
     public static Protocol<BroadcastProtocol> of(Protocol.Maker<BroadcastProtocol> maker, BroadcastSettings settings) {
-        return Protocol.of(
-                        BroadcastProtocol.class,
-                        BroadcastAction.class,
-                        maker,
-                        (member, from, message) -> member.handleMessage(from, (BroadcastMessage) message))
+        return of(maker, settings, BroadcastAdapter::receive);
+    }
+
+    private static Protocol<BroadcastProtocol> of(
+            Protocol.Maker<BroadcastProtocol> maker, BroadcastSettings settings, Receiver<BroadcastProtocol> receiver) {
+        return Protocol.of(BroadcastProtocol.class, BroadcastAction.class, maker, receiver)
                 .withTimers(BroadcastProtocol::handleTimer)
                 .withSettings(Settings.differences(settings, BroadcastSettings.defaults()));
+    }
+
+    static List<?> receive(BroadcastProtocol member, Address from, Object message) {
+        return member.handleMessage(from, (BroadcastMessage) message);
+    }
+
+    /** Members send IHave from task 3 on, but handle it only from task 4 on. Until then, a stub counts as no action. */
+    static List<?> receiveBeforeRepair(BroadcastProtocol member, Address from, Object message) {
+        boolean mayBeStub = message instanceof BroadcastMessage.IHave;
+        try {
+            List<?> actions = receive(member, from, message);
+            return mayBeStub && actions == null ? List.of() : actions;
+        } catch (UnsupportedOperationException thrown) {
+            if (mayBeStub && Referee.todoOf(thrown).isPresent()) {
+                return List.of();
+            }
+            throw thrown;
+        }
     }
 
     /** A group of the class under test. The host puts something between the cluster and each member. */
@@ -84,18 +105,21 @@ public final class BroadcastAdapter implements ProtocolAdapter<BroadcastProtocol
             BroadcastSettings settings,
             SimulationSettings network,
             Roles roles,
-            UnaryOperator<BroadcastProtocol> host) {
+            UnaryOperator<BroadcastProtocol> host,
+            Receiver<BroadcastProtocol> receiver) {
         Protocol.Maker<BroadcastProtocol> maker =
                 (self, random, clock) -> host.apply(Subject.make(BroadcastProtocol.class, self, settings, random));
-        return new SimulatedGroup<>("broadcast", of(maker, settings), network, roles).limitChains();
+        return new SimulatedGroup<>("broadcast", of(maker, settings, receiver), network, roles).limitChains();
     }
 
     /** Begins the run of honest members that are not linked yet. The name chooses the seed. */
-    static SimulatedGroup<BroadcastProtocol> begin(String name, int size, BroadcastSettings settings, long eventsMax) {
+    static SimulatedGroup<BroadcastProtocol> begin(
+            String name, int size, BroadcastSettings settings, long eventsMax, Receiver<BroadcastProtocol> receiver) {
         SimulationSettings network = SimulationSettings.of(size, Subject.seedFor(name))
                 .withLatency(LATENCY, LATENCY)
                 .withEventBudget(eventsMax);
-        SimulatedGroup<BroadcastProtocol> group = group(settings, network, Roles.honest(), UnaryOperator.identity());
+        SimulatedGroup<BroadcastProtocol> group =
+                group(settings, network, Roles.honest(), UnaryOperator.identity(), receiver);
         Subject.began(new BroadcastWords(group.cluster()).run());
         return group;
     }

@@ -9,6 +9,7 @@ import gossipkit.sim.Cluster;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.broadcast.harness.Traffic.Cost;
 import gossipkit.tests.protocol.Nodes;
+import gossipkit.tests.protocol.Protocol.Receiver;
 import gossipkit.tests.protocol.SimulatedGroup;
 import gossipkit.tests.story.Names;
 import java.time.Duration;
@@ -58,12 +59,17 @@ public final class BroadcastCluster {
      * @param config the settings of the members
      */
     public BroadcastCluster(String endless, Graph graph, BroadcastSettings config) {
+        this(endless, graph, config, BroadcastAdapter::receive);
+    }
+
+    private BroadcastCluster(
+            String endless, Graph graph, BroadcastSettings config, Receiver<BroadcastProtocol> receiver) {
         int slowest = graph.slowMillis().stream().max(Integer::compare).orElse(0);
         this.longestSilence = config.announceDelay()
                 .plus(config.graftTimeout())
                 .plus(config.retryTimeout())
                 .plusMillis(2L * slowest);
-        group = BroadcastAdapter.begin("broadcast cluster", graph.members(), config, EVENTS_MAX)
+        group = BroadcastAdapter.begin("broadcast cluster", graph.members(), config, EVENTS_MAX, receiver)
                 .blameEndlessRunOn(endless, AT_REST)
                 .watch(traffic::count);
         group.watch(step ->
@@ -72,6 +78,12 @@ public final class BroadcastCluster {
         links = new Links(cluster);
         graph.links().forEach(links::add);
         graph.slowDown(cluster);
+    }
+
+    /** A cluster with the default settings, whose members need not handle IHave yet. */
+    public static BroadcastCluster beforeRepair(String endless, Graph graph) {
+        return new BroadcastCluster(
+                endless, graph, BroadcastSettings.defaults(), BroadcastAdapter::receiveBeforeRepair);
     }
 
     /** A member says something new. */

@@ -40,6 +40,7 @@ public final class History {
     /** The rules of each task, in the order of the tasks. */
     private static final List<String> TASKS = List.of("B1 B3", "B2 B4 B5", "A1 A2 R1", "G1 G2 G3 G4", "P1 P2 P3", "M1");
 
+    private static final int TREE = 2;
     private static final int ANNOUNCEMENTS = 3;
     private static final List<Bytes> PAYLOADS =
             List.of(Bytes.of((byte) 0), Bytes.of((byte) 0), Bytes.of(), Messages.LONG);
@@ -133,7 +134,10 @@ public final class History {
     }
 
     private void hear(int peer, Gossip message) {
-        compare(expected.gossip(Member.address(peer), message, member.now()), member.hear(peer, message));
+        Expected demanded = expected.gossip(Member.address(peer), message, member.now());
+        boolean duplicate = demanded.actions().delivered().isEmpty();
+        referee.begins(duplicate ? TREE : 1);
+        compare(demanded, member.hear(peer, message));
     }
 
     private void announce(int peer, Gossip... messages) {
@@ -211,7 +215,8 @@ public final class History {
         if (!demanded.equals(found)) {
             String clause = expected.peersClause(found);
             // The first task may leave these queries unwritten.
-            int task = found == null ? Math.max(2, taskOf(clause)) : taskOf(clause);
+            boolean unwritten = found == null || found.isEmpty();
+            int task = unwritten ? Math.max(TREE, taskOf(clause)) : taskOf(clause);
             broken(task, clause, what + words.of(demanded), found == null ? "null" : words.of(found));
         }
     }

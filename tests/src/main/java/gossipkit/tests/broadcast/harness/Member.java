@@ -67,7 +67,7 @@ public final class Member {
                 .withEventBudget(EVENTS_MAX);
         Roles roles =
                 Roles.honest().played(IntStream.rangeClosed(SELF + 1, nodes).toArray());
-        group = BroadcastAdapter.group(settings, calm, roles, host)
+        group = BroadcastAdapter.group(settings, calm, roles, host, BroadcastAdapter::receive)
                 .blameEndlessRunOn("F4.comes-to-rest", "timers and messages that come to an end")
                 .watch(step -> returned.add(step.actions()));
         cluster = group.cluster();

@@ -33,7 +33,8 @@ public final class ObservedCluster {
 
     private ObservedCluster(Graph graph, BroadcastSettings settings) {
         this.graph = graph;
-        cluster = BroadcastAdapter.begin("observed cluster", graph.members(), settings, EVENTS_MAX)
+        cluster = BroadcastAdapter.begin(
+                        "observed cluster", graph.members(), settings, EVENTS_MAX, BroadcastAdapter::receive)
                 .watch(traffic::count)
                 .cluster();
     }

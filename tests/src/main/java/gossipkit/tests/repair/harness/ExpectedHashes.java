@@ -22,6 +22,7 @@ final class ExpectedHashes {
     private static final int ROOTS = 2;
     private static final int DESCENT = 3;
     private static final int FAULTS = 6;
+    private static final int HASH_BYTES = 32;
 
     private final RepairConfig config;
     private final Referee referee;
@@ -40,9 +41,11 @@ final class ExpectedHashes {
         this.referee = referee;
     }
 
-    /** The last hash that anybody has told for that node. */
+    /** The last hash that anybody has told for that node, and that fits into a message. */
     Optional<Told> last(String path) {
-        return byNode.getOrDefault(path, List.of()).stream().reduce((earlier, later) -> later);
+        return byNode.getOrDefault(path, List.of()).stream()
+                .filter(told -> told.hash().size() == HASH_BYTES)
+                .reduce((earlier, later) -> later);
     }
 
     /** @param repaired whether a message has made its last change */

@@ -35,7 +35,6 @@ public final class History {
 
     private static final Bytes WRONG = Tree.sha256(Bytes.utf8("wrong"));
 
-    private final int task;
     private final RepairConfig config;
     private final Referee referee;
     private final boolean withRoots;
@@ -47,8 +46,7 @@ public final class History {
     /** For each replica that has changed since the model looked at it: whether a message has changed it last. */
     private final Map<String, Boolean> unseen = new LinkedHashMap<>();
 
-    private History(int task, RepairConfig config, Referee referee, boolean withRoots) {
-        this.task = task;
+    private History(RepairConfig config, Referee referee, boolean withRoots) {
         this.config = config;
         this.referee = referee;
         this.withRoots = withRoots;
@@ -72,7 +70,7 @@ public final class History {
         return new Trial(
                 List.of(steps, withRoots),
                 steps.size() + (large ? Trial.LARGE : 0),
-                referee -> new History(task, config, referee, withRoots).play(steps),
+                referee -> new History(config, referee, withRoots).play(steps),
                 () -> Replicas.begin(RepairConfig.defaults()).put("a", "ann", Entry.of(1, Bytes.of((byte) 1))));
     }
 
@@ -206,17 +204,9 @@ public final class History {
         return aboveBuckets ? DESCENT : EXCHANGE;
     }
 
-    /** The starter has one TODO for all messages. If it is left for those of the exchange, the descent is not to blame. */
     private List<Letter> during(int playing, Supplier<List<Letter>> delivery) {
         referee.begins(playing);
-        try {
-            return delivery.get();
-        } catch (UnsupportedOperationException unwritten) {
-            if (task == DESCENT && playing == EXCHANGE) {
-                referee.stop(EXCHANGE, new RuleBroken("S3.all-that-differs", "an exchange", "none"));
-            }
-            throw unwritten;
-        }
+        return delivery.get();
     }
 
     private void arrived(Letter letter) {
