@@ -7,6 +7,7 @@ import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
@@ -15,12 +16,15 @@ import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.endtoend.subjects.EditedReference;
+import gossipkit.grading.report.text.OpenTodos;
+import gossipkit.grading.report.text.Paint;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.UnaryOperator;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -28,6 +32,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -38,9 +43,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class StagesTest {
 
     private static final Pattern THROWN_TODO = Pattern.compile("UnsupportedOperationException\\(\"TODO (\\d+)[^\"]*\"");
-
-    private static final Pattern STUB_WITH_RESULT = Pattern.compile(
-            "(public [A-Z][^{;]*\\{\\s*(?://.*\\s*)*)throw new UnsupportedOperationException\\(\"TODO.*");
 
     private final Subjects subjects = new Subjects();
 
@@ -65,36 +67,47 @@ class StagesTest {
                 .containsAll(open);
     }
 
-    @ParameterizedTest
-    @MethodSource("stages")
-    @Tag("exhaustive")
-    @Tag("weekly")
-    @Tag("by-lab")
-    void nullFromALaterTaskCostsTheEarlierOnesNothing(Lab lab, int tasksDone) throws IOException, Ungradable {
-        GradeReport report = gradeEdited(
-                lab, tasksDone, source -> STUB_WITH_RESULT.matcher(source).replaceAll("$1return null;"));
-
-        assertThat(ItemReport.failures(report.items().subList(0, tasksDone)))
-                .map(StagesTest::told)
-                .isEmpty();
-    }
-
-    private GradeReport gradeEdited(Lab lab, int tasksDone, UnaryOperator<String> edit) throws IOException, Ungradable {
-        SortedMap<String, String> files =
-                new TreeMap<>(EditedReference.afterTask(lab, tasksDone).files());
-        files.replaceAll((file, source) -> edit.apply(source));
-        return new Grader(CheckCatalogue.of(lab), SuiteSettings.outcomesOnly())
-                .grade(subjects.load(new SubjectSources("mine", lab, files)), 1, Optional.empty());
+    /** Each stage in each form, unless an earlier form has the same code. */
+    static List<Arguments> distinctForms() throws IOException, Ungradable {
+        List<Arguments> forms = new ArrayList<>();
+        for (Lab lab : labs().toList()) {
+            for (int done = 1; done < lab.exercise().items().size(); done++) {
+                SubjectSources stage = EditedReference.afterTask(lab, done);
+                Set<Map<String, String>> seen = new HashSet<>();
+                for (StubForm form : StubForm.values()) {
+                    if (seen.add(form.applyTo(stage).files())) {
+                        forms.add(Arguments.of(lab, done, form));
+                    }
+                }
+            }
+        }
+        return forms;
     }
 
     @ParameterizedTest
-    @MethodSource("stages")
+    @MethodSource("distinctForms")
     @Tag("exhaustive")
     @Tag("weekly")
     @Tag("by-lab")
-    void whatIsDoneHasFullPointsAndWhatIsNotWrittenBreaksNoRule(Lab lab, int tasksDone) throws IOException, Ungradable {
+    void eachStageKeepsItsPointsAndLeadsToTheNextTask(Lab lab, int tasksDone, StubForm form)
+            throws IOException, Ungradable {
+        assertStage(lab, tasksDone, form);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"broadcast, 3, SHARED_THROW", "repair, 1, EMPTY", "versions, 2, EMPTY"})
+    void aSampleKeepsItsPointsAndLeadsToTheNextTask(String lab, int tasksDone, StubForm form)
+            throws IOException, Ungradable {
+        assertStage(Labs.of(lab), tasksDone, form);
+    }
+
+    private void assertStage(Lab lab, int tasksDone, StubForm form) throws IOException, Ungradable {
         GradeReport report = new Grader(CheckCatalogue.of(lab), SuiteSettings.outcomesOnly())
-                .grade(subjects.load(EditedReference.afterTask(lab, tasksDone)), tasksDone, Optional.empty());
+                .grade(
+                        subjects.load(form.applyTo(EditedReference.afterTask(lab, tasksDone))),
+                        tasksDone,
+                        Optional.empty());
+        assertThat(report.reason()).isEmpty();
         List<ItemReport> items = report.items();
 
         assertThat(ItemReport.failures(items.subList(0, tasksDone)))
@@ -104,12 +117,14 @@ class StagesTest {
                 .filteredOn(check -> check.outcome() == Outcome.FAILED)
                 .map(StagesTest::told)
                 .noneMatch(text -> text.contains("UnsupportedOperationException"));
-        assertThat(ItemReport.failures(items.subList(tasksDone + 1, items.size())))
-                .as("classic mistakes in tasks that are not even the next one")
-                .filteredOn(CheckReport::showsClassicMistake)
-                .map(StagesTest::told)
-                .isEmpty();
-        if (report.hasEnoughPoints() && report.classicMistakes().isEmpty()) {
+        assertThat(report.classicMistakes()).isEmpty();
+        // Some tasks need no new code, and have full points early.
+        items.stream()
+                .filter(task -> !task.isFull())
+                .findFirst()
+                .ifPresent(next -> assertThat(OpenTodos.text(report, Paint.PLAIN))
+                        .containsPattern("Next: (task|TODO) " + next.item().task() + "\\b"));
+        if (report.hasEnoughPoints() && report.omittedTask().isEmpty()) {
             assertThat(report.unmetGuarantees()).map(StagesTest::told).isEmpty();
         }
     }
