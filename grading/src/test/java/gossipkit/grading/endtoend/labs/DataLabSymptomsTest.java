@@ -24,7 +24,8 @@ class DataLabSymptomsTest {
     @CsvSource({
         "last-writer-wins, A",
         "blind-write-overwrites, A",
-        "number-from-the-client, A",
+        // It costs so many tasks all their points that the report leads to the first one instead.
+        "number-from-the-client, ''",
         "merge-is-a-union, A",
         "nothing-is-ever-replaced, ''",
         "the-dead-are-not-mentioned, ''"
