@@ -10,6 +10,7 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.GradeHeader;
 import gossipkit.grading.core.result.GradeReport;
@@ -22,6 +23,7 @@ import gossipkit.grading.core.submission.Ungradable;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -165,11 +167,30 @@ public final class Grader {
                     ? suite.stageOf(subject, seed, checks)
                     : report.stage();
             GradeReport shown = states.addTo(report.at(stage), subject, both).at(stage);
-            return suspects.addTo(shown, subject, both, all.passed());
+            return withDroppedChecks(suspects.addTo(shown, subject, both, all.passed()), subject, seed);
         } catch (GraderFault fault) {
             String reason = told(fault);
             return withoutGrade(subject.name(), subject.isolation(), seed, item, Verdict.GRADER_ERROR, reason);
         }
+    }
+
+    /** They run last, and on their own budget, so that nothing that happens in them can cost points or the pass. */
+    GradeReport withDroppedChecks(GradeReport report, LoadedSubject subject, long seed) {
+        Function<Item, Stream<CheckReport>> dropped =
+                task -> catalogue.dropped(task).map(check -> CheckReport.of(runDropped(subject, seed, check)));
+        return report.with(
+                Rubric.withDropped(lab(), report.items(), dropped),
+                Rubric.withDropped(lab(), report.bonusItems(), dropped));
+    }
+
+    private CheckResult runDropped(LoadedSubject subject, long seed, CheckInfo check) {
+        if (runnable(subject, Optional.of(check.item())).isEmpty()) {
+            return CheckResult.of(check, Outcome.NOT_RUN);
+        }
+        return new Suite(catalogue, SuiteSettings.outcomesOnly())
+                .run(subject, seed, List.of(check), Progress.NONE)
+                .checks()
+                .get(0);
     }
 
     /** Those that were asked for; of the bonus only if there is one. */

@@ -93,9 +93,8 @@ public final class HiddenRegrade {
             return Optional.empty();
         }
         List<CheckResult> results = grader.suite().minimised(subject, hidden.checks());
-        return Optional.of(grader.states()
-                .addTo(merged(results, hidden.printed()), subject, results)
-                .withIsolation(subject.isolation()));
+        GradeReport shown = grader.states().addTo(merged(results, hidden.printed()), subject, results);
+        return Optional.of(grader.withDroppedChecks(shown, subject, seed).withIsolation(subject.isolation()));
     }
 
     private SuiteResult runHidden(LoadedSubject subject, long seed, List<CheckInfo> checks) {

@@ -14,7 +14,9 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /**
  * The marking table. Without its essential check an item is worth nothing. With it, it is worth a quarter of its
@@ -63,7 +65,12 @@ public final class Rubric {
     private static List<ItemReport> scoredAnew(Lab lab, List<ItemReport> items) {
         return items.stream()
                 .filter(item -> !lab.terms().drops(item.item().id()))
-                .map(item -> item(lab, lab.item(item.item().id()).orElse(item.item()), toldBy(lab, item.checks())))
+                .map(item -> item(
+                        lab,
+                        lab.item(item.item().id()).orElse(item.item()),
+                        Stream.concat(item.checks().stream(), item.dropped().stream())
+                                .map(check -> check.toldBy(lab))
+                                .toList()))
                 .toList();
     }
 
@@ -95,7 +102,32 @@ public final class Rubric {
                 .toList();
     }
 
+    /** Scores those tasks again, now that the results of their dropped checks are known. */
+    static List<ItemReport> withDropped(Lab lab, List<ItemReport> tasks, Function<Item, Stream<CheckReport>> dropped) {
+        return tasks.stream()
+                .map(task -> item(
+                        lab,
+                        task.item(),
+                        Stream.concat(task.checks().stream(), dropped.apply(task.item()))
+                                .toList()))
+                .toList();
+    }
+
+    /** The better of the task's scores with and without its dropped checks, so that dropping a check harms nobody. */
     static ItemReport item(Lab lab, Item item, List<CheckReport> checks) {
+        Predicate<CheckReport> isDropped = check -> lab.terms().dropsCheck(check.id());
+        ItemReport without =
+                scored(lab, item, checks.stream().filter(isDropped.negate()).toList());
+        ItemReport with = scored(lab, item, checks);
+        ItemReport better = with.points().compareTo(without.points()) > 0 ? with : without;
+        return new ItemReport(
+                item,
+                better.points(),
+                better.checks().stream().filter(isDropped.negate()).toList(),
+                checks.stream().filter(isDropped).toList());
+    }
+
+    private static ItemReport scored(Lab lab, Item item, List<CheckReport> checks) {
         Weights weights = lab.weights();
         ToDoubleFunction<CheckReport> weight =
                 check -> check.rules().isEmpty() ? weights.of(check.id()).doubleValue() : 0;

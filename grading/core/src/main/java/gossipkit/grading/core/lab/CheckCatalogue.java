@@ -36,7 +36,7 @@ public final class CheckCatalogue {
     private final Lab lab;
     private final List<CheckInfo> checks;
     private final List<CheckInfo> guarantees;
-    private final List<CheckInfo> bonusEssentials;
+    private final List<CheckInfo> all;
 
     /**
      * @param lab whose checks they are
@@ -49,7 +49,7 @@ public final class CheckCatalogue {
         List<CheckInfo> ofLab =
                 counted(shown.stream().flatMap(type -> checksIn(type, false))).toList();
         Set<String> taken = ofLab.stream().map(CheckInfo::id).collect(Collectors.toSet());
-        List<CheckInfo> all = Stream.concat(
+        all = Stream.concat(
                         ofLab.stream(),
                         hidden.stream()
                                 .flatMap(type -> counted(checksIn(type, true)))
@@ -62,9 +62,6 @@ public final class CheckCatalogue {
                 throw new GraderFault("two checks have the id " + check.id());
             }
         }
-        bonusEssentials = all.stream()
-                .filter(check -> check.item().bonus() && check.essential())
-                .toList();
         // Only after the renaming, so that dropping a check changes no other check's id.
         List<CheckInfo> graded = all.stream()
                 .filter(check -> !lab.terms().dropsCheck(check.id()))
@@ -113,12 +110,12 @@ public final class CheckCatalogue {
         return new CheckCatalogue(lab, shownClasses(lab), hiddenClasses(lab));
     }
 
-    /** The checks that one engine finds in the class of that check, which is among them. */
+    /** The checks that one engine finds in the class of that check, with the dropped ones: others may build on them. */
     public static List<CheckInfo> classOf(CheckInfo check) {
-        CheckCatalogue all = unverified(check.lab());
         TestName name = check.testName();
-        return all.of(check.item()).stream()
-                .filter(other -> other.testName().isBeside(name))
+        return unverified(check.lab()).all.stream()
+                .filter(other ->
+                        other.item().equals(check.item()) && other.testName().isBeside(name))
                 .toList();
     }
 
@@ -284,7 +281,15 @@ public final class CheckCatalogue {
 
     /** The essential checks of the bonus's tasks. They tell whether it is begun, so dropped checks are among them. */
     public List<CheckInfo> bonusEssentials() {
-        return bonusEssentials;
+        return all.stream()
+                .filter(check -> check.item().bonus() && check.essential())
+                .toList();
+    }
+
+    /** The checks of that task that the course drops. */
+    public Stream<CheckInfo> dropped(Item task) {
+        return all.stream()
+                .filter(check -> check.item().equals(task) && lab.terms().dropsCheck(check.id()));
     }
 
     /** The check with that id. */

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.result;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import gossipkit.grading.core.lab.Item;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -10,8 +11,23 @@ import java.util.function.UnaryOperator;
  * @param item which item
  * @param points what it earned
  * @param checks its checks, in the catalogue's order
+ * @param dropped its checks that the course drops. They are not shown, and count only if that gives more points
  */
-public record ItemReport(Item item, Points points, List<CheckReport> checks) {
+public record ItemReport(
+        Item item,
+        Points points,
+        List<CheckReport> checks,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CheckReport> dropped) {
+
+    /** A cached grade leaves an empty list out. */
+    public ItemReport {
+        dropped = dropped == null ? List.of() : dropped;
+    }
+
+    /** A task of which no check is dropped. */
+    public ItemReport(Item item, Points points, List<CheckReport> checks) {
+        this(item, points, checks, List.of());
+    }
 
     /** Whether it earned all that it is worth, and its checks without weight have passed too. */
     public boolean isFull() {
@@ -20,7 +36,7 @@ public record ItemReport(Item item, Points points, List<CheckReport> checks) {
 
     /** Applies the change to each check of this task. The points stay. */
     ItemReport withEachCheck(UnaryOperator<CheckReport> change) {
-        return new ItemReport(item, points, checks.stream().map(change).toList());
+        return new ItemReport(item, points, checks.stream().map(change).toList(), dropped);
     }
 
     /** Those that did not pass. */

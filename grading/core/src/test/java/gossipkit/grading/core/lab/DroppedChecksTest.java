@@ -5,12 +5,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.Rubric;
 import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.tests.swim.AutoTuneChecks;
 import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** What {@code dropChecks} makes of a lab. */
@@ -40,6 +50,56 @@ class DroppedChecksTest {
                 .usingRecursiveComparison()
                 .isEqualTo(lab);
         assertThat(Fingerprint.of(lab)).isNotEqualTo(Fingerprint.of(CARD));
+    }
+
+    @Test
+    void droppingAnyCheckLowersNoScore() {
+        List<CheckInfo> all = CheckCatalogue.of(CARD).checks();
+        Random random = new Random(1);
+        for (CheckInfo dropped : all) {
+            Lab lab = CARD.without(Set.of(dropped.id()));
+            for (int submission = 0; submission < 20; submission++) {
+                List<CheckResult> results = all.stream()
+                        .map(check -> CheckResult.of(check, random.nextInt(5) == 0 ? Outcome.FAILED : Outcome.PASSED))
+                        .toList();
+                List<CheckResult> others = results.stream()
+                        .filter(result -> result.check() != dropped)
+                        .toList();
+
+                assertThat(points(lab, results, dropped.item()))
+                        .isEqualTo(
+                                Math.max(points(CARD, results, dropped.item()), points(CARD, others, dropped.item())));
+            }
+        }
+    }
+
+    private static int points(Lab lab, List<CheckResult> results, Item task) {
+        return Rubric.items(lab, results, List.of(task)).get(0).points().tenths();
+    }
+
+    @Test
+    void aDroppedCheckStillRunsAndCountsIfItHelps() throws Ungradable {
+        Lab lab = dropping("compare.null-is-refused");
+        Subjects subjects = new Subjects();
+        SortedMap<String, String> files =
+                new TreeMap<>(subjects.reference(lab).sources().files());
+        files.replaceAll((name, source) -> source.replaceFirst(
+                "(public \\w+ compare\\(Context (\\w+).*\\{)",
+                "$1 if ($2.toString().length() > 30 && right != null) return Order.EQUAL;"));
+
+        try (LoadedSubject subject = subjects.load(new SubjectSources("mine", lab, files))) {
+            GradeReport report = gradeCompare(lab, subject);
+
+            assertThat(report.score())
+                    .isLessThan(Points.of(10))
+                    .isEqualTo(gradeCompare(CARD, subject).score());
+            assertThat(Rubric.scoredAnew(report).score()).isEqualTo(report.score());
+            assertThat(report.allChecks()).noneMatch(check -> lab.terms().dropsCheck(check.id()));
+        }
+    }
+
+    private static GradeReport gradeCompare(Lab lab, LoadedSubject subject) {
+        return new Grader(CheckCatalogue.of(lab), SuiteSettings.outcomesOnly()).grade(subject, 1, lab.item("compare"));
     }
 
     @Test

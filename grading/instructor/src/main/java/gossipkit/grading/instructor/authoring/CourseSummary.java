@@ -77,10 +77,14 @@ public record CourseSummary(Lab lab, Lab card) {
                         + ", so learners may still have to write it. The instructions tell them");
             }
         }
-        if (lab.terms().droppedChecks().stream()
-                .anyMatch(id -> card.guarantee(id).isEmpty())) {
-            lines.add("a task's other checks share the points of a dropped check, so a learner who passed it"
-                    + " and fails another may lose points");
+        if (!lab.terms().droppedChecks().isEmpty()) {
+            CheckCatalogue checks = CheckCatalogue.unverified(lab);
+            lab.items().stream()
+                    .flatMap(checks::dropped)
+                    .filter(CheckInfo::essential)
+                    .forEach(check ->
+                            lines.add(check.id() + " is essential. Without it, code that fails it can earn points in "
+                                    + check.item().id() + ", perhaps even the untouched starter"));
         }
         lines.addAll(classicMistakes());
         lab.terms()
