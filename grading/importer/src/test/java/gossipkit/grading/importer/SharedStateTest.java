@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -200,6 +201,18 @@ class SharedStateTest {
 
             assertThat(message(early.orElseThrow())).contains("passes when it runs alone");
             assertThat(grader.grade(tried, 1, Optional.empty())).isEqualTo(report);
+        }
+    }
+
+    @Test
+    void aDroppedTestStillPreparesThoseAfterIt() throws Ungradable {
+        CheckCatalogue dropping = CheckCatalogue.of(checks.lab().without(Set.of("story.starts")));
+
+        try (LoadedSubject subject = load("", "", false)) {
+            assertThat(new Grader(dropping, SuiteSettings.outcomesOnly())
+                            .grade(subject, 1, Optional.empty())
+                            .isPerfect())
+                    .isTrue();
         }
     }
 

@@ -157,7 +157,8 @@ public final class TextReport {
         List<FailureGroup> later =
                 FailureGroup.withLaterTasks(items).stream().skip(groups.size()).toList();
         if (!later.isEmpty()) {
-            line("\n  Tasks after " + new Stage(items).stop().orElseThrow().task() + " fail too, and may be unwritten");
+            line("\n  Tasks after " + new Stage(items).stop().orElseThrow().task()
+                    + " have failed checks, and may be unwritten");
             later.stream()
                     .filter(group -> !foldsLaterTasks)
                     .map(failures::brief)

@@ -37,7 +37,10 @@ class FocusedReportTest {
 
         assertThat(screen(report(DONE, NEXT, LATER, stub)))
                 .contains(
-                        "probe_cycle.a  FAILED  essential", "Tasks after 2 fail too", "--all-failures", "Next: task 2")
+                        "probe_cycle.a  FAILED  essential",
+                        "Tasks after 2 have failed checks",
+                        "--all-failures",
+                        "Next: task 2")
                 .doesNotContain("refutation.a", "leave.a");
     }
 
