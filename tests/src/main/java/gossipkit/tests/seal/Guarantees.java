@@ -55,7 +55,7 @@ public class Guarantees {
     private static void overtake() {
         Random random = new Random(Subject.seedFor("seal order"));
         for (int window : WINDOWS) {
-            Inbox inbox = new Inbox(AMPLE.withWindow(window));
+            Inbox inbox = new Inbox(AMPLE.withWindow(window).withTotalRate(AMPLE.peerRate()));
             inbox.start(BOB);
             inbox.pass(2 * AMPLE.maxAge().toMillis());
             List<Packet> ofBob = seal(inbox, BOB, window + 3);
@@ -119,8 +119,8 @@ public class Guarantees {
     }
 
     /**
-     * Two lives of bob's last about a second, and the third four weeks. Alice hears their last messages. In the short
-     * ones he hears carol, whose clock is ahead, so that her numbers are higher than his.
+     * Two lives of bob's last about a second. Alice hears their last messages. He hears carol, whose clock is
+     * ahead, so that her numbers are higher than his.
      */
     @Example
     @Check(rules = {})
@@ -136,6 +136,13 @@ public class Guarantees {
             inbox.restart(BOB);
             inbox.demandAccepted(CAROL, inbox.seal(BOB, "bob is back"));
         }
+        restartAfterWeeks();
+    }
+
+    /** The rates are low, since a correct class may add the tokens of a week one at a time. */
+    private static void restartAfterWeeks() {
+        Inbox inbox = Inbox.withRealDate(CONFIG.withPeerRate(3).withTotalRate(3));
+        inbox.bring(BOB, inbox.seal(BOB, "node3 is up"));
         for (int week = 0; week < 4; week++) {
             inbox.pass(Duration.ofDays(7).toMillis());
             inbox.bring(BOB, inbox.seal(BOB, "node3 is up"));

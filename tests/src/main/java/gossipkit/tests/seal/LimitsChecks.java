@@ -35,7 +35,7 @@ public class LimitsChecks {
     private static final int SECOND_MILLIS = 1_000;
 
     /** Longer than an int can count in milliseconds. */
-    private static final long MONTH_MILLIS = 30L * 24 * 3_600_000;
+    private static final long MONTH_MILLIS = 25L * 24 * 3_600_000;
 
     @Example
     @Check(rules = "L2")
@@ -91,8 +91,15 @@ public class LimitsChecks {
         alice.demandBurst(BOB, 22);
         scene.pass(SECOND_MILLIS);
         alice.demandBurst(BOB, 22);
-        scene.pass(MONTH_MILLIS);
+        scene.pass(60 * SECOND_MILLIS);
         alice.demandBurst(BOB, 22);
+
+        // The lowest rates, since a correct class may add the tokens of a month one at a time.
+        Scene quiet = Scene.begin(SealConfig.defaults().withPeerRate(1).withTotalRate(1));
+        ObservedGate dave = quiet.gate(DAVE);
+        dave.demandBurst(BOB, 3);
+        quiet.pass(MONTH_MILLIS);
+        dave.demandBurst(BOB, 3);
     }
 
     @Example

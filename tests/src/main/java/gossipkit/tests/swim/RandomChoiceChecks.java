@@ -18,6 +18,7 @@ import gossipkit.tests.swim.harness.AdvancedMember;
 import gossipkit.tests.swim.harness.Peer;
 import gossipkit.tests.swim.harness.Pinged;
 import gossipkit.tests.swim.harness.SoloMember;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,9 +44,12 @@ public class RandomChoiceChecks {
     /** Brings news, and is no candidate itself. */
     private static final Peer STRANGER = Peer.number(99);
 
-    /** No suspect dies, and messages are small. */
-    private static final GossipConfig PATIENT =
-            GossipConfig.defaults().withSuspicionMultiplier(1000).withMaxPiggyback(1);
+    /** No suspect dies, and messages are small. Periods are short, since an idle timer may fire every 10 ms. */
+    private static final GossipConfig PATIENT = GossipConfig.defaults()
+            .withProbeTimeout(Duration.ofMillis(50))
+            .withProbeInterval(Duration.ofMillis(100))
+            .withSuspicionMultiplier(1000)
+            .withMaxPiggyback(1);
 
     @Property(tries = 1)
     @Check(task = "probe_cycle", rules = "P1.shuffled-again", falseAlarm = Draws.FALSE_ALARM)

@@ -190,7 +190,7 @@ class FairnessTest {
         return Integer.parseInt(design.get(Choice.LAST_TASK));
     }
 
-    private static SubjectSources sources(Map<Choice, String> design) {
+    static SubjectSources sources(Map<Choice, String> design) {
         String home = Choice.class.getPackageName();
         SortedMap<String, String> files = new TreeMap<>();
         for (Path file : CourseFolder.entries(Path.of("src/test/java", home.split("\\.")))) {

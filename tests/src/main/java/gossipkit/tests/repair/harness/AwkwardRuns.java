@@ -74,18 +74,19 @@ final class AwkwardRuns {
      */
     static List<Step> large(Draw draw) {
         return switch (draw.number()) {
-            case 0 -> deepestTree();
+            case 0 -> overwriteInDeepTree();
             case 1 -> deepTree();
             case 2 -> manyBranches();
             default -> fullBucket();
         };
     }
 
-    private static List<Step> deepestTree() {
-        List<Step> steps = settings(History.DEEPEST, 1);
+    /** Not of depth 4: a correct class may compute all 69,905 nodes in each call, which takes about a second. */
+    private static List<Step> overwriteInDeepTree() {
+        List<Step> steps = settings(3, 1);
         for (int version = 1; version <= 2; version++) {
             steps.add(new Step(Action.PUT, "a", "b", "ann", version, Content.ONE));
-            steps.addAll(asking("ann", History.DEEPEST));
+            steps.addAll(asking("ann", 3));
         }
         steps.add(new Step(Action.SHOW, "a", "b", "ann", 0, Content.ONE));
         return steps;
@@ -118,13 +119,20 @@ final class AwkwardRuns {
         return steps;
     }
 
-    /** A huge entry, and then many values and deletions in one bucket. */
+    /**
+     * Many entries in one bucket. A correct class may compute the whole tree for each entry that it takes
+     * in. So the long messages bring little news, and the huge entry comes last.
+     */
     private static List<Step> fullBucket() {
         List<Step> steps = settings(1, 1);
         Step sync = new Step(Action.WHOLE_SYNC, "a", "b", "", 0, Content.ONE);
+        steps.add(new Step(Action.PUT_MANY, "b", "b", "", 270, Content.DELETED));
+        // The answer has all 270 deletions, and arrives when most of them are known.
+        steps.add(new Step(Action.SHOW, "b", "a", Pairs.NEIGHBOURS.get(0), 0, Content.ONE));
+        steps.add(new Step(Action.PUT_MANY, "a", "a", "", 255, Content.DELETED));
+        steps.add(new Step(Action.DELIVER, "a", "b", "", 0, Content.ONE));
+        steps.addAll(List.of(new Step(Action.PUT, "a", "a", Pairs.NEIGHBOURS.get(270), 1, Content.ONE), sync));
         steps.addAll(List.of(new Step(Action.PUT, "b", "b", "k".repeat(Step.LENGTH_MAX), 1, Content.HUGE), sync));
-        steps.addAll(List.of(new Step(Action.PUT_MANY, "a", "a", "", 300, Content.ONE), sync));
-        steps.addAll(List.of(new Step(Action.PUT_MANY, "b", "b", "", 270, Content.DELETED), sync));
         return steps;
     }
 }

@@ -27,8 +27,8 @@ public final class History {
     private static final int DESCENT = 3;
     private static final int EXCHANGE = 4;
 
-    /** The whole tree of this depth has 69,905 nodes. Nothing asks for its root, which would cost a right class seconds. */
-    static final int DEEPEST = 4;
+    /** Only replay tokens have this depth. Nothing asks for its root, which would cost a correct class seconds. */
+    private static final int DEEPEST = 4;
 
     /** It stands for what an unknown replica holds, and no step puts it. */
     private static final Entry UNKNOWN = Entry.deleted(4);

@@ -38,12 +38,19 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     /** Stands for the rules S1 to S3, of the messages that a gate seals. */
     public static final String SEALING = "S1";
 
-    /** In milliseconds. The last ones are beyond an int, and as far as from 1970 to today. */
+    /** In milliseconds. Replay tokens hold the places. New histories shorten the last two. */
     static final List<Long> WAITS =
             List.of(1L, 7L, 100L, 333L, 999L, 1_000L, 2_500L, 31_000L, 3_700_000L, 1L << 32, 1_700_000_000_000L);
 
     /** In milliseconds: within the first second of 1970, as the clock of a simulation starts, and today. */
     private static final List<Long> CLOCK_STARTS = List.of(0L, 1L, 500L, 1_700_000_000_000L);
+
+    /** How many tokens all buckets gain in a random history. A correct class may add them one at a time. */
+    private static final long TOKENS_MAX = 4_500_000;
+
+    /** A rate times the milliseconds is beyond an int. One wait brings fewer tokens than {@link #TOKENS_MAX}. */
+    private static final List<List<Move>> PAUSES =
+            List.of(pause(1, 1, 1L << 31), pause(100_000, 3, 31_000), pause(3, 100_000, 31_000));
 
     private static final int LARGE = 3;
     private static final int MESSAGES_MAX = 40;
@@ -63,10 +70,28 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
 
     private static List<Move> history(Draw draw) {
         int untilLarge = COUNT - LARGE - draw.number();
-        if (untilLarge > CLOCK_STARTS.size()) {
-            return any(draw);
+        int untilClockStarts = untilLarge - CLOCK_STARTS.size();
+        if (untilClockStarts > 0) {
+            return untilClockStarts > PAUSES.size() ? any(draw) : PAUSES.get(untilClockStarts - 1);
         }
         return untilLarge > 0 ? startingAt(CLOCK_STARTS.get(CLOCK_STARTS.size() - untilLarge), draw) : large(draw);
+    }
+
+    private static List<Move> pause(int peerRate, int totalRate, long millis) {
+        Move burst = new Burst(Scene.BOB, BURST_MAX);
+        Move wait = new Wait(millis);
+        Move sealing = new Sealing(1);
+        return List.of(
+                new PeerRate(peerRate),
+                new TotalRate(totalRate),
+                sealing,
+                burst,
+                wait,
+                burst,
+                wait,
+                sealing,
+                new Message(Scene.BOB, Leap.SAME),
+                burst);
     }
 
     /** The first messages come before any time passes: only then does it show how full a new bucket is. */
@@ -97,9 +122,11 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
                 Kind.MESSAGE)));
         mix.addAll(List.of(Kind.SEAL, Kind.PAYLOAD, Kind.COPY, Kind.COPY));
         int burst = draw.of(1, 2, 3, 7, BURST_MAX);
+        SealConfig rates = SealConfig.defaults();
         if (draw.oneIn(2)) {
-            moves.add(new PeerRate(draw.of(burst, burst, burst, 1_500, 100_000)));
-            moves.add(new TotalRate(draw.of(1, 3, 5, 11, 1_500, 100_000)));
+            rates = rates.withPeerRate(draw.of(burst, burst, burst, 1_500, 100_000))
+                    .withTotalRate(draw.of(1, 3, 5, 11, 1_500, 100_000));
+            moves.addAll(List.of(new PeerRate(rates.peerRate()), new TotalRate(rates.totalRate())));
             mix.addAll(List.of(Kind.BURST, Kind.WAIT));
         }
         moves.add(new Sealing(1));
@@ -116,7 +143,26 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
             int who = kind == Kind.NEIGHBOUR ? firstNeighbour + draw.below(3) : first + draw.below(origins);
             return new Row(kind.name(), who, choice).move();
         }));
-        return moves;
+        return withAffordableWaits(moves, rates);
+    }
+
+    /** Shortens each wait until it takes at most half of the time that is left. */
+    private static List<Move> withAffordableWaits(List<Move> moves, SealConfig rates) {
+        long neighbours = 1
+                + moves.stream().filter(Neighbour.class::isInstance).distinct().count();
+        long leftMillis = TOKENS_MAX * 1_000 / (rates.totalRate() + neighbours * rates.peerRate());
+        List<Move> shortened = new ArrayList<>();
+        for (Move move : moves) {
+            if (move instanceof Wait wait) {
+                long most = Math.min(wait.millis(), leftMillis / 2);
+                long millis = WAITS.stream().filter(one -> one <= most).reduce(1L, Math::max);
+                leftMillis -= millis;
+                shortened.add(new Wait(millis));
+            } else {
+                shortened.add(move);
+            }
+        }
+        return shortened;
     }
 
     private static int choice(Draw draw, Kind kind, boolean odd) {

@@ -2,6 +2,7 @@ package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.process.ChildProcess;
 import gossipkit.grading.remote.host.Limits;
+import java.time.Duration;
 import java.util.List;
 
 /** Where processes for submissions come from. */
@@ -16,6 +17,11 @@ public interface Hosts {
 
     /** Each is started when it is needed, by the thread that needs it. */
     static Hosts startedBy(List<String> command) {
-        return () -> new ChildProcess(command, Limits.COMPUTING_OF_CALL, Limits.COMPUTING_OF_TASK);
+        return startedBy(command, Limits.COMPUTING_OF_CALL);
+    }
+
+    /** Processes in which one call may take that much CPU time. */
+    static Hosts startedBy(List<String> command, Duration callLimit) {
+        return () -> new ChildProcess(command, callLimit, Limits.COMPUTING_OF_TASK);
     }
 }

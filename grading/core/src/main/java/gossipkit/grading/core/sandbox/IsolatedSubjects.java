@@ -13,7 +13,9 @@ import gossipkit.grading.core.submission.Origin;
 import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.remote.host.Limits;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -27,11 +29,11 @@ public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
     private final Map<Lab, Hosting> byLab = new ConcurrentHashMap<>();
     private final Map<Lab, Boolean> referencePasses = new ConcurrentHashMap<>();
 
-    private IsolatedSubjects(TemporaryFolder folder) {
+    private IsolatedSubjects(TemporaryFolder folder, Duration callLimit) {
         this.folder = folder;
         this.box = new Boxes(jar()).best();
         this.compiler = new CompilerProcess(Jvm.compiler(folder.path()));
-        this.hosts = new SpareHost(Hosts.startedBy(Jvm.host(box, jar())));
+        this.hosts = new SpareHost(Hosts.startedBy(Jvm.host(box, jar()), callLimit));
     }
 
     /**
@@ -40,7 +42,12 @@ public final class IsolatedSubjects implements SubjectLoader, AutoCloseable {
      * @throws GraderFault if there is no room for temporary files
      */
     public static IsolatedSubjects start() {
-        return new IsolatedSubjects(HostFolder.with(HostArchive::install));
+        return withCallLimit(Limits.COMPUTING_OF_CALL);
+    }
+
+    /** For the kit's tests: a call in a built-in lab gets that much CPU time. Reports still name the usual limit. */
+    public static IsolatedSubjects withCallLimit(Duration callLimit) {
+        return new IsolatedSubjects(HostFolder.with(HostArchive::install), callLimit);
     }
 
     private Path jar() {
