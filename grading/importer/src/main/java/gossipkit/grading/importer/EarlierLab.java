@@ -7,6 +7,7 @@ import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.compat.OldImport;
 import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.imported.CheckLimits;
 import gossipkit.grading.core.imported.ProjectBuild;
 import gossipkit.grading.core.imported.ProjectSources;
 import gossipkit.grading.core.imported.Role;
@@ -28,6 +29,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** What an update keeps of a lab. For a new lab, that is nothing. It need not compile: an update may be its repair. */
@@ -40,6 +42,7 @@ final class EarlierLab {
     private final SortedMap<String, Role> roles = new TreeMap<>();
     private final SortedSet<String> checks = new TreeSet<>();
     private final Optional<Lab> ofOldRelease;
+    private final Supplier<Optional<Lab>> build;
 
     /** @throws UsageError if the lab was not imported, or its card is no YAML */
     EarlierLab(CourseFolder course, String lab, JavaRelease release) {
@@ -61,9 +64,9 @@ final class EarlierLab {
         for (Role role : Role.values()) {
             imported.in("files").texts(role.key()).forEach(path -> roles.put(path, role));
         }
-        ofOldRelease = exists() && !course.isProject(lab)
-                ? OldImport.orCurrent(course, lab).map(sources -> ProjectBuild.lab((ProjectSources) sources, release))
-                : Optional.empty();
+        build = () ->
+                OldImport.orCurrent(course, lab).map(sources -> ProjectBuild.lab((ProjectSources) sources, release));
+        ofOldRelease = exists() && !course.isProject(lab) ? build.get() : Optional.empty();
         ofOldRelease.ifPresent(old -> CheckCatalogue.of(old).checks().forEach(check -> checks.add(check.id())));
         items = card().in("exercise").in("items");
         items.keys()
@@ -77,6 +80,16 @@ final class EarlierLab {
     /** Whether release 1.2.0 or 1.3.0 has imported it. Such a lab has four modules, and no copy of the project. */
     boolean isOld() {
         return ofOldRelease.isPresent();
+    }
+
+    /** Whether all its tests grade speed. A lab that no longer builds grades nothing, and so gets the wider limits. */
+    boolean isStrict() {
+        try {
+            return exists()
+                    && ofOldRelease.or(build).filter(CheckLimits::isStrict).isPresent();
+        } catch (UsageError needsRepair) {
+            return false;
+        }
     }
 
     /** A new copy of its card. */

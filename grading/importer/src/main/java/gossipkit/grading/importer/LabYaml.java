@@ -1,6 +1,7 @@
 package gossipkit.grading.importer;
 
 import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.imported.CheckLimits;
 import gossipkit.grading.core.imported.Markers;
 import gossipkit.grading.core.imported.Role;
 import gossipkit.grading.core.lab.Lab;
@@ -43,6 +44,9 @@ final class LabYaml {
             card.put("title", title(java, others));
             // Not the locale of this machine: an import gives the same lab everywhere.
             imported.put("locale", "en-US");
+        }
+        if (!imported.keys().contains(CheckLimits.STRICT_KEY)) {
+            imported.put(CheckLimits.STRICT_KEY, earlier.isStrict());
         }
         if (java.written().stream().allMatch(one -> Collections.disjoint(one.types(), exercise.texts("class")))) {
             exercise.put("class", java.mainClass().name());

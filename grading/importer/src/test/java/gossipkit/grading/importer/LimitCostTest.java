@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.imported.CheckSandbox;
@@ -43,6 +45,7 @@ class LimitCostTest {
               imported:
                 files: {learner: [Ruler.java], tests: [Tests.java]}
                 limitFactor: %d
+                %s
               items:
                 ruler: {class: RulerTest, category: Core, points: 50, byRow: {rows: 4}}
                 old: {class: Tests, category: Core, points: 50}
@@ -54,13 +57,15 @@ class LimitCostTest {
             import org.junit.jupiter.params.ParameterizedTest;
             class RulerTest {
                 @Test void plain() { Ruler.draw(10); }
-                @Test @Timeout(1) void timed() { Ruler.draw(10); }
+                @Test @Timeout(value = 5, unit = java.util.concurrent.TimeUnit.MILLISECONDS)
+                void timed() { Ruler.draw(10); }
+                @Test @Timeout(30) void guarded() { Ruler.draw(10); }
                 @Test void asserted() { quickly(); }
-                void quickly() { Assertions.assertTimeout(java.time.Duration.ofSeconds(1), () -> Ruler.draw(10)); }
+                void quickly() { Assertions.assertTimeout(java.time.Duration.ofMillis(5), () -> Ruler.draw(10)); }
                 @ParameterizedTest @org.junit.jupiter.params.provider.ValueSource(ints = {0, 1, 2, 3})
                 void rows(int n) { Ruler.draw(n); }
             }
-            public class Tests { @org.junit.Test(timeout = 1000) public void timed() { Ruler.draw(10); } }
+            public class Tests { @org.junit.Test(timeout = 5) public void timed() { Ruler.draw(10); } }
             """;
     private static final String RULER = "class Ruler { static void draw(int n) { %s } }";
     private static final String LOOP = "for (int i = 0; n == 10 && i < %d; i++) {}";
@@ -68,8 +73,8 @@ class LimitCostTest {
     @TempDir
     Path folder;
 
-    private Lab lab(int factor, int stepsOfReference) {
-        OutputFolder.writeFile(folder.resolve("lab.yaml"), CARD.formatted(factor));
+    private Lab lab(int factor, String key, int stepsOfReference) {
+        OutputFolder.writeFile(folder.resolve("lab.yaml"), CARD.formatted(factor, key));
         OutputFolder.writeFile(folder.resolve("project/Ruler.java"), RULER.formatted(LOOP.formatted(stepsOfReference)));
         OutputFolder.writeFile(folder.resolve("project/Tests.java"), TESTS);
         return ProjectBuild.lab(new ProjectFolder(folder).sources(), JavaRelease.DEFAULT);
@@ -89,19 +94,42 @@ class LimitCostTest {
 
     @ParameterizedTest
     @CsvSource({
-        "ada,         1, 1,       ruler.timed ruler.asserted old.timed",
-        "ada,         2, 1500000, ruler.timed ruler.asserted old.timed",
-        "ada,         2, 1,       ruler.timed ruler.asserted old.timed ruler.plain",
-        "mutant:slow, 1, 1,       ruler.timed ruler.asserted old.timed ruler.plain"
+        "ada, 2, strictLimits: false, 1, ruler.timed ruler.asserted old.timed",
+        "ada, 1, strictLimits: true, 1, ruler.timed ruler.asserted old.timed ruler.plain",
+        "ada, 2, '', 1500000, ruler.timed ruler.asserted old.timed",
+        "ada, 2, '', 1, ruler.timed ruler.asserted old.timed ruler.plain",
+        "mutant:slow, 1, '', 1, ruler.timed ruler.asserted old.timed ruler.plain ruler.guarded"
     })
-    void slowCodeFailsOnlyWhereSpeedIsGraded(String name, int factor, int stepsOfReference, String stopped)
+    void slowCodeFailsOnlyWhereSpeedIsGraded(String name, int factor, String key, int stepsOfReference, String stopped)
             throws Ungradable {
-        SubjectSources slow = sources(name, lab(factor, stepsOfReference), LOOP.formatted(25_000_000));
+        SubjectSources slow = sources(name, lab(factor, key, stepsOfReference), LOOP.formatted(25_000_000));
 
         assertThat(failures(new Subjects().load(slow)))
                 .allMatch(CheckReport::hitLimit)
                 .extracting(CheckReport::id)
                 .containsExactlyInAnyOrder(stopped.split(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1500000, true", "1500000, 1, false"})
+    @Tag("exhaustive")
+    @Tag("weekly")
+    void anUpdateWritesWhatHeldForTheEarlierReference(int stepsBefore, int stepsAfter, boolean strict) {
+        CourseFolder course = new CourseFolder(folder.resolve("course"));
+        LabImport importer = new LabImport(course, "ruler", progress -> {});
+        ImportOptions none = SampleExercise.DEFAULTS;
+        lab(1, "", stepsBefore);
+        importer.from(folder.resolve("project"), none);
+        String card = TextFile.read(course.card("ruler"));
+        assertThat(card).contains("strictLimits: false");
+        OutputFolder.writeFile(
+                course.card("ruler"),
+                card.replace("strictLimits: false", "").replace("limitFactor: 1", "limitFactor: 2"));
+
+        lab(1, "", stepsAfter);
+        importer.update(Optional.of(folder.resolve("project")), none);
+
+        assertThat(TextFile.read(course.card("ruler"))).contains("strictLimits: " + strict);
     }
 
     @Test
@@ -116,16 +144,29 @@ class LimitCostTest {
         assertTwoRowsEarn("String line = null; while (n < 2) { line += '*'; }");
     }
 
+    @Test
+    void runningOutOfMemoryIsALimit() throws Ungradable {
+        String body = "if (n == 0) { long[] all = new long[Integer.MAX_VALUE]; }";
+        Lab lab = lab(1, "", 1);
+
+        assertThat(failuresInSandbox(lab, body)).singleElement().matches(CheckReport::hitLimit);
+        assertThat(failures(new Subjects().load(sources("ada", lab, body))))
+                .singleElement()
+                .matches(CheckReport::hitLimit);
+    }
+
     private void assertTwoRowsEarn(String body) throws Ungradable {
-        Lab lab = lab(1, 1);
+        assertThat(failuresInSandbox(lab(1, "", 1), body))
+                .allMatch(CheckReport::hitLimit)
+                .extracting(CheckReport::earningRows)
+                .containsExactly(2);
+    }
+
+    private static List<CheckReport> failuresInSandbox(Lab lab, String body) throws Ungradable {
         try (CheckSandbox sandbox = new CheckSandbox(lab)) {
             LinkedSubject linked = new LinkedSubject(
                     new Subjects().compile(sources("ada", lab, body)), Optional.of(sandbox.open(new Budget())));
-
-            assertThat(failures(new LoadedSubject("ada", lab, linked)))
-                    .allMatch(CheckReport::hitLimit)
-                    .extracting(CheckReport::earningRows)
-                    .containsExactly(2);
+            return failures(new LoadedSubject("ada", lab, linked));
         }
     }
 }

@@ -127,7 +127,8 @@ public final class KillSwitch {
         idleSince = idle ? idleSince : now;
         seenRun = run;
         computedLast = computed;
-        boolean overLimit = computed - computedBefore > limit.toNanos();
+        boolean overLimit =
+                computed - computedBefore > stopwatch.allowedOr(limit).toNanos();
         if (run == Stopwatch.IDLE || !idle && !overLimit) {
             return;
         }

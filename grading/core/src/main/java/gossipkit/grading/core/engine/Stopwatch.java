@@ -1,5 +1,6 @@
 package gossipkit.grading.core.engine;
 
+import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -14,6 +15,7 @@ public final class Stopwatch {
     private static final long EXPIRED = 2;
 
     private final AtomicLong started = new AtomicLong(IDLE);
+    private volatile Duration allowed;
 
     /** Does the run. It never returns if the run took so long that the worker thread was abandoned. */
     public <T> T timed(Supplier<T> run) {
@@ -34,6 +36,16 @@ public final class Stopwatch {
         if (run == EXPIRED || run != IDLE && !started.compareAndSet(run, run + 2)) {
             sleepForEver();
         }
+    }
+
+    /** From now on a run may compute for so long, whatever the limit of the {@link KillSwitch}. */
+    public void allow(Duration computing) {
+        allowed = computing;
+    }
+
+    /** What the run under way may compute. */
+    public Duration allowedOr(Duration usual) {
+        return allowed == null ? usual : allowed;
     }
 
     /** The run under way, another number for each; {@link #IDLE} if there is none. */

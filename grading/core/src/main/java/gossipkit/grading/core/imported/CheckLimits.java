@@ -1,80 +1,75 @@
 package gossipkit.grading.core.imported;
 
-import gossipkit.grading.core.base.Reachable;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.lab.ListedTests;
 import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.remote.testrunner.CallLimits;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.objectweb.asm.tree.AnnotationNode;
-import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.MethodNode;
+import java.util.concurrent.TimeUnit;
 
 /** The limits of an imported test in a grade. They grade speed only if the teacher does. */
-final class CheckLimits {
+public final class CheckLimits {
+
+    /** The key in {@code lab.yaml} that makes all tests grade speed. */
+    public static final String STRICT_KEY = "strictLimits";
+
+    /** A built lab is strict if it has this index. */
+    static final String STRICT_INDEX = "chosen-limit.txt";
 
     private static final int SLOW_CALLS_FACTOR = 10;
+    private static final int CPU_TIME_PER_TIMEOUT = 3;
+    private static final int TURNS_OF_TASK = 10;
+
+    /** The grader's own process starts without the optimising compiler. */
+    private static final int LOCAL_TIME_FACTOR = 3;
 
     private CheckLimits() {}
 
-    static CallLimits of(CheckInfo check) {
+    public static boolean isStrict(Lab lab) {
+        return lab.project().index(STRICT_INDEX, false).isPresent();
+    }
+
+    /** The limits in the sandbox, or else in the grader's process. */
+    public static CallLimits of(CheckInfo check, boolean sandboxed) {
         Lab lab = check.lab();
         CallLimits strict = CallLimits.times(lab.limitFactor());
-        Optional<CallLimits.Grading> grading = Optional.of(new CallLimits.Grading(
-                strict.steps(),
-                CheckSandbox.timeLimit(lab).toMillis(),
-                lab.weights().rows(check.id()).isPresent()));
-        if (LimitFactor.isChosen(lab) || hasTimeout(check)) {
-            return new CallLimits(strict.steps(), strict.calls(), grading);
-        }
+        Optional<Long> timeout = Timeouts.millisOf(check);
+        CallLimits limits = timeout.map(
+                        millis -> widened(strict, TimeUnit.MILLISECONDS.toSeconds(millis * Limits.STEPS_OF_SECOND)))
+                .orElseGet(() -> withoutTimeout(lab));
+        long cpuMillis = Math.max(
+                computing(lab, sandboxed).toMillis(),
+                timeout.orElse(0L) * CPU_TIME_PER_TIMEOUT * (sandboxed ? 1 : LOCAL_TIME_FACTOR));
+        String task = check.item().id() + (check.hidden() ? " hidden" : "");
+        boolean byRow = lab.weights().rows(check.id()).isPresent();
         return new CallLimits(
-                Math.max(strict.steps(), Limits.STEPS_OF_SLOW_CALL), strict.calls() * SLOW_CALLS_FACTOR, grading);
+                limits.steps(),
+                limits.calls(),
+                Optional.of(new CallLimits.Grading(task, strict.steps(), cpuMillis, byRow)));
     }
 
-    private static boolean hasTimeout(CheckInfo check) {
-        ListedTests tests = check.lab().project().listed();
-        boolean ofClass = Stream.concat(Stream.of(check.type()), check.nested().stream())
-                .flatMap(type -> Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass))
-                .flatMap(type -> tests.code(type).stream())
-                .anyMatch(type -> setsTimeout(type.visibleAnnotations)
-                        || type.fields.stream().anyMatch(field -> field.desc.equals("Lorg/junit/rules/Timeout;")));
-        return ofClass
-                || tests.code(check.method().getDeclaringClass())
-                        .filter(type -> hasTimeout(type, check.method().getName()))
-                        .isPresent();
+    /** The steps and calls of a test without a timeout. */
+    public static CallLimits withoutTimeout(Lab lab) {
+        CallLimits strict = CallLimits.times(lab.limitFactor());
+        return isStrict(lab) ? strict : widened(strict, Limits.STEPS_OF_SLOW_CALL);
     }
 
-    /** The assertion may be in another method of the class. */
-    private static boolean hasTimeout(ClassNode type, String test) {
-        return methods(type, test).anyMatch(method -> setsTimeout(method.visibleAnnotations))
-                || Reachable.from(List.of(test), name -> calledBy(type, name)).stream()
-                        .anyMatch(name -> name.startsWith("assertTimeout"));
+    private static CallLimits widened(CallLimits strict, long steps) {
+        return new CallLimits(Math.max(strict.steps(), steps), strict.calls() * SLOW_CALLS_FACTOR);
     }
 
-    private static List<String> calledBy(ClassNode type, String name) {
-        return methods(type, name)
-                .flatMap(method -> Stream.of(method.instructions.toArray()))
-                .filter(MethodInsnNode.class::isInstance)
-                .map(MethodInsnNode.class::cast)
-                .filter(call -> call.owner.equals(type.name) || call.owner.startsWith("org/junit/"))
-                .map(call -> call.name)
-                .toList();
+    /** The CPU time of a test without a timeout. */
+    public static Duration computing(Lab lab, boolean sandboxed) {
+        return Collections.max(List.of(Limits.COMPUTING_OF_CHECK, CheckSandbox.timeLimit(lab)))
+                .multipliedBy(sandboxed ? 1 : LOCAL_TIME_FACTOR);
     }
 
-    private static Stream<MethodNode> methods(ClassNode type, String name) {
-        return type.methods.stream()
-                .filter(method -> method.name.equals(name) || method.name.startsWith("lambda$" + name + "$"));
-    }
-
-    private static boolean setsTimeout(List<AnnotationNode> annotations) {
-        return Stream.ofNullable(annotations)
-                .flatMap(List::stream)
-                .anyMatch(one -> one.desc.endsWith("Timeout;")
-                        || one.desc.equals("Lorg/junit/Test;") && one.values != null && one.values.contains("timeout"));
+    /** The CPU time of a task in the sandbox, given the highest limit among its tests. */
+    public static Duration computingOfTask(int limitFactor, Duration ofTest) {
+        return Collections.max(
+                List.of(Limits.COMPUTING_OF_TASK.multipliedBy(limitFactor), ofTest.multipliedBy(TURNS_OF_TASK)));
     }
 }

@@ -81,7 +81,7 @@ public final class CheckSandbox implements Hosting {
                 TestProcess.hosts(Jvm.checkHost(box, jars), timeLimit(lab)).next());
     }
 
-    /** What one check of that lab may compute. It stops only work inside the JDK, which takes no steps. */
+    /** What one check may compute outside a grade. It stops only work inside the JDK, which takes no steps. */
     public static Duration timeLimit(Lab lab) {
         return Limits.COMPUTING_OF_TEST.multipliedBy(Math.min(TIME_FACTOR_MAX, lab.limitFactor()));
     }
@@ -92,7 +92,9 @@ public final class CheckSandbox implements Hosting {
     }
 
     private CheckSession open(Hosts from, Budget budget) {
-        return new CheckSession(() -> new TestProcess(from, timeLimit(lab), jars), jars, budget);
+        Hosts optimising = () -> TestProcess.hosts(Jvm.optimisingCheckHost(box, jars), timeLimit(lab))
+                .next();
+        return new CheckSession(() -> new TestProcess(from, timeLimit(lab), jars).movingTo(optimising), jars, budget);
     }
 
     /** A process that plays sequences on one submission, or on any number of trusted classes. */

@@ -68,7 +68,12 @@ public final class ClassRun {
         if (cached().isEmpty() && isShared(check)) {
             runClass();
         }
-        return cached().orElseGet(() -> alone(shrinkTries));
+        CheckAnswer answer = cached().orElseGet(() -> alone(shrinkTries));
+        if (answer.ending().kind() == Kind.ENDLESS) {
+            // A repetition for the report would count as another stop in the same loop.
+            known.put(request(check, check.hidden(), 0), answer);
+        }
+        return answer;
     }
 
     /** Runs the check again, and records its calls. These answers are cached apart from those that count. */
@@ -133,6 +138,9 @@ public final class ClassRun {
                 progress.answer().ifPresent(answer -> answers.put(running, answer));
             });
         } catch (HostGone gone) {
+            if (gone.reason() == HostGone.Reason.GIVEN_UP) {
+                throw gone;
+            }
             if (gone.reason() == HostGone.Reason.TIMED_OUT) {
                 subject.hangs().add();
             }

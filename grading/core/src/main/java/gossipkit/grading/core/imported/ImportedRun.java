@@ -19,7 +19,6 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.remote.host.Coverage;
 import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.ForbiddenCall;
-import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.remote.host.StarterTodo;
 import gossipkit.grading.remote.host.ThrownCopy;
 import gossipkit.grading.remote.testrunner.CheckAnswer;
@@ -75,27 +74,22 @@ public final class ImportedRun implements RunKind {
         CheckInfo check = test.check();
         int shrinkTries = test.shrinkTriesMax();
         LinkedSubject subject = (LinkedSubject) loaded.instances();
-        long factor = subject.limitsOf(check).steps() / Limits.STEPS_OF_CALL;
         ClassRun run = classRun(check, subject, seed, killSwitch);
         subject.lastEndings().remove(check.id());
         CheckAnswer answer;
         try {
             subject.observations().requireAllowed();
-            if (run.cached().isEmpty()) {
-                loaded.budget().require();
-            }
             answer = Rerun.of(check.lab())
                     .answer(
                             check.lab(),
                             subject,
                             linked -> classRun(check, linked, seed, killSwitch).answer(shrinkTries));
-        } catch (EndlessCall nothingLeft) {
-            return notRun(nothingLeft.getMessage());
         } catch (HostGone | ForbiddenCall stopped) {
             return Optional.of(Diagnosis.of(stopped));
         }
-        loaded.budget()
-                .spendSteps(answer.usage().steps() / factor, answer.usage().stepsOfCallMax() / factor);
+        if (answer.ending().kind().isCutOff()) {
+            loaded.budget().noteLimit();
+        }
         subject.lastEndings().put(check.id(), answer.ending());
         GuardedObject.addCalls(answer.usage().calls());
         Coverage.add(BitSet.valueOf(answer.probes()));
@@ -133,17 +127,13 @@ public final class ImportedRun implements RunKind {
         return new ClassRun(check, subject, place, seed, subject::limitsOf);
     }
 
-    private static Optional<Diagnosis> notRun(String why) {
-        return Optional.of(Diagnosis.of(new HostGone(HostGone.Reason.GIVEN_UP, why)));
-    }
-
     /** What an ending means for its check; empty if it has passed. */
     public static Optional<Diagnosis> diagnosis(Ending ending) {
         String text = TestFailure.text(ending.message(), placeOf(ending));
         return switch (ending.kind()) {
             case PASSED -> Optional.empty();
             case SKIPPED -> Optional.of(TestFailure.SKIPPED);
-            case NOT_RUN -> notRun(text);
+            case NOT_RUN -> Optional.of(Diagnosis.of(new HostGone(HostGone.Reason.GIVEN_UP, text)));
             case FORBIDDEN -> Optional.of(Diagnosis.of(new ForbiddenCall(text)));
             case ENDLESS -> Optional.of(Diagnosis.of(new EndlessCall(text)));
             case HUNG -> Optional.of(Diagnosis.of(new HostGone(HostGone.Reason.TIMED_OUT, text)));

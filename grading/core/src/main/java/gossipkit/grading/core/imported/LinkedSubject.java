@@ -45,6 +45,9 @@ public final class LinkedSubject implements Instances {
         /** Runs checks of one class in one JUnit execution, with the hidden or the visible tests. */
         void run(LinkedSubject subject, boolean hidden, List<CheckRequest> requests, Consumer<CheckProgress> listener);
 
+        /** Another task begins, with limits of its own. */
+        default void beginTask() {}
+
         @Override
         void close();
     }
@@ -108,7 +111,13 @@ public final class LinkedSubject implements Instances {
     /** A mutant gets no points, so all its tasks count as one. */
     @Override
     public void beginTask() {
-        hangs = mutant ? hangs : new Hangs();
+        if (!mutant) {
+            hangs = new Hangs();
+            sandbox.ifPresent(Sandbox::beginTask);
+            if (relinked != null) {
+                relinked.hangs = new Hangs();
+            }
+        }
     }
 
     Hangs hangs() {
@@ -123,7 +132,7 @@ public final class LinkedSubject implements Instances {
     CallLimits limitsOf(CheckInfo check) {
         return mutant
                 ? CallLimits.times(classes.limitFactor())
-                : limits.computeIfAbsent(check.id(), id -> CheckLimits.of(check));
+                : limits.computeIfAbsent(check.id(), id -> CheckLimits.of(check, sandbox.isPresent()));
     }
 
     /** Empty if it runs in this process. */

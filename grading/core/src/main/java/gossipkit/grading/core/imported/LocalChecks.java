@@ -42,6 +42,8 @@ record LocalChecks(Lab lab, KillSwitch usual) implements LinkedSubject.Sandbox {
                     progress -> {
                         if (progress.slowCall().isEmpty()) {
                             stopwatch.lap();
+                            stopwatch.allow(
+                                    requests.get(progress.index()).limits().computing(killSwitch.limitOfRun()));
                         }
                         listener.accept(progress);
                     });
@@ -50,7 +52,7 @@ record LocalChecks(Lab lab, KillSwitch usual) implements LinkedSubject.Sandbox {
         try {
             killSwitch.watch(() -> stopwatch.timed(run), stopwatch);
         } catch (TimedOut hung) {
-            throw HostGone.inTest(hung.waits(), killSwitch.limitOfRun());
+            throw HostGone.inTest(hung.waits(), stopwatch.allowedOr(killSwitch.limitOfRun()));
         }
     }
 

@@ -75,10 +75,19 @@ public final class ProjectBuild {
         addIndex(Effects.INDEX, false, effects.lines());
         addIndex(Project.TEST_LIBRARIES, false, libraries);
         entries.put("lab.yaml", sources.card().getBytes(StandardCharsets.UTF_8));
-        if (LimitFactor.exceedsNeed(lab, sources.reference())) {
-            addIndex(LimitFactor.CHOSEN, false, List.of(String.valueOf(lab.limitFactor())));
+        if (isStrict()) {
+            addIndex(CheckLimits.STRICT_INDEX, false, List.of(String.valueOf(lab.limitFactor())));
         }
         return lab;
+    }
+
+    private boolean isStrict() {
+        return card.get("exercise")
+                .get("imported")
+                .find(CheckLimits.STRICT_KEY)
+                .map(CardNode::yesOrNo)
+                .orElseGet(() ->
+                        lab.choose(Strictness.class, (any, reference) -> false).isStrict(lab, sources.reference()));
     }
 
     private void add(ReferenceCompiler.Tests tests, boolean hidden) {

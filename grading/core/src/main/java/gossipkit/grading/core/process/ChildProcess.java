@@ -79,6 +79,11 @@ public final class ChildProcess implements AutoCloseable {
         return Duration.ofNanos(watchdog.beginLife(life));
     }
 
+    /** From now on it may compute for so long in one exchange. It may be idle no longer than before. */
+    public void allow(Duration computing) {
+        watchdog.allow(computing);
+    }
+
     /** The process and all its descendants. */
     public List<ProcessHandle> tree() {
         return ProcessTree.of(process);

@@ -43,6 +43,7 @@ final class Watchdog implements AutoCloseable {
     private final long limitNanos;
     private final AwakeClock clock;
     private volatile long lifeNanos;
+    private volatile long allowedNanos;
 
     private volatile long since = IDLE;
     private volatile Verdict verdict = Verdict.PATIENT;
@@ -62,6 +63,7 @@ final class Watchdog implements AutoCloseable {
         this.clock = new AwakeClock(nanoTime, limit.dividedBy(2));
         this.lifeNanos = life.toNanos();
         this.limitNanos = limit.toNanos();
+        this.allowedNanos = limitNanos;
         new DaemonThread("watchdog", this::watch).start();
     }
 
@@ -74,6 +76,10 @@ final class Watchdog implements AutoCloseable {
 
     private synchronized void checkLife() {
         lifeSpent = computed > lifeNanos;
+    }
+
+    void allow(Duration computing) {
+        allowedNanos = computing.toNanos();
     }
 
     void exchangeBegins() {
@@ -155,13 +161,13 @@ final class Watchdog implements AutoCloseable {
         if (now.isStopped()) {
             stoppedNanos = unexplained;
         }
-        if (spent.usedNanos() > limitNanos) {
+        if (spent.usedNanos() > allowedNanos) {
             return Verdict.COMPUTED;
         }
         if (unexplained - stoppedNanos - now.blindNanos() > IDLE_FACTOR * limitNanos) {
             return Verdict.IDLE;
         }
-        return elapsed > PROLONGED_MAX * limitNanos ? Verdict.STALLED : Verdict.PATIENT;
+        return elapsed > PROLONGED_MAX * Math.max(limitNanos, allowedNanos) ? Verdict.STALLED : Verdict.PATIENT;
     }
 
     private ProcessorTime times() {

@@ -61,6 +61,20 @@ public final class Jvm {
     private static final List<String> CACHED_ARCHIVE =
             List.of("-XX:+VerifySharedSpaces", "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
 
+    /**
+     * A long test takes up to six times as long without the optimising compiler. Only very hot code gets it, since its
+     * work counts as CPU time too. Optimised code must keep its stack traces, and let its stack be sampled.
+     */
+    private static final List<String> LATE_OPTIMISER = List.of(
+            "-XX:TieredStopAtLevel=4",
+            "-XX:ReservedCodeCacheSize=96m",
+            "-XX:Tier4InvocationThreshold=2000000",
+            "-XX:Tier4CompileThreshold=5000000",
+            "-XX:Tier4BackEdgeThreshold=5000000",
+            "-XX:-OmitStackTraceInFastThrow",
+            "-XX:+UseCountedLoopSafepoints",
+            "-XX:LoopStripMiningIter=1000");
+
     private static final int FIRST_WITH_NATIVE_ACCESS_RULES = 24;
 
     private Jvm() {}
@@ -112,6 +126,11 @@ public final class Jvm {
         List<String> command = boxed(box, all, jars, TestHost.class);
         command.remove(ONE_HASH_CODE);
         return command;
+    }
+
+    /** The same with the optimising compiler, which makes a short run about a tenth slower. */
+    public static List<String> optimisingCheckHost(Box box, Path jars) {
+        return checkHost(box, jars, LATE_OPTIMISER.toArray(String[]::new));
     }
 
     private static List<String> boxed(Box box, List<String> limits, Path files, Class<?> main) {

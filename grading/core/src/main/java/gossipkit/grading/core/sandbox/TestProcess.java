@@ -37,10 +37,14 @@ public final class TestProcess implements AutoCloseable {
     /** No limit: each answer has one, and the caller watches {@link #computed}. */
     private static final Duration LIFE = Duration.ofDays(1);
 
-    private final Hosts hosts;
+    /** After so much CPU time in one turn, it pays to begin again with the optimising compiler. */
+    private static final Duration SHORT_TURN = Duration.ofSeconds(3);
+
     private final Duration limit;
     private final Path jars;
     private final Encoder request = new Encoder(Protocol.FRAME_BYTES_MAX);
+    private Hosts hosts;
+    private Hosts forLongTurns;
     private Map<String, byte[]> tests;
     private LinkedClasses subject = LinkedClasses.NONE;
     private LinkedClasses sent;
@@ -66,6 +70,7 @@ public final class TestProcess implements AutoCloseable {
     /** Starts it, so that it is ready when the tests are compiled. */
     public TestProcess(Hosts hosts, Duration limit, Path jars) {
         this.hosts = hosts;
+        this.forLongTurns = hosts;
         this.limit = limit;
         this.jars = jars;
         start();
@@ -73,6 +78,12 @@ public final class TestProcess implements AutoCloseable {
 
     public static Hosts hosts(List<String> command, Duration limit) {
         return () -> new ChildProcess(command, limit, LIFE);
+    }
+
+    /** Checks move to those hosts for good when one of them takes long. */
+    public TestProcess movingTo(Hosts optimising) {
+        forLongTurns = optimising;
+        return this;
     }
 
     private void start() {
@@ -131,6 +142,7 @@ public final class TestProcess implements AutoCloseable {
             sent = subject;
         }
         runs++;
+        child.allow(limit);
         request.clear();
         request.u8(kind);
     }
@@ -202,6 +214,7 @@ public final class TestProcess implements AutoCloseable {
     public void check(List<CheckRequest> checks, Consumer<CheckProgress> listener) {
         prepare(TestProtocol.CHECK);
         Lists.write(request, checks, Codec.of(CheckRequest.class)::write);
+        Duration allowed = limit;
         try {
             child.send(request);
             Decoder answer = child.receive();
@@ -215,13 +228,21 @@ public final class TestProcess implements AutoCloseable {
                 listener.accept(progress);
                 if (progress.slowCall().isEmpty()) {
                     child.answered();
+                    allowed = checks.get(progress.index()).limits().computing(limit);
+                    child.allow(hosts == forLongTurns ? allowed : SHORT_TURN);
                     child.send(request);
                 }
                 answer = child.receive();
             }
             child.answered();
         } catch (IOException gone) {
-            HostGone stopped = HostGone.inTest(child.wasIdle(), limit);
+            if (hosts != forLongTurns && child.wasTooSlow() && !child.wasIdle()) {
+                close();
+                hosts = forLongTurns;
+                check(checks, listener);
+                return;
+            }
+            HostGone stopped = HostGone.inTest(child.wasIdle(), allowed);
             TestResult end = end();
             throw end.outcome() == Outcome.TIMED_OUT
                     ? stopped

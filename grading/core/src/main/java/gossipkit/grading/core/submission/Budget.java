@@ -71,15 +71,10 @@ public final class Budget {
 
     /** A call took so many steps. */
     public synchronized void spendSteps(long taken) {
-        spendSteps(taken, taken);
-    }
-
-    /** Several calls took so many steps, in all and in the longest one. */
-    public synchronized void spendSteps(long taken, long ofLongestCall) {
         steps -= taken;
         stepsEver += taken;
-        interrupted |= ofLongestCall >= Limits.STEPS_OF_CALL;
-        stepsOfCallMax = Math.max(stepsOfCallMax, ofLongestCall);
+        interrupted |= taken >= Limits.STEPS_OF_CALL;
+        stepsOfCallMax = Math.max(stepsOfCallMax, taken);
     }
 
     /** The most steps that were spent from one budget in this grade. Tasks that run together share one. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.base.Resource;
+import gossipkit.grading.core.imported.CheckLimits;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
@@ -12,12 +13,15 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.lab.Project;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.ProjectPlace;
+import gossipkit.grading.remote.testrunner.CallLimits;
 import gossipkit.grading.report.text.MarkdownText;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -154,6 +158,19 @@ final class Projects {
                             checks.of(task).size() - hidden,
                             hidden));
         }
-        return text.toString();
+        return text + "\n" + limits(lab);
+    }
+
+    private static String limits(Lab lab) {
+        CallLimits limits = CheckLimits.withoutTimeout(lab);
+        Duration ofTest = CheckLimits.computing(lab, true);
+        return String.format(
+                Locale.ROOT,
+                Resource.text(Projects.class, "project/limits.txt"),
+                limits.steps(),
+                limits.calls(),
+                ofTest.toSeconds(),
+                CheckLimits.computing(lab, false).toSeconds(),
+                CheckLimits.computingOfTask(lab.limitFactor(), ofTest).toSeconds());
     }
 }

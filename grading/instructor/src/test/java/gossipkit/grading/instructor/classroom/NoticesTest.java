@@ -112,6 +112,19 @@ class NoticesTest {
                 .returns("90.0", ListedNotice::otherMarkText);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "the test ran out of memory, [LIMIT]",
+        "tick() threw OutOfMemoryError, [LIMIT]",
+        "tick() threw Error, []"
+    })
+    void pointsLostToMemoryAreLostToALimit(String found, String kinds) {
+        GradeReport report =
+                Classes.graded(Outcome.CRASHED, check -> Messages.found(found), Diagrams.saying("x"), LEAVE);
+
+        assertThat(LostPoints.in(report, List.of())).map(LostPoints::kind).hasToString(kinds);
+    }
+
     @Test
     void aChangedGivenFileMattersOnlyIfPointsAreLost() {
         assertThat(LostPoints.in(graded(Outcome.FAILED), List.of("Shelf.java"))).isEmpty();

@@ -1,7 +1,13 @@
 package gossipkit.grading.remote.host;
 
+import java.lang.management.ManagementFactory;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
 /** Java cannot kill a thread, so one that does not return is abandoned. {@link Steps} stops it at its next step. */
 public class AbandonableThread extends Thread {
+
+    private static final Map<Long, Long> NANOS_BY_ABANDONED_ID = new ConcurrentHashMap<>();
 
     /** Every step asks, and most processes never abandon a thread. */
     private static volatile boolean anyAbandoned;
@@ -16,7 +22,17 @@ public class AbandonableThread extends Thread {
     public final void abandon() {
         abandoned = true;
         anyAbandoned = true;
+        NANOS_BY_ABANDONED_ID.putIfAbsent(getId(), 0L);
         interrupt();
+    }
+
+    /** The CPU time of all abandoned threads in nanoseconds, for which no later test is to blame. */
+    public static long computedByAbandoned() {
+        NANOS_BY_ABANDONED_ID.replaceAll(
+                (id, last) -> Math.max(last, ManagementFactory.getThreadMXBean().getThreadCpuTime(id)));
+        return NANOS_BY_ABANDONED_ID.values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
     }
 
     protected static boolean isCurrentAbandoned() {

@@ -14,6 +14,7 @@ public final class EndlessCall extends Error {
     public static final String SLOW_OR_ENDLESS = "it is too slow, or it never ends";
 
     private static final long serialVersionUID = 1L;
+    private static final String CUT_SHORT = "was cut short";
 
     /** How the JVM tells of an error in a static initialiser when somebody needs the class again. */
     private static final Pattern EARLIER =
@@ -55,6 +56,16 @@ public final class EndlessCall extends Error {
     /** A call that {@link LongCalls} has stopped. Which limit comes first depends on the machine, so none is named. */
     static EndlessCall tooLongAt(int loop) {
         return stopped("ran too long and was stopped" + place(loop) + ": " + SLOW_OR_ENDLESS);
+    }
+
+    /** A call that {@link LongCalls} has stopped before any limit. */
+    static EndlessCall cutShortAt(int loop) {
+        return stopped(CUT_SHORT + place(loop) + ", where two earlier calls of this task ran too long");
+    }
+
+    /** Whether the call might still have ended within its limits. */
+    public boolean isCutShort() {
+        return getMessage().startsWith(CUT_SHORT);
     }
 
     private static String place(int loop) {

@@ -16,6 +16,9 @@ public final class Limits {
     /** The steps of one call in an imported test that does not grade speed: a few seconds of a plain loop. */
     public static final long STEPS_OF_SLOW_CALL = 2_000_000_000;
 
+    /** The steps that one second of an imported test's own timeout stands for. */
+    public static final long STEPS_OF_SECOND = 1_000_000_000;
+
     /** The steps of all calls of one task. */
     public static final long STEPS_OF_TASK = 1_000_000_000;
 
@@ -24,6 +27,9 @@ public final class Limits {
 
     /** What one call may compute. Only work inside the JDK gets there without being stopped by its steps. */
     public static final Duration COMPUTING_OF_CALL = Duration.ofSeconds(2);
+
+    /** What one imported test may compute in a grade, at least. Counting its steps can double its time. */
+    public static final Duration COMPUTING_OF_CHECK = Duration.ofSeconds(20);
 
     /** What all calls of one task may compute. */
     public static final Duration COMPUTING_OF_TASK = Duration.ofSeconds(60);

@@ -1,35 +1,40 @@
 package gossipkit.grading.remote.host;
 
-import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Stops a long call in an imported lab before it loses its process, and with it the other rows of its test. Many tests
- * may meet one endless loop, so each stop there leaves the next call a quarter of the steps.
+ * may meet one endless loop, so a loop that has stopped two calls of a task cuts its later calls short.
  */
 public final class LongCalls {
 
-    private static final int STEPS_BETWEEN_LOOKS = 1_024;
+    /** A prime, so that the looks fall on every site of a loop. */
+    private static final int STEPS_BETWEEN_LOOKS = 1_021;
+
     private static final int LOOKS_BETWEEN_HEAP_READINGS = 64;
-    private static final int CUT = 4;
-    private static final int CUT_MAX = 64;
+    private static final int SHORT_CALL_DIVISOR = 16;
 
-    /** After stops in so many methods the strict limit applies, so that the grade has time left for the other tests. */
-    private static final int METHODS_MAX = 3;
-
-    private final Map<String, Allowance> byMethod = new HashMap<>();
-    private Allowance known;
+    private final Map<Loop, Long> allowances = new ConcurrentHashMap<>();
+    private final Set<Loop> endless = ConcurrentHashMap.newKeySet();
+    private Loop revisited;
+    private String task;
+    private boolean traced;
     private long strictSteps;
     private long heapBytesMin;
     private long looks;
     private volatile boolean ranAtHalfTime;
     private volatile boolean timeIsUp;
 
-    /** The steps after which a call is stopped if it passes that {@link StepSite}. */
-    private record Allowance(int site, long steps, long stepsMin) {}
+    /** A {@link StepSite} at which a call was stopped. That says nothing about a call with another budget. */
+    private record Loop(String task, long budget, int site) {}
 
     /** A test or a row begins. Only time can stop its calls before so many steps. */
-    public void beginTurn(long steps) {
+    public void beginTurn(String ofTask, long steps, boolean isTraced) {
+        task = ofTask;
+        traced = isTraced;
         strictSteps = steps;
         timeIsUp = false;
     }
@@ -45,40 +50,44 @@ public final class LongCalls {
     }
 
     void beginCall() {
-        known = byMethod.isEmpty() ? null : byMethod.get(SubmissionLine.calledMethod());
+        revisited = null;
         heapBytesMin = Long.MAX_VALUE;
         looks = 0;
         ranAtHalfTime = false;
     }
 
-    /** How many steps may pass before {@link #stops} is asked again. */
-    int unwatchedSteps(long taken) {
-        return isOverAllowance(taken) && taken < 2 * known.steps() ? 0 : STEPS_BETWEEN_LOOKS;
+    /** How many steps may pass before {@link #whyStopped} is asked again. */
+    int unwatchedSteps() {
+        return STEPS_BETWEEN_LOOKS - 1;
     }
 
-    private boolean isOverAllowance(long taken) {
-        return known != null && taken > known.steps();
-    }
-
-    boolean stops(int site, long taken, long budget) {
-        if (taken > strictSteps && (budget == strictSteps || byMethod.size() >= METHODS_MAX)) {
-            // The strict limit says nothing about whether the call would have ended.
-            return true;
-        }
-        if (isOverAllowance(taken) && site == known.site()) {
-            remember(site, known.steps(), known.stepsMin());
-        } else if (taken > budget || taken > strictSteps && fillsHeap()) {
-            remember(site, taken, strictSteps);
+    Optional<EndlessCall> whyStopped(int site, long taken, long budget) {
+        Loop loop = new Loop(task, budget, site);
+        int line = StepSite.lineOf(site);
+        if (taken > budget || taken > strictSteps && fillsHeap()) {
+            remember(loop, Math.max(strictSteps, taken / SHORT_CALL_DIVISOR));
         } else if (timeIsUp && ranAtHalfTime) {
-            remember(site, taken, Math.max(Limits.ROUNDS_OF_ENDLESS_LOOP, Math.min(strictSteps, taken / CUT_MAX)));
-        } else {
-            return timeIsUp;
+            remember(loop, taken / SHORT_CALL_DIVISOR);
+        } else if (!timeIsUp) {
+            return taken > allowances.getOrDefault(loop, budget) ? revisit(loop, line) : Optional.empty();
         }
-        return true;
+        return Optional.of(EndlessCall.tooLongAt(line));
     }
 
-    private void remember(int site, long taken, long stepsMin) {
-        byMethod.put(SubmissionLine.calledMethod(), new Allowance(site, Math.max(stepsMin, taken / CUT), stepsMin));
+    private Optional<EndlessCall> revisit(Loop loop, int line) {
+        revisited = loop;
+        if (traced) {
+            // A traced run earns nothing. It must only end in the same words as the run that it repeats.
+            return Optional.of(EndlessCall.tooLongAt(line));
+        }
+        return endless.contains(loop) ? Optional.of(EndlessCall.cutShortAt(line)) : Optional.empty();
+    }
+
+    private void remember(Loop loop, long allowance) {
+        allowances.putIfAbsent(loop, allowance);
+        if (revisited != null) {
+            endless.add(revisited);
+        }
     }
 
     /** A growing buffer that has a quarter of the heap may not survive its next doubling. */

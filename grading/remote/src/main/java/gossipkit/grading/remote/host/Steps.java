@@ -76,11 +76,10 @@ public final class Steps {
             watching = true;
             judge.beginCall();
         }
-        long taken = budget - left;
-        watchedBelow = Math.max(0, left - judge.unwatchedSteps(taken));
-        if (judge.stops(site, taken, budget)) {
-            throw stop(EndlessCall.tooLongAt(StepSite.lineOf(site)));
-        }
+        watchedBelow = Math.max(0, left - judge.unwatchedSteps());
+        judge.whyStopped(site, budget - left, budget).ifPresent(reason -> {
+            throw stop(reason);
+        });
     }
 
     /** Whether the next calls are stopped early in the {@link EndlessLoops}. */

@@ -21,14 +21,6 @@ record SubmissionLine(SubmissionScope submission, String file, int number) {
                         frame.getLineNumber())));
     }
 
-    /** The submission's oldest method on this thread's stack; empty if there is none. */
-    static String calledMethod() {
-        return STACK.walk(frames -> frames.filter(SubmissionLine::isOfSubmission)
-                .reduce((newer, older) -> older)
-                .map(frame -> frame.getClassName() + "." + frame.getMethodName())
-                .orElse(""));
-    }
-
     private static boolean isOfSubmission(StackWalker.StackFrame frame) {
         return frame.getDeclaringClass().getClassLoader() instanceof SubmissionScope scope
                 && scope.isOfSubmission(frame.getClassName());

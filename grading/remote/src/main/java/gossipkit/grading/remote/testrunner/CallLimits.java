@@ -1,6 +1,7 @@
 package gossipkit.grading.remote.testrunner;
 
 import gossipkit.grading.remote.host.Limits;
+import java.time.Duration;
 import java.util.Optional;
 
 /** The steps that one call of a submission may take, and the calls that one case of a test or one try may make. */
@@ -9,15 +10,22 @@ public record CallLimits(long steps, long calls, Optional<Grading> grading) {
     /**
      * What only the grade of a submission needs. For a mutant, the first stop is the whole answer.
      *
+     * @param task tests with the same value share what is known about endless loops
      * @param strictSteps the limit of a test that grades speed
      * @param cpuMillis the CPU time after which the grader would end the process
      * @param byRow whether the rows after a stopped one can earn points
      */
-    public record Grading(long strictSteps, long cpuMillis, boolean byRow) {}
+    public record Grading(String task, long strictSteps, long cpuMillis, boolean byRow) {}
 
     /** Limits for a run that awards no points. */
     public CallLimits(long steps, long calls) {
         this(steps, calls, Optional.empty());
+    }
+
+    /** The CPU time of one turn, in a process that allows at least so much. */
+    public Duration computing(Duration least) {
+        return Duration.ofMillis(
+                Math.max(least.toMillis(), grading.map(Grading::cpuMillis).orElse(0L)));
     }
 
     boolean isByRow() {

@@ -34,7 +34,7 @@ public record CheckAnswer(Ending ending, Rows rows, Usage usage, byte[] printed,
         HUNG,
         /** Its process has ended. */
         DIED,
-        /** Earlier tests have used up the time of the grade. */
+        /** Earlier tests have used up the time of the task, or were stopped in the same loop. */
         NOT_RUN;
 
         /** Whether the test was cut off, and so has not cleaned up for the next one. */

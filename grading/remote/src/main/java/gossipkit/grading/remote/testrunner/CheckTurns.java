@@ -148,7 +148,8 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
         progress.accept(new CheckProgress(checks.indexOf(next), Optional.empty()));
         current = next;
         current.beginTurn();
-        current.request().limits().grading().ifPresent(progress::limitTurn);
+        CheckRequest request = current.request();
+        request.limits().grading().ifPresent(limits -> progress.limitTurn(limits, request.traced()));
     }
 
     private void endTurn() {

@@ -50,7 +50,8 @@ record Endings(TestLoader loader) {
         } else if (thrown instanceof NotCompiled) {
             return Ending.of(Kind.NOT_COMPILED, cut(String.valueOf(thrown.getMessage())), testPlace);
         } else if (thrown instanceof EndlessCall endless) {
-            return Ending.of(Kind.ENDLESS, endless.of("a call").getMessage(), testPlace);
+            Kind kind = endless.isCutShort() ? Kind.NOT_RUN : Kind.ENDLESS;
+            return Ending.of(kind, endless.of("a call").getMessage(), testPlace);
         } else if (thrown instanceof VirtualMachineError) {
             // Where the stack or the heap ends is chance, so no line of the submission is named.
             String type = thrown.getClass().getSimpleName();

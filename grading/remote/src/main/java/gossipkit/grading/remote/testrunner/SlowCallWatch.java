@@ -1,5 +1,6 @@
 package gossipkit.grading.remote.testrunner;
 
+import gossipkit.grading.remote.host.AbandonableThread;
 import gossipkit.grading.remote.host.LongCalls;
 import gossipkit.grading.remote.host.Steps;
 import gossipkit.grading.remote.testrunner.CheckProgress.SlowCall;
@@ -53,11 +54,11 @@ final class SlowCallWatch extends TimerTask implements Consumer<CheckProgress> {
     }
 
     /** Applies the limits of a grade to the turn that has just begun. */
-    synchronized void limitTurn(CallLimits.Grading limits) {
+    synchronized void limitTurn(CallLimits.Grading limits, boolean traced) {
         periods = 0;
         pastHalfTime = false;
         cpuMillisMax = limits.cpuMillis() - MARGIN_MILLIS;
-        longCalls.beginTurn(limits.strictSteps());
+        longCalls.beginTurn(limits.task(), limits.strictSteps(), traced);
         Steps.judgeBy(longCalls);
     }
 
@@ -77,7 +78,11 @@ final class SlowCallWatch extends TimerTask implements Consumer<CheckProgress> {
     @Override
     public synchronized void run() {
         if (cpuMillisMax > 0) {
-            ProcessHandle.current().info().totalCpuDuration().ifPresent(this::checkTime);
+            ProcessHandle.current()
+                    .info()
+                    .totalCpuDuration()
+                    .map(all -> all.minusNanos(AbandonableThread.computedByAbandoned()))
+                    .ifPresent(this::checkTime);
         }
         if (++periods > UNWATCHED_PERIODS) {
             SlowCall seen = endings.callIn(tester.getStackTrace());
