@@ -39,7 +39,7 @@ class ImportedLabTest {
         """;
     private static final String JUPITER = """
         package shop; import org.junit.jupiter.api.*; import static org.assertj.core.api.Assertions.*;
-        @Timeout(1) class JarTest {
+        @Timeout(value = 1, unit = java.util.concurrent.TimeUnit.MILLISECONDS) class JarTest {
             @Test void labels() { assertThat(new Jar().labels()).isEqualTo(java.util.List.of("tips")); }
             @Test void max() { assertThat(Jar.MAX).isEqualTo(3); }
             @Test void refuses() { assertThatThrownBy(() -> new Jar().add(-1)).isInstanceOf(RuntimeException.class); }

@@ -79,7 +79,7 @@ class SharedStateTest {
                 @BeforeEach void begin() { Assertions.assertFalse(busy); busy = true; }
                 @AfterEach void end() { till.add(0); busy = false; }
                 @Test @Order(1) void starts() { Assertions.assertEquals(1, till.add(1)); }
-                @Test @Order(2) @Timeout(1) void rings() { till.ring(); }
+                @Test @Order(2) @Timeout(value = 1, unit = java.util.concurrent.TimeUnit.MILLISECONDS) void rings() { till.ring(); }
                 @Test @Order(3) void goesOn() { Assertions.assertEquals(3, till.add(2)); }
                 @Test @Order(4) void secret() { Assertions.assertEquals(4714, till.add(4711)); }
                 @Nested class Later { @RepeatedTest(2) void keeps() { Assertions.assertTrue(till.add(0) >= 3); } }

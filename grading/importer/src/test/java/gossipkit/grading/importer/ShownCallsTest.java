@@ -85,7 +85,7 @@ class ShownCallsTest {
                         20,
                         shelf.same().put(20));
                 }
-                @Timeout(1) @ParameterizedTest @ValueSource(ints = {1, 30, 40, 2}) void rows(int grams) {
+                @Timeout(value = 1, unit = java.util.concurrent.TimeUnit.MILLISECONDS) @ParameterizedTest @ValueSource(ints = {1, 30, 40, 2}) void rows(int grams) {
                     assertEquals(grams, shelf.put(grams));
                 }
                 @Test void many() {

@@ -54,7 +54,7 @@ class WeightsTest {
                 import org.junit.jupiter.params.ParameterizedTest;
                 import org.junit.jupiter.params.provider.EnumSource;
                 class CoinTest {
-                    @ParameterizedTest @EnumSource @Timeout(1) void each(Coin coin) { assert coin.value() == 1; }
+                    @ParameterizedTest @EnumSource @Timeout(value = 1, unit = java.util.concurrent.TimeUnit.MILLISECONDS) void each(Coin coin) { assert coin.value() == 1; }
                     @Test void most() { assert Coin.most() == 9; }
                 }
                 class PracticeTest { @Test void odd() { assert Coin.most() % 2 == 1; } }
