@@ -28,6 +28,8 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     /** Stands for the check of crashes, in place of a task. */
     static final int CRASHES = 0;
 
+    private static final int WITH_USUAL_PERIODS = 60;
+    private static final int SHORT_PERIOD_MILLIS = 200;
     private static final int EVENTS_MIN = 6;
     private static final int EVENTS_MAX = 30;
     private static final int EVENTS_OF_LONG_LIFE = 700;
@@ -37,7 +39,15 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
 
     @Override
     public Arbitrary<List<Move>> get() {
-        return Scripts.of("swim history", Histories::write);
+        return Scripts.of(
+                "swim history",
+                draw -> draw.number() < WITH_USUAL_PERIODS ? write(draw) : withShortPeriods(write(draw)));
+    }
+
+    /** An idle timer may fire every 10 ms, so long histories get short periods, unless they choose their own. */
+    private static List<Move> withShortPeriods(List<Move> history) {
+        return Stream.concat(Stream.of(Setting.Name.INTERVAL_MILLIS.is(SHORT_PERIOD_MILLIS)), history.stream())
+                .toList();
     }
 
     /** The short ones come first, since their failures are easier to read. */
