@@ -217,6 +217,18 @@ class SharedStateTest {
     }
 
     @Test
+    void aDroppedTestThatSpoilsTheStateCostsNothing() throws Ungradable {
+        CheckCatalogue dropping = CheckCatalogue.of(checks.lab().without(Set.of("story.rings")));
+
+        try (LoadedSubject subject = load("ring() {", "ring() { sum = -9;", false)) {
+            assertThat(new Grader(dropping, SuiteSettings.outcomesOnly())
+                            .grade(subject, 1, Optional.empty())
+                            .failures())
+                    .isEmpty();
+        }
+    }
+
+    @Test
     void aFailedSetUpFailsAllTestsOfItsClass() throws Ungradable {
         assertThat(failures("open() {", "open() { sum /= sum;", false))
                 .hasSize(5)

@@ -35,6 +35,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -48,6 +49,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PlantedLoopsTest {
 
     private static final long SEED = 1;
+    private static final String THROW = "if (true) throw new IllegalStateException();";
 
     /** This lab is small enough to try all its methods. */
     private static final String SMALL_LAB = "versions";
@@ -59,7 +61,7 @@ class PlantedLoopsTest {
 
     private enum Loop {
         ENDLESS("for (long planted = 0; planted >= 0; planted |= 1) {}"),
-        SLOW("for (long planted = 0; planted < 2_000_000; planted++) {}"),
+        SLOW("for (long planted = 0; planted < 5_000_000; planted++) {}"),
         FILLS_MEMORY("for (var planted = new java.util.ArrayList<long[]>(); planted.add(new long[100_000]); ) {}");
 
         private final String statement;
@@ -117,13 +119,26 @@ class PlantedLoopsTest {
     @ParameterizedTest
     @EnumSource(names = {"ENDLESS", "FILLS_MEMORY"})
     void aLimitCostsWhatAnExceptionInThatCallCosts(Loop loop) throws Ungradable {
-        Site compare = sitesOf(Labs.of(SMALL_LAB)).stream()
-                .filter(site -> site.name().equals("compare"))
+        Site compare = siteOf("compare");
+
+        assertThat(pointsOf(plant(compare, loop.statement))).isEqualTo(pointsOf(plant(compare, THROW)));
+    }
+
+    @Test
+    @Tag("weekly")
+    void aSlowMethodCostsNoMoreThanOneThatThrows() throws Ungradable {
+        Site delete = siteOf("delete");
+        Map<Item, Points> throwing = pointsOf(plant(delete, THROW));
+
+        assertThat(pointsOf(plant(delete, Loop.SLOW.statement)))
+                .allSatisfy((task, points) -> assertThat(points).isGreaterThanOrEqualTo(throwing.get(task)));
+    }
+
+    private static Site siteOf(String method) {
+        return sitesOf(Labs.of(SMALL_LAB)).stream()
+                .filter(site -> site.name().equals(method))
                 .findFirst()
                 .orElseThrow();
-
-        assertThat(pointsOf(plant(compare, loop.statement)))
-                .isEqualTo(pointsOf(plant(compare, "if (true) throw new IllegalStateException();")));
     }
 
     private static Map<Item, Points> pointsOf(SubjectSources sources) throws Ungradable {

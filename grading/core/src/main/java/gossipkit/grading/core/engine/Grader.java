@@ -10,7 +10,6 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.GradeHeader;
 import gossipkit.grading.core.result.GradeReport;
@@ -23,7 +22,6 @@ import gossipkit.grading.core.submission.Ungradable;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -34,6 +32,7 @@ public final class Grader {
     private final Suite suite;
     private final GuaranteeRun guaranteeRun;
     private final BonusRun bonusRun;
+    private final DroppedRun droppedRun;
     private final SuspectSearch suspects;
     private final ShownStates states;
     private final String version = KitVersion.text();
@@ -48,6 +47,7 @@ public final class Grader {
         this.suite = new Suite(catalogue, settings);
         this.guaranteeRun = new GuaranteeRun(catalogue, suite);
         this.bonusRun = new BonusRun(catalogue, suite);
+        this.droppedRun = new DroppedRun(catalogue, settings);
         this.suspects = new SuspectSearch(settings);
     }
 
@@ -148,6 +148,8 @@ public final class Grader {
                     bonus.suite().checks().stream()
                             .filter(one -> !lab().terms().dropsCheck(one.check().id()))
                             .toList());
+            checks = droppedRun.after(checks, subject, seed);
+            ofBonus = droppedRun.after(ofBonus, subject, seed);
             SuiteResult all = SuiteResult.of(List.of(result, bonus.suite()));
             GradeReport report = new GradeReport(
                     new GradeHeader(version, lab(), subject.name(), OptionalLong.of(seed), subject.isolation()),
@@ -167,30 +169,11 @@ public final class Grader {
                     ? suite.stageOf(subject, seed, checks)
                     : report.stage();
             GradeReport shown = states.addTo(report.at(stage), subject, both).at(stage);
-            return withDroppedChecks(suspects.addTo(shown, subject, both, all.passed()), subject, seed);
+            return suspects.addTo(shown, subject, both, all.passed());
         } catch (GraderFault fault) {
             String reason = told(fault);
             return withoutGrade(subject.name(), subject.isolation(), seed, item, Verdict.GRADER_ERROR, reason);
         }
-    }
-
-    /** They run last, and on their own budget, so that nothing that happens in them can cost points or the pass. */
-    GradeReport withDroppedChecks(GradeReport report, LoadedSubject subject, long seed) {
-        Function<Item, Stream<CheckReport>> dropped =
-                task -> catalogue.dropped(task).map(check -> CheckReport.of(runDropped(subject, seed, check)));
-        return report.with(
-                Rubric.withDropped(lab(), report.items(), dropped),
-                Rubric.withDropped(lab(), report.bonusItems(), dropped));
-    }
-
-    private CheckResult runDropped(LoadedSubject subject, long seed, CheckInfo check) {
-        if (runnable(subject, Optional.of(check.item())).isEmpty()) {
-            return CheckResult.of(check, Outcome.NOT_RUN);
-        }
-        return new Suite(catalogue, SuiteSettings.outcomesOnly())
-                .run(subject, seed, List.of(check), Progress.NONE)
-                .checks()
-                .get(0);
     }
 
     /** Those that were asked for; of the bonus only if there is one. */

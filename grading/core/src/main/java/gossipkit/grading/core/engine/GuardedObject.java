@@ -96,6 +96,7 @@ public final class GuardedObject implements InvocationHandler {
     }
 
     private Object invokeUnlessItHangs(Object proxy, Method method, Object[] arguments) throws Throwable {
+        budget.chargeTo(method);
         Hangs hangs = budget.hangs();
         if (budget.cutsShort() && hangs.alwaysHangsIn(method)) {
             throw EndlessCall.stopped("was cut short, since each earlier call of this method has hung");
@@ -132,6 +133,7 @@ public final class GuardedObject implements InvocationHandler {
         }
         WorkerThread.requireNotAbandoned();
         budget.spendSteps(Steps.end());
+        budget.chargeTo(null);
         if (thrown instanceof ForbiddenCall forbidden) {
             throw RunState.current().stop(forbidden);
         }

@@ -93,8 +93,9 @@ public final class HiddenRegrade {
             return Optional.empty();
         }
         List<CheckResult> results = grader.suite().minimised(subject, hidden.checks());
-        GradeReport shown = grader.states().addTo(merged(results, hidden.printed()), subject, results);
-        return Optional.of(grader.withDroppedChecks(shown, subject, seed).withIsolation(subject.isolation()));
+        return Optional.of(grader.states()
+                .addTo(merged(results, hidden.printed()), subject, results)
+                .withIsolation(subject.isolation()));
     }
 
     private SuiteResult runHidden(LoadedSubject subject, long seed, List<CheckInfo> checks) {
@@ -106,6 +107,7 @@ public final class HiddenRegrade {
         Map<String, CheckReport> byId = new HashMap<>();
         Stream.concat(earlier.allChecks(), hidden.stream().map(CheckReport::of))
                 .forEach(check -> byId.put(check.id(), check));
+        earlier.allItems().forEach(task -> task.dropped().forEach(check -> byId.put(check.id(), check)));
         List<ItemReport> base = scored(grader.lab().exercise().items(), byId);
         List<ItemReport> bonus =
                 earlier.bonusItems().isEmpty() ? List.of() : scored(grader.lab().bonusItems(), byId);
@@ -117,7 +119,9 @@ public final class HiddenRegrade {
                 .map(item -> Rubric.item(
                         grader.lab(),
                         item,
-                        grader.catalogue().of(item).stream()
+                        Stream.concat(
+                                        grader.catalogue().of(item).stream(),
+                                        grader.catalogue().dropped(item))
                                 .map(check -> byId.get(check.id()))
                                 .toList()))
                 .toList();

@@ -102,17 +102,6 @@ public final class Rubric {
                 .toList();
     }
 
-    /** Scores those tasks again, now that the results of their dropped checks are known. */
-    static List<ItemReport> withDropped(Lab lab, List<ItemReport> tasks, Function<Item, Stream<CheckReport>> dropped) {
-        return tasks.stream()
-                .map(task -> item(
-                        lab,
-                        task.item(),
-                        Stream.concat(task.checks().stream(), dropped.apply(task.item()))
-                                .toList()))
-                .toList();
-    }
-
     /** The better of the task's scores with and without its dropped checks, so that dropping a check harms nobody. */
     static ItemReport item(Lab lab, Item item, List<CheckReport> checks) {
         Predicate<CheckReport> isDropped = check -> lab.terms().dropsCheck(check.id());

@@ -114,6 +114,7 @@ public final class ClassRun {
     /** A hidden test may build on a visible one, which then runs once more, and whose second answer is not shown. */
     private boolean takesPart(CheckInfo other) {
         return (check.hidden() || !other.hidden())
+                && subject.runs(other)
                 && subject.notCompiled(other).isEmpty()
                 && !isCutOff(known.get(request(other, other.hidden(), 0).untraced()));
     }

@@ -33,6 +33,7 @@ public final class LinkedSubject implements Instances {
     private final Map<String, CallLimits> limits = new HashMap<>();
     private Hangs hangs = new Hangs();
     private boolean mutant;
+    private boolean includesDropped;
     private LinkedSubject relinked;
     private long seedOfAnswers;
     private Observations observations = Observations.NONE;
@@ -118,6 +119,16 @@ public final class LinkedSubject implements Instances {
                 relinked.hangs = new Hangs();
             }
         }
+    }
+
+    @Override
+    public void includeDroppedTests() {
+        includesDropped = true;
+        answers.values().removeIf(answer -> !answer.ending().kind().isCutOff());
+    }
+
+    boolean runs(CheckInfo check) {
+        return includesDropped || !check.lab().terms().dropsCheck(check.id());
     }
 
     Hangs hangs() {

@@ -55,7 +55,7 @@ public record LearnersView(boolean hiddenChecks, boolean seed) {
             boolean unnamed = check.hidden() && !hiddenChecks;
             checks.add(unnamed ? check.unnamed(name(item.item(), ++hidden)) : check);
         }
-        return new ItemReport(item.item(), item.points(), checks);
+        return new ItemReport(item.item(), item.points(), checks, item.dropped());
     }
 
     /** What a check is called in this view, for those that are not called by their ids. */

@@ -4,6 +4,7 @@ import gossipkit.grading.core.lab.Item;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * How far a learner has come. Only the points decide, since learners delete some TODOs early and keep others.
@@ -35,7 +36,8 @@ public record Stage(List<ItemReport> tasks) {
 
     /** An imported lab has no essential checks, and its tasks need not build on each other. */
     private static boolean earnsNothing(ItemReport task) {
-        return task.failures().stream().anyMatch(CheckReport::essential);
+        return Stream.concat(task.checks().stream(), task.dropped().stream())
+                .anyMatch(check -> check.essential() && !check.passed());
     }
 
     /** Whether the work stops before that task. A report folds its failures. */

@@ -2,8 +2,12 @@ package gossipkit.grading.core.submission;
 
 import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.Limits;
+import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * What a subject may still use up in the task under way: whoever stays inside the limit of each call can be too slow all
@@ -11,6 +15,9 @@ import java.util.Locale;
  */
 public final class Budget {
 
+    private final Map<Method, Long> stepsByMethod = new LinkedHashMap<>();
+    private Method called;
+    private Method tooSlow;
     private long steps;
     private long stepsOfCallMax;
     private long stepsOfTaskMax;
@@ -29,17 +36,22 @@ public final class Budget {
 
     /** Another grade begins. */
     public synchronized void renew() {
-        steps = Limits.STEPS_OF_TASK;
         stepsOfCallMax = 0;
         stepsOfTaskMax = 0;
+        refill();
+    }
+
+    private void refill() {
+        steps = Limits.STEPS_OF_TASK;
         nanos = Limits.COMPUTING_OF_TASK.toNanos();
+        stepsByMethod.clear();
+        tooSlow = null;
     }
 
     /** Another task begins, with all steps, CPU time and hangs. */
     synchronized void beginTask() {
         stepsOfTaskMax = stepsOfTask();
-        steps = Limits.STEPS_OF_TASK;
-        nanos = Limits.COMPUTING_OF_TASK.toNanos();
+        refill();
         hangs = new Hangs();
         metLimit = false;
     }
@@ -75,6 +87,38 @@ public final class Budget {
         stepsEver += taken;
         interrupted |= taken >= Limits.STEPS_OF_CALL;
         stepsOfCallMax = Math.max(stepsOfCallMax, taken);
+        if (called != null) {
+            stepsByMethod.merge(called, taken, Long::sum);
+            if (steps < 0 && tooSlow == null) {
+                stopCostliestMethod();
+            }
+        }
+    }
+
+    /** It may belong to another task. So it is treated as if it threw, and this task gets its steps back, once. */
+    private void stopCostliestMethod() {
+        stepsOfTaskMax = stepsOfTask();
+        tooSlow = Collections.max(stepsByMethod.entrySet(), Map.Entry.comparingByValue())
+                .getKey();
+        steps += stepsByMethod.get(tooSlow);
+        noteLimit();
+    }
+
+    /**
+     * The next steps are those of that method, or of none if it is null.
+     *
+     * @throws EndlessCall if it has used up the task's steps
+     */
+    public synchronized void chargeTo(Method method) {
+        called = method;
+        if (tooSlow != null && tooSlow.equals(method)) {
+            throw EndlessCall.stopped(
+                    "was stopped, since that method takes the most steps, and " + whyNoStepsAreLeft());
+        }
+    }
+
+    private String whyNoStepsAreLeft() {
+        return tookMoreThan(String.format(Locale.ROOT, "%,d steps", Limits.STEPS_OF_TASK));
     }
 
     /** The most steps that were spent from one budget in this grade. Tasks that run together share one. */
@@ -119,7 +163,7 @@ public final class Budget {
     /** @throws EndlessCall if nothing is left */
     public synchronized void require() {
         if (steps < 0) {
-            throw new EndlessCall(tookMoreThan(String.format(Locale.ROOT, "%,d steps", Limits.STEPS_OF_TASK)));
+            throw new EndlessCall(whyNoStepsAreLeft());
         }
         if (nanos <= 0) {
             throw new EndlessCall(whyNoComputingIsLeft());

@@ -37,7 +37,7 @@ class CallBudgetTest {
             "sketch",
             17_000,
             "swim",
-            200_000,
+            202_000,
             "versions",
             17_000);
 

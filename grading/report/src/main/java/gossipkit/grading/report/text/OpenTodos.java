@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** What is not written yet: the TODOs that checks stop at. */
@@ -49,11 +50,8 @@ public final class OpenTodos {
         return both.isEmpty() ? "" : both + "\n";
     }
 
-    /** The first TODO of that task at which one of its checks stops. */
-    static Optional<String> placeOf(ItemReport task) {
-        return inOrder(task.failures()).stream()
-                .filter(todo -> todo.isOf(task.item()))
-                .map(Todo::text)
-                .findFirst();
+    /** The first of the chosen TODOs at which a check of that task stops. */
+    static Optional<String> first(ItemReport task, Predicate<Todo> chosen) {
+        return inOrder(task.failures()).stream().filter(chosen).map(Todo::text).findFirst();
     }
 }

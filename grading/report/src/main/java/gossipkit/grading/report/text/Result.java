@@ -139,13 +139,13 @@ public final class Result {
     /** The task to go on with, by its TODO if a check stops there. A single task that is done leads to the one after it. */
     public static Optional<String> next(GradeReport report) {
         Optional<ItemReport> open = new Stage(report.allItems()).next();
-        Optional<String> todo = open.flatMap(OpenTodos::placeOf);
         if (!isOfOneTask(report)) {
-            return todo.or(() -> open.map(task -> nameOf(task.item())));
+            return open.map(task ->
+                    OpenTodos.first(task, todo -> todo.isOf(task.item())).orElse(nameOf(task.item())));
         }
         Item graded = report.items().get(0).item();
         return open.isPresent()
-                ? todo
+                ? OpenTodos.first(open.get(), any -> true)
                 : report.lab().items().stream()
                         .filter(task -> task.compareTo(graded) > 0 && task.bonus() == graded.bonus())
                         .findFirst()

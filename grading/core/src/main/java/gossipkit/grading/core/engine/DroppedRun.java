@@ -1,0 +1,57 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.submission.LoadedSubject;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Runs the checks that a course drops. They come after all others, so that nothing in them can cost points or the pass. */
+record DroppedRun(CheckCatalogue catalogue, SuiteSettings settings) {
+
+    /** Those results, followed by those of their tasks' dropped checks. */
+    List<CheckResult> after(List<CheckResult> graded, LoadedSubject subject, long seed) {
+        List<CheckResult> dropped =
+                of(graded.stream().map(result -> result.check().item()), subject, seed);
+        return Stream.concat(graded.stream().map(result -> retried(result, subject, seed)), dropped.stream())
+                .toList();
+    }
+
+    /** The outcomes of the dropped checks of those tasks. */
+    private List<CheckResult> of(Stream<Item> tasks, LoadedSubject subject, long seed) {
+        List<CheckInfo> checks = tasks.distinct()
+                .filter(task -> !task.equals(Item.GUARANTEES))
+                .flatMap(catalogue::dropped)
+                .toList();
+        if (checks.isEmpty()) {
+            return List.of();
+        }
+        subject.instances().includeDroppedTests();
+        return new Suite(catalogue, SuiteSettings.outcomesOnly())
+                .run(subject, seed, checks, Progress.NONE)
+                .checks();
+    }
+
+    /** A test that shares its class with a dropped one may have failed only because it builds on that. */
+    private CheckResult retried(CheckResult first, LoadedSubject subject, long seed) {
+        CheckInfo check = first.check();
+        if (first.passed()
+                || !RunKind.of(check.lab()).sharesState(check)
+                || catalogue.dropped(check.item()).findAny().isEmpty()) {
+            return first;
+        }
+        CheckResult again = new Suite(catalogue, settings)
+                .run(subject, seed, List.of(check), Progress.NONE)
+                .checks()
+                .get(0);
+        return again.passed() || again.outcome() == Outcome.FAILED && rowsOf(again) >= rowsOf(first) ? again : first;
+    }
+
+    private static int rowsOf(CheckResult failed) {
+        return failed.failure().map(Failure::rows).orElse(0);
+    }
+}
