@@ -28,9 +28,9 @@ jobs:
           key: mutation-${{ github.run_id }}
           restore-keys: mutation-
       # Each minimum is what its labs reach: swim and rumour have mutants that are not tested. PIT runs only once.
-      - run: grading/kit report --with-pit --out target/mutation-report --min-score 99.1
-      - run: grading/kit report --lab rumour --out target/minimum --min-score 99.4
-      - run: grading/kit report --lab broadcast,quorum,repair,seal,sets,sketch,versions --out target/minimum --min-score 100
+      - run: bash grading/kit report --with-pit --out target/mutation-report --min-score 99.1
+      - run: bash grading/kit report --lab rumour --out target/minimum --min-score 99.4
+      - run: bash grading/kit report --lab broadcast,quorum,repair,seal,sets,sketch,versions --out target/minimum --min-score 100
       - run: cat target/mutation-report/report.md >> "$GITHUB_STEP_SUMMARY"
         if: ${{ !cancelled() }}
       # A second opinion on the references, from PIT's own runner.

@@ -71,6 +71,27 @@ class HandoutUpdateTest {
     }
 
     @Test
+    void aRepositoryFromATemplateGetsTheUpdateThroughTheInstructorsClone() throws Exception {
+        git(course, "commit", "--amend", "--reset-author", "--message=Initial commit");
+        git(folder, "clone", "--bare", "course", "server");
+        git(folder, "clone", "server", "ada");
+        git(folder, "clone", "server", "clone");
+        Path ada = folder.resolve("ada");
+        Path clone = folder.resolve("clone");
+        commit(ada, STARTER, "pushed work");
+        git(ada, "push");
+        commit(ada, STARTER, "more work");
+
+        git(clone, "pull");
+        KitRun.of("handout", clone, "--update", "--lab", "versions").ending(0);
+        git(clone, "push");
+        git(ada, "pull", "--no-rebase", "--no-edit");
+
+        assertThat(ada.resolve(STARTER)).hasContent("more work");
+        assertThat(ada.resolve("exercise/versions/README.md")).exists();
+    }
+
+    @Test
     void itHasTheFilesOfANewHandoutButForThoseThatLearnersEdit() throws Exception {
         String before = head();
         Path fresh = folder.resolve("fresh");

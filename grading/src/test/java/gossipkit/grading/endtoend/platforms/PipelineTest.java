@@ -75,7 +75,7 @@ class PipelineTest {
                 #!/bin/sh
                 if [ "$1" = labs ]; then %s; else echo "graded $2"; [ "$2" = tides ]; fi
                 """.formatted(begun));
-        assertThat(kit.toFile().setExecutable(true)).isTrue();
+        assertThat(kit.toFile().setExecutable(false)).isTrue();
 
         for (Platform platform : List.of(Platform.GITHUB, Platform.GITLAB)) {
             Script job = run(platform.write(

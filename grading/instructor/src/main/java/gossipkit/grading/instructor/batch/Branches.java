@@ -19,14 +19,14 @@ final class Branches {
     private final Map<Commit, Optional<String>> places = new HashMap<>();
     private final HandoutCommits handout;
 
-    Branches(GitHistory git, CodeHistory history, CommitProvenance provenance) throws IOException {
+    Branches(GitHistory git, CodeHistory history, SharedCommits shared) throws IOException {
         this.git = git;
         this.history = history;
         add(git.head(), Optional.empty());
         for (Map.Entry<Commit, String> tip : git.places().entrySet()) {
             add(tip.getKey(), Optional.of(tip.getValue()));
         }
-        handout = new HandoutCommits(git, history, tips, provenance);
+        handout = new HandoutCommits(git, history, tips, shared);
     }
 
     private void add(Commit tip, Optional<String> place) throws IOException {

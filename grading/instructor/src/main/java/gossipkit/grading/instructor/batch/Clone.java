@@ -53,7 +53,7 @@ record Clone(
     }
 
     /** A second reader has its own limits, so that other commits cannot use up those of the graded one. */
-    private Submission snapshot(Commit commit) throws IOException {
+    Submission snapshot(Commit commit) throws IOException {
         Path zip = unpacked.newFolder().resolve("commit.zip");
         zip.toFile().deleteOnExit();
         try (GitHistory second = new GitHistory(CloneFolder.gitFolderOf(submission));
@@ -69,7 +69,6 @@ record Clone(
         private final boolean atDeadline;
         private final Commit head;
         private final CodeHistory history;
-        private final CommitProvenance provenance;
         private final HandoutCommits handout;
 
         Choice(GitHistory git, boolean atDeadline) throws IOException {
@@ -77,8 +76,7 @@ record Clone(
             this.atDeadline = atDeadline;
             head = git.head();
             history = new CodeHistory(git, code);
-            provenance = new CommitProvenance(submission.name(), git, history, shared, handIns, deadline());
-            handout = new HandoutCommits(git, history, List.of(head), provenance);
+            handout = new HandoutCommits(git, history, List.of(head), shared);
         }
 
         Submission latest() throws IOException {
@@ -124,6 +122,7 @@ record Clone(
             List<Commit> latest = tips;
             boolean changedLater = !later.isEmpty();
             boolean mergedLater = false;
+            Optional<UnusableException> obstacle = Optional.empty();
             try {
                 latest = lastBefore(end);
                 if (!latest.isEmpty()) {
@@ -141,13 +140,14 @@ record Clone(
                 }
                 notices().checkAtDueTime(latest);
             } catch (UnusableException e) {
-                notices().incomplete(e);
+                obstacle = Optional.of(e);
             }
             Commit commit = latest.stream()
                     .findFirst()
                     .orElseThrow(() -> new UnusableException(
                             "has no commit before the deadline, " + due.text(end.minusSeconds(1))));
             Submission graded = snapshot(commit);
+            obstacle.ifPresent(notices()::incomplete);
             addReceipt(commit, later.size(), changedLater, mergedLater);
             return graded;
         }
@@ -176,19 +176,32 @@ record Clone(
 
         /** An answer that no update of the handout follows looks like a learner's commit, but others have pulled it too. */
         private void compareWithOtherClones(Commit graded) throws IOException {
-            if (handout.isLearnersDespiteUpdate(graded)) {
-                notices().precedesUpdate(graded);
-            }
-            Instant end = deadline();
-            if (!handout.isEmpty() && !graded.time().isBefore(end)) {
+            Instant end = deadline().end();
+            if (isLateBeforeUpdate(graded)) {
+                List<Commit> without = git.lastWhere(
+                        List.of(head),
+                        commit -> (!atDeadline || !commit.time().isAfter(graded.time()))
+                                && handout.mayBeGraded(commit)
+                                && !isLateBeforeUpdate(commit));
+                notices()
+                        .precedesUpdate(
+                                history.originOf(graded),
+                                history.latestOf(without).get(0));
+            } else if (!handout.isEmpty() && !graded.time().isBefore(end)) {
                 history.handInOf(history.codeOf(graded), end, handout::mayBeGraded)
                         .filter(first -> !first.time().isBefore(end))
                         .ifPresent(first -> handIns.addSource(submission.name(), due().text(first)));
             }
         }
 
-        private Instant deadline() {
-            return new DueTime(course, course.due().map(Deadline::lastMinute)).end();
+        /** Such code may be an answer that only a few learners have pulled. */
+        private boolean isLateBeforeUpdate(Commit commit) throws IOException {
+            return handout.isLearnersDespiteUpdate(commit)
+                    && deadline().lateDays(history.originOf(commit).time()) > 0;
+        }
+
+        private DueTime deadline() {
+            return new DueTime(course, course.due().map(Deadline::lastMinute));
         }
 
         private DueTime due() {
@@ -199,7 +212,7 @@ record Clone(
         }
 
         private CloneNotices notices() {
-            return new CloneNotices(submission, handIns, due(), git, history, provenance);
+            return new CloneNotices(Clone.this, due(), git, history);
         }
     }
 }

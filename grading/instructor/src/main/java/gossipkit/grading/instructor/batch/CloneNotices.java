@@ -5,6 +5,7 @@ import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.instructor.batch.GitHistory.UnusableException;
 import gossipkit.grading.instructor.classroom.handin.HandIns;
 import gossipkit.grading.instructor.classroom.handin.Notice;
+import gossipkit.grading.instructor.classroom.handin.OtherVersion;
 import gossipkit.grading.instructor.classroom.platform.PlatformDate;
 import java.io.IOException;
 import java.time.Instant;
@@ -13,15 +14,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Lists a clone in which another commit, or another date, could count. */
-record CloneNotices(
-        Submission submission,
-        HandIns handIns,
-        DueTime due,
-        GitHistory git,
-        CodeHistory history,
-        CommitProvenance provenance) {
+record CloneNotices(Clone repository, DueTime due, GitHistory git, CodeHistory history) {
 
     private static final String UNSHALLOW = "run git fetch --unshallow in it";
+
+    /** Checking the commit out would break the next pull, and hide the next lab's work. */
+    private static final String SET_MARK = "enter the other mark as mark in --adjust";
 
     /** For a clone whose latest code is graded, at the time of that commit. */
     void checkLatest(Commit graded) throws IOException {
@@ -31,26 +29,35 @@ record CloneNotices(
             if (git.isShallow() && graded.isByKit()) {
                 otherWork("the graded code came with the handout, and a shallow clone does not show when", UNSHALLOW);
             }
-            Branches branches = new Branches(git, history, provenance);
+            Branches branches = new Branches(git, history, repository.shared());
             String hash = history.codeOf(graded);
             if (isLate && !isExplained) {
                 checkSquash(graded, branches.find(hash, due.endOfGrace()));
             }
             Optional<Commit> punctual = branches.newestOtherThan(hash, due.endOfGrace());
-            punctual.ifPresent(work -> {
+            if (punctual.isPresent()) {
+                Commit work = punctual.get();
                 if (isLate || branches.placeOf(work).isEmpty()) {
                     replaced(work, isLate);
                 } else {
                     leftOut(work, branches);
                 }
-            });
+            }
             // An instructor who has checked out a single commit has decided against late work.
             if (!git.isDetached()) {
-                branches.newestOtherThan(
-                                hash, handIns.hasTypedDays(submission.name()) ? Instant.MAX : due.endOfLateDays())
+                Optional<Commit> late = branches.newestOtherThan(
+                                hash,
+                                repository
+                                                .handIns()
+                                                .hasTypedDays(
+                                                        repository.submission().name())
+                                        ? Instant.MAX
+                                        : due.endOfLateDays())
                         .filter(work -> due.lateDays(work.time()) > 0
-                                && branches.placeOf(work).isPresent())
-                        .ifPresent(work -> leftOut(work, branches));
+                                && branches.placeOf(work).isPresent());
+                if (late.isPresent()) {
+                    leftOut(late.get(), branches);
+                }
             }
         } catch (UnusableException e) {
             incomplete(e);
@@ -61,21 +68,28 @@ record CloneNotices(
     void checkAtDueTime(List<Commit> punctual) throws IOException {
         String hash = punctual.isEmpty() ? GradedCode.NONE : history.codeOf(punctual.get(0));
         if (punctual.size() > 1) {
-            otherWork(
+            notGraded(
+                    punctual.get(1),
                     due.text(punctual.get(1))
-                            + " is also on time, but is not graded: its branch was merged after the deadline",
-                    "to grade it, " + checkOut(punctual.get(1)));
+                            + " is also on time, but is not graded: its branch was merged after the deadline");
         }
-        Branches branches = new Branches(git, history, provenance);
-        branches.newestOtherThan(hash, due.end())
-                .filter(work -> punctual.size() < 2 || branches.placeOf(work).isPresent())
-                .ifPresent(work -> leftOut(work, branches));
-        branches.newestOtherThan(hash, due.endOfGrace())
-                .filter(work -> !work.time().isBefore(due.end()))
-                .ifPresent(work -> otherWork(
-                        due.text(work) + " is within the grace, which --at-deadline leaves out",
-                        "to grade it, " + extend(work)
-                                + (branches.placeOf(work).isPresent() ? ", and " + checkOut(work) : "")));
+        Branches branches = new Branches(git, history, repository.shared());
+        Optional<Commit> newer = branches.newestOtherThan(hash, due.end())
+                .filter(work -> punctual.size() < 2 || branches.placeOf(work).isPresent());
+        if (newer.isPresent()) {
+            leftOut(newer.get(), branches);
+        }
+        Optional<Commit> inGrace = branches.newestOtherThan(hash, due.endOfGrace())
+                .filter(work -> !work.time().isBefore(due.end()));
+        if (inGrace.isPresent()) {
+            Commit work = inGrace.get();
+            String text = due.text(work) + " is within the grace, which --at-deadline leaves out";
+            if (branches.placeOf(work).isPresent()) {
+                notGraded(work, text);
+            } else {
+                otherWork(text, "to grade it, " + extend(work));
+            }
+        }
     }
 
     /** Lists the first of those late commits that was written on time and changes the code. */
@@ -90,20 +104,15 @@ record CloneNotices(
 
     void published(Commit skipped) throws IOException {
         Commit origin = history.originOf(skipped);
-        otherWork(
-                "the code of " + due.text(origin) + " probably came with the handout, so it is not graded",
-                "if it is the learner's own, " + checkOut(origin));
+        String text = "the code of " + due.text(origin) + " counts as the handout's, so it is not graded";
+        compare(origin, new Notice(Notice.Kind.OTHER_WORK, text, "if it is the learner's own, " + SET_MARK));
     }
 
-    void precedesUpdate(Commit graded) throws IOException {
-        handIns.addNotice(
-                submission.name(),
-                new Notice(
-                        Notice.Kind.VERSION,
-                        "the graded code is from " + due.text(history.originOf(graded))
-                                + ". A later update of the handout probably ran in the learner's repository,"
-                                + " so the code counts as the learner's",
-                        "if that commit is yours, set mark in --adjust"));
+    /** @param without what would be graded if the late commit were the instructor's */
+    void precedesUpdate(Commit late, Commit without) throws IOException {
+        String text = "the graded code is from " + due.text(late) + ", after the deadline and before an update."
+                + " Fewer than five clones have it, so the code counts as the learner's";
+        compare(without, new Notice(Notice.Kind.VERSION, text, "if that commit is yours, " + SET_MARK));
     }
 
     void uncommitted() {
@@ -163,25 +172,42 @@ record CloneNotices(
                 "to accept it, " + extend(commit));
     }
 
-    private void replaced(Commit work, boolean isLate) {
-        handIns.addUnlessDaysAreTyped(
-                submission.name(),
-                new Notice(
-                        Notice.Kind.OTHER_WORK,
-                        (isLate ? "late" : "older") + " code replaces " + due.text(work) + ", which was on time",
-                        "to grade that commit, " + checkOut(work) + HandIns.OR_CONFIRM_DAYS));
+    private void replaced(Commit work, boolean isLate) throws IOException {
+        String text = (isLate ? "late" : "older") + " code replaces " + due.text(work) + ", which was on time";
+        Notice notice =
+                new Notice(Notice.Kind.OTHER_WORK, text, "to count that commit, " + SET_MARK + HandIns.OR_CONFIRM_DAYS);
+        repository.handIns().addReplacedVersion(repository.submission().name(), versionOf(work, notice));
     }
 
-    private void leftOut(Commit work, Branches branches) {
-        otherWork(
+    private void leftOut(Commit work, Branches branches) throws IOException {
+        notGraded(
+                work,
                 "newer code is not graded: " + due.text(work) + " is "
-                        + branches.placeOf(work).orElse("on a branch that was merged after the deadline"),
-                "to grade it, " + checkOut(work));
+                        + branches.placeOf(work).orElse("on a branch that was merged after the deadline"));
     }
 
-    private String checkOut(Commit commit) {
-        return "run git " + (CloneFolder.isBare(submission) ? "update-ref --no-deref HEAD " : "checkout ")
-                + commit.id().abbreviate(12).name() + " in the clone";
+    private void notGraded(Commit work, String text) throws IOException {
+        compare(work, new Notice(Notice.Kind.OTHER_WORK, text, "to count it, " + SET_MARK));
+    }
+
+    private void compare(Commit other, Notice notice) throws IOException {
+        repository.handIns().addOtherVersion(repository.submission().name(), versionOf(other, notice));
+    }
+
+    private OtherVersion versionOf(Commit commit, Notice notice) throws IOException {
+        Submission files;
+        try {
+            files = repository.snapshot(commit);
+        } catch (UnusableException e) {
+            files = repository.submission().withDefect(e.getMessage());
+        }
+        // No real submission has a slash in its name.
+        String name = files.name() + "/" + commit.id().name();
+        Instant time = history.originOf(commit).time();
+        return new OtherVersion(
+                new Submission(name, files.learnerId(), files.folder(), files.uploads(), files.defect()),
+                due.lastMinute().map(any -> due.lateDays(time)),
+                notice);
     }
 
     private String extend(Commit commit) {
@@ -190,10 +216,14 @@ record CloneNotices(
     }
 
     private void date(String text, String remedy) {
-        handIns.addUnlessDaysAreTyped(submission.name(), new Notice(Notice.Kind.HAND_IN, text, remedy));
+        repository
+                .handIns()
+                .addUnlessDaysAreTyped(repository.submission().name(), new Notice(Notice.Kind.HAND_IN, text, remedy));
     }
 
     private void otherWork(String text, String remedy) {
-        handIns.addNotice(submission.name(), new Notice(Notice.Kind.OTHER_WORK, text, remedy));
+        repository
+                .handIns()
+                .addNotice(repository.submission().name(), new Notice(Notice.Kind.OTHER_WORK, text, remedy));
     }
 }

@@ -1,12 +1,10 @@
 package gossipkit.grading.instructor.batch;
 
-import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.KitVersion;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.eclipse.jgit.lib.ObjectId;
-import org.eclipse.jgit.lib.PersonIdent;
 import org.eclipse.jgit.revwalk.RevCommit;
 
 /**
@@ -15,8 +13,7 @@ import org.eclipse.jgit.revwalk.RevCommit;
  * @param time the latest committer date of this commit and its ancestors, since it cannot be older than they are
  * @param written the author date, which a rebase keeps while it renews {@code time}
  */
-record Commit(
-        ObjectId id, ObjectId tree, Instant time, Instant written, Author author, List<ObjectId> parents, Kind kind) {
+record Commit(ObjectId id, ObjectId tree, Instant time, Instant written, List<ObjectId> parents, Kind kind) {
 
     /** The subjects that git and GitHub propose for a squash merge. */
     private static final Pattern SQUASH = Pattern.compile("^Squashed commit |\\(#\\d{1,9}\\)$");
@@ -29,25 +26,10 @@ record Commit(
         MISDATED
     }
 
-    /** @param login what stands before the @ of the address */
-    record Author(String name, String login) {
-
-        /** GitHub's private addresses have a number and a plus before the login. */
-        private static final Pattern AROUND_LOGIN = Pattern.compile("^\\d+\\+|@.*");
-
-        static Author of(PersonIdent person) {
-            String address = Harmless.name(person.getEmailAddress());
-            return new Author(
-                    Harmless.name(person.getName()),
-                    AROUND_LOGIN.matcher(address).replaceAll(""));
-        }
-    }
-
     static Commit of(ObjectId id, RevCommit read, List<ObjectId> parents) {
         Instant time = read.getCommitterIdent().getWhenAsInstant();
-        PersonIdent author = read.getAuthorIdent();
-        return new Commit(
-                id, read.getTree().copy(), time, author.getWhenAsInstant(), Author.of(author), parents, kindOf(read));
+        Instant written = read.getAuthorIdent().getWhenAsInstant();
+        return new Commit(id, read.getTree().copy(), time, written, parents, kindOf(read));
     }
 
     /** The committer identifies the kit's commits: one that a learner has amended keeps its author. */
@@ -74,7 +56,7 @@ record Commit(
 
     Commit notBefore(Commit parent) {
         return time.isBefore(parent.time)
-                ? new Commit(id, tree, parent.time, written, author, parents, isByKit() ? kind : Kind.MISDATED)
+                ? new Commit(id, tree, parent.time, written, parents, isByKit() ? kind : Kind.MISDATED)
                 : this;
     }
 

@@ -1,7 +1,6 @@
 package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.archive.FileKinds;
-import gossipkit.grading.core.base.KitVersion;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -9,6 +8,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,6 +28,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.apache.commons.io.TaggedIOException;
 import org.apache.commons.io.output.TaggedOutputStream;
+import org.eclipse.jgit.errors.MissingObjectException;
 import org.eclipse.jgit.internal.storage.file.ObjectDirectory;
 import org.eclipse.jgit.lib.Config;
 import org.eclipse.jgit.lib.Constants;
@@ -81,18 +82,24 @@ final class GitHistory implements AutoCloseable {
     }
 
     GitHistory(Path git) throws IOException {
-        try (Stream<Path> odd =
-                Files.find(git, Integer.MAX_VALUE, (path, file) -> !file.isDirectory() && !file.isRegularFile())) {
-            if (!Files.isDirectory(git) || odd.anyMatch(path -> !path.startsWith(git.resolve("hooks")))) {
+        this.git = git;
+        try (Stream<Path> odd = Files.find(git, Integer.MAX_VALUE, this::isUnsafe)) {
+            if (!Files.isDirectory(git) || odd.findAny().isPresent()) {
                 throw new UnusableException("has a link in .git, which the kit does not follow: clone it again");
             }
         } catch (IOException | RuntimeException e) {
             throw damaged(e);
         }
-        this.git = git;
         this.objects =
                 new ObjectDirectory(new Config(), git.resolve("objects").toFile(), new File[0], FS.DETECTED, null);
         this.reader = objects.newReader();
+    }
+
+    /** JGit would wait for ever on a pipe among the objects. Elsewhere only regular files are read, so a socket is safe. */
+    private boolean isUnsafe(Path path, BasicFileAttributes file) {
+        return file.isSymbolicLink()
+                ? !path.startsWith(git.resolve("hooks"))
+                : !file.isDirectory() && !file.isRegularFile() && path.startsWith(git.resolve("objects"));
     }
 
     boolean isShallow() {
@@ -109,11 +116,6 @@ final class GitHistory implements AutoCloseable {
 
     boolean isDetached() throws IOException {
         return new GitRefs(git).isDetached();
-    }
-
-    /** The ids of the commits that the kit has made in this very folder. */
-    Set<String> updatesMadeHere() throws IOException {
-        return new GitRefs(git).headsSetBy(KitVersion.COMMIT_MAIL);
     }
 
     /** The commits of {@link GitRefs#places}, without tags and what git has pruned. */
@@ -263,7 +265,19 @@ final class GitHistory implements AutoCloseable {
     }
 
     /** JGit reports much damage by unchecked exceptions, so these count too where it reads. */
-    private static UnusableException damaged(Exception failure) {
+    private UnusableException damaged(Exception failure) {
+        if (failure instanceof MissingObjectException) {
+            if (Files.exists(git.resolve("objects/info/alternates"))) {
+                return new UnusableException("is a shared clone, which borrows objects from another folder:"
+                        + " run git repack -a -d in it, and then delete objects/info/alternates in its git folder");
+            }
+            String[] promised = git.resolve("objects/pack").toFile().list((folder, name) -> name.endsWith(".promisor"));
+            if (promised != null && promised.length > 0) {
+                return new UnusableException(
+                        "is a blobless or treeless clone, without its older files:"
+                                + " run git config --unset remote.origin.partialclonefilter in it, and then git fetch --refetch");
+            }
+        }
         return failure instanceof UnusableException known
                 ? known
                 : new UnusableException("cannot be read (" + failure.getClass().getSimpleName()

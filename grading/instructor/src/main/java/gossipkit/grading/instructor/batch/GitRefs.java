@@ -11,11 +11,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.jgit.lib.ObjectId;
 
@@ -32,29 +30,42 @@ final class GitRefs {
     /** A line of a reflog begins with two ids. The rest may be a URL with a token in it, and is never shown. */
     private static final Pattern IDS = Pattern.compile("(?m)^\\p{XDigit}{40}(?: \\p{XDigit}{40})?");
 
-    private static final Pattern MOVE =
-            Pattern.compile("(?dm)^\\p{XDigit}{40} (\\p{XDigit}{40}) [^<\\n]*+<([^>\\n]*+)>");
+    private static final Pattern BRANCH_NAME = Pattern.compile("refs/(?:heads|remotes)/(.+)");
+    private static final String REPLACED = "no longer on a branch, as after a forced push";
 
     private final Path git;
+    private final Reftables tables = new Reftables(this::charge);
+    private final Map<String, String> refsInTables;
     private long bytesRead;
 
-    GitRefs(Path git) {
+    GitRefs(Path git) throws IOException {
         this.git = git;
+        List<String> names = text(git.resolve("reftable/tables.list")).lines().toList();
+        requireAtMost(names.size(), FILES_MAX);
+        for (String name : names) {
+            if (!name.matches("[\\w-]+\\.(ref|log)")) {
+                throw new UnusableException("has a wrong name in reftable/tables.list: clone it again");
+            }
+            Path table = git.resolve("reftable").resolve(name);
+            requireAtMost(Files.size(table), FILE_BYTES_MAX);
+            tables.add(bytes(table));
+        }
+        refsInTables = tables.refs();
     }
 
     boolean isDetached() throws IOException {
-        return !BRANCH.matcher(text(git.resolve("HEAD"))).matches();
+        return !BRANCH.matcher(valueOf("HEAD")).matches();
     }
 
     ObjectId head() throws IOException {
-        String head = text(git.resolve("HEAD"));
+        String head = valueOf("HEAD");
         Matcher branch = BRANCH.matcher(head);
         if (!branch.matches()) {
             return ObjectId.fromString(head);
         }
         String ref = branch.group(1);
         Stream<String> packed = text(git.resolve("packed-refs")).lines().filter(line -> line.endsWith(" " + ref));
-        return Stream.concat(text(git.resolve(ref)).lines(), packed)
+        return Stream.concat(valueOf(ref).lines(), packed)
                 .findFirst()
                 .map(line -> ObjectId.fromString(line.split(" ")[0]))
                 .orElseThrow(() -> new UnusableException("is empty: its branch has no commit"));
@@ -71,6 +82,12 @@ final class GitRefs {
                 branches.put(folder.relativize(file).toString().replace('\\', '/'), text(file));
             }
         }
+        refsInTables.forEach((name, id) -> {
+            Matcher branch = BRANCH_NAME.matcher(name);
+            if (branch.matches()) {
+                branches.put(branch.group(1), id);
+            }
+        });
         // The ids stay text: made-up ones can all have the same hash code as an ObjectId, which makes a map slow.
         Map<String, String> places = new LinkedHashMap<>();
         branches.forEach((name, id) -> add(id, "on the branch " + Harmless.name(name), places));
@@ -78,20 +95,12 @@ final class GitRefs {
         add(text(git.resolve("FETCH_HEAD")), "fetched, but not checked out", places);
         for (String logs : List.of("logs/refs/heads", "logs/refs/remotes")) {
             for (Path log : filesIn(git.resolve(logs))) {
-                add(text(log), "no longer on a branch, as after a forced push", places);
+                add(text(log), REPLACED, places);
             }
         }
+        tables.logsOf(BRANCH_NAME.asMatchPredicate()).forEach(line -> add(line, REPLACED, places));
         requireAtMost(places.size(), IDS_MAX);
         return places;
-    }
-
-    /** The ids to which somebody with that address has moved HEAD, by the reflog. Cloning does not copy a reflog. */
-    Set<String> headsSetBy(String address) throws IOException {
-        return MOVE.matcher(text(git.resolve("logs/HEAD")))
-                .results()
-                .filter(move -> move.group(2).equals(address))
-                .map(move -> move.group(1))
-                .collect(Collectors.toSet());
     }
 
     private static void add(String lines, String place, Map<String, String> places) {
@@ -116,16 +125,28 @@ final class GitRefs {
         }
     }
 
+    private String valueOf(String ref) throws IOException {
+        return refsInTables.isEmpty() ? text(git.resolve(ref)) : refsInTables.getOrDefault(ref, "");
+    }
+
     private String text(Path file) throws IOException {
-        if (Files.notExists(file)) {
-            return "";
+        return new String(bytes(file), StandardCharsets.UTF_8).strip();
+    }
+
+    private byte[] bytes(Path file) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            return new byte[0];
         }
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(FILE_BYTES_MAX);
-            bytesRead += bytes.length;
-            requireAtMost(bytesRead, BYTES_MAX);
-            return new String(bytes, StandardCharsets.UTF_8).strip();
+            charge(bytes.length);
+            return bytes;
         }
+    }
+
+    private void charge(int bytes) throws UnusableException {
+        bytesRead += bytes;
+        requireAtMost(bytesRead, BYTES_MAX);
     }
 
     private static void requireAtMost(long count, int most) throws UnusableException {

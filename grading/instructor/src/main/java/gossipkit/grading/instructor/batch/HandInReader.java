@@ -54,7 +54,10 @@ public record HandInReader(BatchOrder order, boolean atDeadline, Unpacked unpack
             Submission chosen = unpacked.damageIn(one)
                     .map(one::withDefect)
                     .orElseGet(() -> read(one, found.download(), code, handIns, shared));
-            chosen.defect().ifPresent(any -> handIns.addUnusable(one.name()));
+            chosen.defect()
+                    .ifPresentOrElse(
+                            any -> handIns.addUnusable(one.name()),
+                            () -> handIns.compareWithTypedDays(one.name(), () -> code.hashOf(chosen)));
             graded.add(chosen);
         }
         return new Submissions(graded, found.download());

@@ -4,26 +4,27 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
-/** The part of a clone's history that is the handout: the kit's commits, and the instructor's that an update follows. */
+/** The handout's part of a clone's history: the kit's commits, and those before an update that many clones have. */
 final class HandoutCommits {
+
+    /** Fewer clones with the same commit may be those of partners. */
+    private static final int CLONES_MIN = 5;
 
     private final GitHistory git;
     private final CodeHistory history;
-    private final CommitProvenance provenance;
+    private final SharedCommits shared;
     private final Set<Commit> commits;
     private final List<Commit> pulled;
     private final boolean hasOnlyStarters;
     private final Set<String> pulledCode = new HashSet<>();
-    private Optional<Set<Commit>> published = Optional.empty();
 
-    HandoutCommits(GitHistory git, CodeHistory history, Collection<Commit> tips, CommitProvenance provenance)
+    HandoutCommits(GitHistory git, CodeHistory history, Collection<Commit> tips, SharedCommits shared)
             throws IOException {
         this.git = git;
         this.history = history;
-        this.provenance = provenance;
+        this.shared = shared;
         commits = git.ancestorsOf(git.lastWhere(tips, Commit::isByKit));
         pulled = git.lastWhere(tips, commits::contains);
         hasOnlyStarters = commits.stream().allMatch(Commit::isStarter);
@@ -44,15 +45,7 @@ final class HandoutCommits {
             return false;
         }
         Commit origin = history.originOf(commit);
-        return origin.isEdit() && !precedesPublishedUpdate(origin) && !provenance.isCopiedAnswer(origin);
-    }
-
-    /** The first call reads all clones of the batch. */
-    private boolean precedesPublishedUpdate(Commit commit) throws IOException {
-        if (published.isEmpty()) {
-            published = Optional.of(git.ancestorsOf(provenance.lastUpdatesOf(pulled)));
-        }
-        return published.get().contains(commit);
+        return origin.isEdit() && shared.countClonesWith(origin) < CLONES_MIN;
     }
 
     private boolean hasPulledCode(Commit commit) throws IOException {

@@ -7,6 +7,7 @@ import gossipkit.grading.core.process.StoppedException;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.classroom.marking.Score;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -38,6 +39,13 @@ public final class Pipeline implements AutoCloseable {
 
         /** Writes the files on the whole cohort, once each submission has its report. */
         default void finish(OutputFolder out) {}
+    }
+
+    /** Reports whose scores go into a gradebook. */
+    public interface ScoredReports extends Reports {
+
+        /** Empty if the result's verdict has no score. */
+        Optional<Score> scoreOf(JobResult result);
     }
 
     private final BatchOrder order;

@@ -33,7 +33,6 @@ import gossipkit.grading.report.platform.ReportFiles;
 import gossipkit.grading.report.text.Feedback;
 import gossipkit.grading.report.text.NotGraded;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +41,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Writes the reports on learners' classes, {@code grades.csv} and the class report. */
-public final class ReportWriter implements Pipeline.Reports {
+public final class ReportWriter implements Pipeline.ScoredReports {
 
     /** Finds the mutants that submissions are compared with. */
     @FunctionalInterface
@@ -70,6 +69,8 @@ public final class ReportWriter implements Pipeline.Reports {
     private final Course course;
     private final Mistakes mistakes;
     private final ClassSchema schema;
+    private final String starterHash;
+    private final Map<String, String> notBegun = new ConcurrentHashMap<>();
     private final GradesCsv grades = new GradesCsv();
     private final Map<String, Optional<FileSelection>> files = new ConcurrentHashMap<>();
     private final Map<String, List<String>> changedGiven = new ConcurrentHashMap<>();
@@ -89,19 +90,27 @@ public final class ReportWriter implements Pipeline.Reports {
         this.grader = grader;
         this.mistakes = mistakes;
         this.schema = schema;
-        this.gathering = new Gathering(starter(subjects));
+        SubjectSources starter = starter(subjects);
+        this.starterHash = starter.codeHash();
+        this.gathering = new Gathering(starter.files().values());
         course.known()
                 .forEach(known ->
                         gathering.compareWith(known.name(), known.files().values()));
     }
 
     /** What everybody was given. */
-    private Collection<String> starter(Subjects subjects) {
+    private SubjectSources starter(Subjects subjects) {
         try {
-            return subjects.starter(order.lab()).sources().files().values();
+            return subjects.starter(order.lab()).sources();
         } catch (Ungradable why) {
             throw new GraderFault("the starter cannot be read: " + why.reason(), why);
         }
+    }
+
+    @Override
+    public Optional<Score> scoreOf(JobResult result) {
+        GradeReport report = Rubric.scoredAnew(((TimedReport) result).report());
+        return report.verdict().hasScore() ? Optional.of(Score.of(report)) : Optional.empty();
     }
 
     @Override
@@ -113,6 +122,12 @@ public final class ReportWriter implements Pipeline.Reports {
     @Override
     public void found(Submission submission, SubjectSources sources) {
         files.put(submission.name(), sources.selection());
+        if (sources.codeHash().equals(starterHash)) {
+            notBegun.put(submission.name(), "the code is the untouched starter");
+        } else if (order.lab().items().stream().allMatch(sources::hasTodo)) {
+            // The starter of an older handout may differ from the kit's.
+            notBegun.put(submission.name(), "the code still has the starter's TODO for each task");
+        }
         LabKind kind = LabKind.of(order.lab());
         changedGiven.put(
                 submission.name(),
@@ -156,7 +171,11 @@ public final class ReportWriter implements Pipeline.Reports {
         GradeReport full = shared.withFiles(files.getOrDefault(submission.name(), Optional.empty()));
         GradeReport report = order.view().of(full);
         if (report.verdict().hasScore()) {
-            gradebook.enter(submission.name(), MarkingScheme.Work.CODE, Score.of(report));
+            Score score = Score.of(report);
+            if (score.graded() && score.points().tenths() == 0 && notBegun.containsKey(submission.name())) {
+                score = score.withCause(notBegun.get(submission.name()));
+            }
+            gradebook.enter(submission.name(), MarkingScheme.Work.CODE, score);
             List<String> changed = changedGiven.getOrDefault(submission.name(), List.of());
             gradebook.enterLosses(submission.name(), MarkingScheme.Work.CODE, LostPoints.in(full, changed));
         } else {

@@ -9,6 +9,7 @@ import gossipkit.grading.instructor.classroom.handin.Attribution;
 import gossipkit.grading.instructor.classroom.handin.Download;
 import gossipkit.grading.instructor.classroom.handin.HandIns;
 import gossipkit.grading.instructor.classroom.handin.Notice;
+import gossipkit.grading.instructor.classroom.handin.OtherVersion;
 import gossipkit.grading.instructor.classroom.handin.Receipt;
 import gossipkit.grading.instructor.classroom.marking.Adjustments;
 import gossipkit.grading.instructor.classroom.marking.LearnerTerms;
@@ -216,7 +217,13 @@ public final class Gradebook {
         List<Submission> own = attribution.submissionsOf(learner);
         List<Notice> notices = new ArrayList<>(handIns.noticesOf(learner));
         Optional<Mark> given = markOf(learner);
-        notices.addAll(new UnusedEntries(scheme, handIns, terms, own).notices(given, work -> scoreOf(learner, work)));
+        Optional<Mark> graded = gradedMarkOf(learner);
+        handIns.otherVersionsOf(learner).stream()
+                .filter(other -> other.countsIfBetter() || !scheme.isTooLate(other.termsFor(terms)))
+                .forEach(other -> other.noticeFor(other.countsIfBetter() ? graded : given, markOf(other, learner))
+                        .ifPresent(notices::add));
+        notices.addAll(new UnusedEntries(scheme, handIns, terms, own)
+                .notices(graded.or(() -> given), work -> scoreOf(learner, work)));
         attribution.spellingDoubt(learner).ifPresent(notices::add);
         importFile.ifPresent(file -> notices.addAll(new CanvasDoubts(file, attribution, this::markOf).of(learner)));
         Optional<RosterCell> present =
@@ -252,6 +259,28 @@ public final class Gradebook {
     }
 
     private Optional<Mark> markOf(Learner learner) {
+        Optional<Mark> graded = gradedMarkOf(learner);
+        return handIns.otherVersionsOf(learner).stream()
+                .filter(OtherVersion::countsIfBetter)
+                .flatMap(other -> markOf(other, learner).stream())
+                .filter(other -> other.exceeds(graded))
+                .findFirst()
+                .map(Mark::ofEarlierCode)
+                .or(() -> graded);
+    }
+
+    private Optional<Mark> markOf(OtherVersion other, Learner learner) {
+        String name = other.code().name();
+        return Optional.of(other.termsFor(adjustments.of(learner)))
+                .filter(any -> whyNoScore(learner).isEmpty() || !other.countsIfBetter())
+                .filter(terms -> isScored(name)
+                        && !withheld.containsKey(name)
+                        && scheme.whyNoMark(terms).isEmpty())
+                .map(terms -> scheme.mark(
+                        work -> scores.getOrDefault(Map.entry(name, work), Score.of(Points.ZERO, NO_FILE)), terms));
+    }
+
+    private Optional<Mark> gradedMarkOf(Learner learner) {
         return Optional.of(adjustments.of(learner))
                 .filter(terms -> terms.mark.isPresent() || whyNoMark(learner).isEmpty())
                 .map(terms -> scheme.mark(work -> scoreOf(learner, work), terms));

@@ -7,9 +7,11 @@ import gossipkit.grading.cli.Terminal;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.instructor.batch.BatchOrder;
 import gossipkit.grading.instructor.batch.BatchResult;
 import gossipkit.grading.instructor.batch.Graders;
+import gossipkit.grading.instructor.batch.OtherScores;
 import gossipkit.grading.instructor.batch.Pipeline;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.classroom.Gradebook;
@@ -20,6 +22,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import picocli.CommandLine;
 
@@ -34,6 +39,7 @@ final class BatchRun {
     private final Submissions submissions;
     private final Gradebook gradebook;
     private final GradebookOptions.Opened opened;
+    private final Set<String> toldForOthers = ConcurrentHashMap.newKeySet();
 
     BatchRun(Terminal terminal, BatchOrder order, GradebookOptions.Opened opened) {
         this.terminal = terminal;
@@ -68,6 +74,7 @@ final class BatchRun {
 
     /** Grades the tests as a part of the mark, and then runs the batch of the code. */
     ExitStatus gradeBefore(TestsReports tests, Function<Graders, ExitStatus> code, Graders graders) {
+        gradeOtherVersions(tests, graders);
         BatchResult result;
         try (ProgressLine line = terminal.progress("submissions' tests");
                 Pipeline pipeline = pipeline(tests, line)) {
@@ -84,7 +91,8 @@ final class BatchRun {
     }
 
     /** Grades what has no grade yet, and writes all results. */
-    ExitStatus grade(Pipeline.Reports reports, Graders graders) {
+    ExitStatus grade(Pipeline.ScoredReports reports, Graders graders) {
+        gradeOtherVersions(reports, graders);
         BatchResult result;
         try (ProgressLine line = terminal.progress("submissions");
                 Pipeline pipeline = pipeline(reports, line)) {
@@ -99,12 +107,28 @@ final class BatchRun {
         return result.faults() == 0 ? ExitStatus.OK : ExitStatus.FAULT;
     }
 
+    private void gradeOtherVersions(Pipeline.ScoredReports reports, Graders graders) {
+        List<Submission> others = gradebook.handIns().otherCode();
+        if (!others.isEmpty()) {
+            try (ProgressLine line = terminal.progress("other commits");
+                    Pipeline pipeline = pipeline(new OtherScores(reports, gradebook), line)) {
+                pipeline.run(others, graders);
+            }
+        }
+    }
+
     private static String count(long submissions) {
         return submissions + (submissions == 1 ? " submission" : " submissions");
     }
 
     private Pipeline pipeline(Pipeline.Reports reports, ProgressLine line) {
-        return new Pipeline(order, reports, progress -> line.show(progress.text(line.elapsed())), terminal::notice);
+        // The other commits and the submissions share a cache, so both runs would say the same about it.
+        Consumer<String> notices = text -> {
+            if (reports instanceof OtherScores ? toldForOthers.add(text) : !toldForOthers.contains(text)) {
+                terminal.notice(text);
+            }
+        };
+        return new Pipeline(order, reports, progress -> line.show(progress.text(line.elapsed())), notices);
     }
 
     private void show(BatchResult result) {

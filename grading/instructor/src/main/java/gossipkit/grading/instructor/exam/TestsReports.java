@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Writes the reports and marks of {@code kit batch --tests}. */
-public final class TestsReports implements Pipeline.Reports {
+public final class TestsReports implements Pipeline.ScoredReports {
 
     static final Isolation NOT_RUN = new Isolation("process", Optional.empty(), "the tests were not graded");
 
@@ -44,6 +44,14 @@ public final class TestsReports implements Pipeline.Reports {
         this.gradebook = gradebook;
         this.hideMutants = hideMutants;
         this.seed = TestsWorker.seedOfTests(order.seed());
+    }
+
+    @Override
+    public synchronized Optional<Score> scoreOf(JobResult result) {
+        OwnTestsReport report = grader.report("another version", seed, (TestsGrade) result);
+        return report.verdict().hasScore()
+                ? Optional.of(Score.of(report.score(), OwnTestsText.result(report)))
+                : Optional.empty();
     }
 
     @Override

@@ -7,19 +7,26 @@ import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.instructor.classroom.table.Table;
 import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The repositories are made by git itself. Each commit's source says what it scores. */
@@ -88,7 +95,7 @@ class ClonesTest {
                         "empty: is empty",
                         "late: has no commit before the deadline",
                         "shallow: is a shallow clone",
-                        "borrowed: cannot be read",
+                        "borrowed: is a shared clone",
                         "linked: has a link",
                         "damaged: cannot be read")
                 .doesNotContain("on time");
@@ -275,41 +282,6 @@ class ClonesTest {
     }
 
     @Test
-    void aPublishedAnswerIsNobodysHandIn() throws Exception {
-        handOut("ann", "bob", "cy");
-        commit("bob", 60, IN_TIME);
-        commit("cy", 100, IN_TIME);
-        commit("../handout", 100, LATE);
-        commitAsKit("../handout");
-        for (String name : List.of("ann", "bob", "cy")) {
-            git(name, LATER, "pull", "--no-rebase", "--no-edit", "-Xtheirs");
-        }
-
-        assertThat(mark(COURSE)).contains("came with the handout").doesNotContain("cy:");
-        assertThat(marks()).containsExactly("10.0", "60.0", "100.0");
-        assertThat(mark(COURSE, "--at-deadline")).doesNotContain("not graded");
-        assertThat(marks()).containsExactly("10.0", "60.0", "100.0");
-        mark(COURSE, adjust("name,until,days\nann,2027-03-09,\nbob,,0\n"));
-        assertThat(marks()).containsExactly("10.0", "60.0", "100.0");
-    }
-
-    @Test
-    void punctualWorkBeforeAnUpdateIsTheLearnersUnlessOthersHaveItToo() throws Exception {
-        handOut("ann", "bob", "cy");
-        commit("ann", 90, IN_TIME);
-        commitAsKit("ann");
-        commit("../handout", 100, IN_TIME);
-        commitAsKit("../handout");
-        git("bob", LATER, "pull");
-        git("cy", LATER, "pull");
-
-        assertThat(mark(COURSE)).contains("so the code counts as the learner's");
-        assertThat(marks()).containsExactly("90.0", "10.0", "10.0");
-        mark(COURSE, "--at-deadline");
-        assertThat(marks()).containsExactly("90.0", "10.0", "10.0");
-    }
-
-    @Test
     void lateWorkBeforeAnUpdateIsTheLearnersIfItContinuesPunctualWork() throws Exception {
         handOut("ann", "bob");
         commit("ann", 60, IN_TIME);
@@ -330,21 +302,8 @@ class ClonesTest {
         update("../ann");
         collect("ann");
 
-        assertThat(mark(COURSE)).contains("so the code counts as the learner's", "late code replaces");
+        assertThat(mark(COURSE)).contains("so the code counts as the learner's", "(other mark: 60.0)");
         assertThat(marks()).containsExactly("90.0");
-    }
-
-    @Test
-    void anAnswerThatIsCommittedIntoEachRepositoryIsNotGraded() throws Exception {
-        handOut("ann", "bob");
-        commit("ann", 60, IN_TIME);
-        for (String clone : List.of("ann", "bob")) {
-            commitAs("Teacher <teacher@uni.example>", clone, 100, LATE);
-            update(clone);
-        }
-
-        assertThat(mark(COURSE)).contains("came with the handout");
-        assertThat(marks()).containsExactly("60.0", "10.0");
     }
 
     @Test
@@ -376,90 +335,194 @@ class ClonesTest {
     }
 
     @Test
-    void lateWorkCountsIfOthersGotTheSameUpdateWithoutIt() throws Exception {
-        handOut("../ann", "../bob");
-        commit("../ann", 90, LATE);
-        update("../ann");
-        update("../bob");
-        collect("ann", "bob");
+    void aPublishedAnswerThatFiveClonesHaveIsNobodysHandIn() throws Exception {
+        publishAnswerTo("ann", "bob", "cy", "dag", "eve");
+        String[] own = {"10.0", "60.0", "100.0", "10.0", "10.0"};
 
-        assertThat(mark(COURSE)).contains("1 notice:", "so the code counts as the learner's");
-        assertThat(marks()).containsExactly("80.0", "10.0");
+        assertThat(mark(COURSE)).contains("counts as the handout's").doesNotContain("cy:");
+        assertThat(marks()).containsExactly(own);
+        assertThat(mark(COURSE, "--at-deadline")).doesNotContain("not graded");
+        assertThat(marks()).containsExactly(own);
+        mark(COURSE, adjust("name,until,days\nann,2027-03-09,\nbob,,0\n"));
+        assertThat(marks()).containsExactly(own);
+    }
+
+    @Test
+    void anAnswerInFourClonesIsListedAndCostsNobodyTheirOwnMark() throws Exception {
+        publishAnswerTo("ann", "bob", "cy", "dag");
+
+        assertThat(mark(COURSE)).contains("3 notices", "(other mark: 60.0); mark given: 90.0");
+        assertThat(marks()).containsExactly("90.0", "90.0", "100.0", "90.0");
+        assertThat(mark(COURSE.replace("10", "50")))
+                .contains("3 notices", "(other mark: 50.0); mark given: 60.0", "your earlier code");
+        assertThat(marks()).containsExactly("50.0", "60.0", "100.0", "50.0");
+    }
+
+    @Test
+    void updatesInRepositoriesFromATemplateKeepWorkUnderANicknameAndListNobodyPunctual() throws Exception {
+        for (String name : List.of("ann", "bob")) {
+            commit("../" + name, 10, EARLY);
+            commitAs("moonfish <me@home.example>", "../" + name, 90, name.equals("ann") ? IN_TIME : LATER);
+            update("../" + name);
+            collect(name);
+        }
+
+        assertThat(mark(COURSE, adjust("name,until\nbob,2027-03-09\n"))).contains("1 notice:", "check bob");
+        assertThat(marks()).containsExactly("90.0", "90.0");
+    }
+
+    @Test
+    void replacedWorkIsListedWithBothMarksOnlyIfItIsBetter() throws Exception {
+        for (String name : List.of("ann", "bob", "cy", "dag")) {
+            commit(name, 60, IN_TIME);
+        }
+        commit("ann", 90, LATE);
+        commit("bob", 70, LATE);
+        commit("cy", 64, LATE);
+        commit("dag", 90, LATER);
+
+        assertThat(mark(COURSE.replace("{", "{maxDays: 2, "), adjust("name,points,reason\ncy,-2,style\n")))
+                .contains("(other mark: 58.0); mark given: 52.0")
+                .containsPattern("check dag: late code replaces .*other mark: 60.0")
+                .doesNotContain("check ann", "check bob");
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "Lee Ann <me@home.example>",
-                "Me <A.Lee@uni.example>",
-                "alee <me@home.example>",
-                "Me <4711+alee@users.noreply.github.com>"
+                "late code replaces",
+                "is on the branch",
+                "is also on time",
+                "within the grace",
+                "probably rebased",
+                "squash merge",
+                "before an update",
+                "counts as the handout's"
             })
-    void workUnderALearnersNameCountsDespiteAnUpdateAlsoForAPartner(String author) throws Exception {
-        handOut("../alee", "../bob");
-        commitAs(author, "../alee", 90, IN_TIME);
-        update("../alee");
-        git("../bob", LATER, "pull", "../alee");
-        collect("alee", "bob");
-        Path roster = Files.writeString(
-                folder.resolve("roster.csv"), "Name,ID,Email\nAnn Lee,alee,a.lee@uni.example\nBob Ray,bob,\n");
-        mark(COURSE, "--roster=" + roster);
-
-        assertThat(marks()).containsExactly("90.0", "90.0");
-    }
-
-    @Test
-    void lateWorkUnderTheLearnersNameCountsDespiteAnUpdate() throws Exception {
-        handOut("../ann");
-        commitAs("Ann <me@home.example>", "../ann", 90, LATE);
-        update("../ann");
+    void aNoticesAdviceSettlesItAndTheNextWeekStillWorks(String finding) throws Exception {
+        String course = finding.contains("grace") ? COURSE.replace("{", "{grace: 15m, ") : COURSE;
+        String option = finding.matches(".*(also|grace).*") ? "--at-deadline" : "--late-cost=10";
+        hideWorkWorth90("../ann", finding);
         collect("ann");
-        mark(COURSE);
+        Matcher advice = Pattern.compile(
+                        "check ann: .*" + finding + ".*(?:other mark: ([\\d.]+)|until in --adjust to ([^;]+))")
+                .matcher(mark(course, option));
+        assertThat(advice.find()).isTrue();
 
-        assertThat(marks()).containsExactly("80.0");
-    }
+        String row = advice.group(1) == null ? "," + advice.group(2) : advice.group(1) + ",";
+        assertThat(mark(course, adjust("name,reason,mark,until\nann,agreed," + row)))
+                .doesNotContain("check ann");
+        assertThat(marks()).startsWith("90.0");
 
-    @Test
-    void anAnswerEarnsNothingWhenALearnerUpdatesAgainOrItsAuthorHasAClone() throws Exception {
-        String[] clones = {"ann", "bob", "tutor"};
-        handOut(clones);
-        commitAs("Tutor <tutor@uni.example>", "../handout", 100, LATE);
-        update("../handout");
-        for (String clone : clones) {
-            git(clone, LATER, "pull");
-        }
-        commitAsKit("ann");
-        mark(COURSE);
-
-        assertThat(marks()).startsWith("10.0", "10.0");
-    }
-
-    @Test
-    void workThatLooksLikeAPublishedAnswerCountsOnceItIsCheckedOut() throws Exception {
-        handOut("../ann");
-        commit("../ann", 90, LATE);
-        String work = git("../ann", LATE, "rev-parse", "--short=12", "HEAD");
-        update("../ann");
-        collect("ann");
-
-        assertThat(mark(COURSE)).contains("probably came with the handout", "git checkout " + work);
-        assertThat(marks()).containsExactly("10.0");
-        git("ann", LATER, "checkout", work);
-        assertThat(mark(COURSE)).contains("no notices");
-        assertThat(marks()).containsExactly("80.0");
-    }
-
-    @Test
-    void anAnswerAfterACorrectedStarterIsNotTheWorkOfTheOnlyLearnerWhoPullsIt() throws Exception {
-        handOut("ann", "bob");
-        commit("../handout", 20, IN_TIME);
-        git("bob", LATER, "pull");
-        commit("../handout", 100, LATE);
-        commitAsKit("../handout");
+        commit("../ann", 96, "2027-03-08T10:00:00Z");
         git("ann", LATER, "pull");
+        assertThat(mark(course.replace("03-01", "03-08"), adjust("name,points,reason\nann,0,none")))
+                .doesNotContain("check ann");
+        assertThat(marks()).startsWith("96.0");
+    }
 
-        assertThat(mark(COURSE)).contains("came with the handout");
-        assertThat(marks()).startsWith("10.0");
+    private void hideWorkWorth90(String repository, String finding) throws Exception {
+        workOnABranch(repository);
+        switch (finding) {
+            case "is on the branch" -> commit(repository, 20, EARLY);
+            case "within the grace" -> commit(repository, 90, LATE);
+            case "probably rebased" -> git(repository, LATE, "rebase", "--force-rebase", "HEAD", "work");
+            case "is also on time" -> {
+                commit(repository, 60, EARLY);
+                git(repository, LATE, "merge", "--no-edit", "-Xtheirs", "work");
+            }
+            case "squash merge" -> {
+                git(repository, LATE, "merge", "--squash", "work");
+                git(repository, LATE, "commit", "--no-edit");
+            }
+            case "late code replaces", "before an update" -> {
+                git(repository, LATE, "merge", "work");
+                commit(repository, finding.contains("update") ? 100 : 20, LATE);
+                if (finding.contains("update")) {
+                    update(repository);
+                }
+            }
+            default -> {
+                git(repository, LATE, "merge", "work");
+                update(repository);
+                for (String partner : List.of("bob", "cy", "dag", "eve")) {
+                    git(partner, LATER, "clone", "../" + repository, ".");
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--filter=blob:none, blobless",
+        "--filter=tree:0, treeless",
+        "--shared, shared clone",
+        "--depth=1, shallow"
+    })
+    void theAdvisedCommandsMendAnIncompleteCloneForGood(String option, String cause) throws Exception {
+        commit("../ann", 60, IN_TIME);
+        commit("../ann", 70, LATE);
+        git("../ann", LATE, "config", "uploadpack.allowFilter", "true");
+        git(
+                "ann",
+                LATE,
+                "clone",
+                option,
+                option.equals("--shared")
+                        ? "../../ann"
+                        : folder.resolve("ann").toUri().toString(),
+                ".");
+        String screen = mark(COURSE, "--at-deadline");
+        assertThat(screen).contains(cause);
+
+        Matcher advice = Pattern.compile("(?m)(?:run|then) (git|delete) (.+?)(?: in it|$)")
+                .matcher(screen);
+        while (advice.find()) {
+            if (advice.group(1).equals("git")) {
+                git("ann", LATE, advice.group(2).split(" "));
+            } else {
+                Files.delete(folder.resolve("in/ann/.git").resolve(advice.group(2)));
+            }
+        }
+        mark(COURSE);
+        assertThat(marks()).containsExactly("60.0");
+
+        commit("../ann", 80, LATER);
+        commit("../ann", 90, "2027-03-10T10:00:00Z");
+        git("ann", LATER, "pull");
+        mark(COURSE.replace("03-01", "03-08"));
+        assertThat(marks()).containsExactly("80.0");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aSocketInTheGitFolderIsNoFault() throws Exception {
+        commit("ann", 60, IN_TIME);
+        try (ServerSocketChannel monitor = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            monitor.bind(UnixDomainSocketAddress.of(folder.resolve("in/ann/.git/ipc")));
+
+            assertThat(mark(COURSE)).contains("no notices");
+            assertThat(mark(COURSE, "--at-deadline")).contains("no notices");
+        }
+    }
+
+    @Test
+    void codeThatChangesAfterDaysWereEnteredIsListedUntilThatIsAnswered() throws Exception {
+        commit("ann", 60, LATE);
+        edit("bob", 60);
+        assertThat(mark(COURSE, adjust("name,days\nann,1\nbob,1\n"))).contains("no notices");
+        commit("ann", 100, LATER);
+        edit("bob", 100);
+
+        for (int run = 0; run < 2; run++) {
+            assertThat(mark(COURSE)).contains("2 notices", "the code has changed since you set days to 1");
+        }
+        assertThat(mark(COURSE, adjust("name,days\nann,3\nbob,1\n")))
+                .contains("1 notice", "learner bob in code-with-days.csv");
+        Path record = folder.resolve("out/code-with-days.csv");
+        Files.writeString(record, Files.readString(record).replaceAll("bob,.*\\R", ""));
+        assertThat(mark(COURSE)).contains("no notices");
+        assertThat(marks()).containsExactly("70.0", "90.0");
     }
 
     @Test
@@ -531,13 +594,13 @@ class ClonesTest {
         git("ann", IN_TIME, "init");
         git("ann", IN_TIME, "pull", "../../server");
         String punctual = git("ann", LATE, "rev-parse", "HEAD");
-        edit("../server", 65);
+        edit("../server", 80);
         git("../server", LATE, "commit", "-a", "--amend", "--no-edit", "--reset-author");
         git("ann", LATE, "fetch", "../../server");
 
         assertThat(mark(COURSE)).contains("is fetched, but not checked out");
         git("ann", LATE, "reset", "--hard", "FETCH_HEAD");
-        assertThat(mark(COURSE)).contains("late code replaces commit " + punctual);
+        assertThat(mark(COURSE.replace("10", "30"))).contains("late code replaces commit " + punctual);
         git("ann", LATE, "checkout", punctual);
         assertThat(mark(COURSE)).doesNotContain("commit ");
         assertThat(marks()).containsExactly("60.0");
@@ -600,6 +663,18 @@ class ClonesTest {
 
     private String adjust(String table) throws IOException {
         return "--adjust=" + Files.writeString(folder.resolve("adjust.csv"), table);
+    }
+
+    /** Bob and Cy have punctual work of their own, which the answer overwrites. */
+    private void publishAnswerTo(String... clones) throws Exception {
+        handOut(clones);
+        commit("bob", 60, IN_TIME);
+        commit("cy", 100, IN_TIME);
+        commit("../handout", 100, LATE);
+        commitAsKit("../handout");
+        for (String name : clones) {
+            git(name, LATER, "pull", "--no-rebase", "--no-edit", "-Xtheirs");
+        }
     }
 
     private void handOut(String... clones) throws Exception {

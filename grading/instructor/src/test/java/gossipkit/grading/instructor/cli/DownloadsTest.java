@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -279,12 +280,16 @@ class DownloadsTest {
                             unpacked);
             opened.keep();
             Gradebook book = opened.gradebook();
-            for (Submission one : opened.submissions().all()) {
+            List<Submission> all = new ArrayList<>(opened.submissions().all());
+            all.addAll(book.handIns().otherCode());
+            for (Submission one : all) {
                 try {
                     String score =
                             String.join("", one.read(lab).files().values()).replaceAll("\\D", "");
                     book.enter(
-                            one.name(), MarkingScheme.Work.CODE, Score.of(Points.of(Integer.parseInt(score)), "read"));
+                            one.name(),
+                            MarkingScheme.Work.CODE,
+                            Score.of(Points.of(Integer.parseInt("0" + score)), "read"));
                 } catch (Ungradable why) {
                     book.withhold(one.name(), why.verdict() + " " + why.reason());
                 }

@@ -216,7 +216,8 @@ class FinalMarkTest {
         desk.course(LATE);
         String roster = handedIn("2 March 2027, 8:00 AM", "8 hours late");
 
-        assertThat(desk.run(80, roster))
+        assertThat(desk.run(80, roster)).contains("1 day late", "no notices");
+        assertThat(desk.run(80, handedIn("2 March 2027, 8:00 AM", "1 day 8 hours late")))
                 .contains("8 hours late on the platform, and counts as 1 day late: to confirm or change that");
         assertThat(desk.run(80, roster, desk.table("adjust", "name,until~Emmy,2027-03-04")))
                 .contains("extension until 2027-03-04")

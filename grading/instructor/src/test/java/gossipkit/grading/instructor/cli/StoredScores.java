@@ -43,6 +43,7 @@ public final class StoredScores {
                         out.resolve("reports").resolve(one.folder()).resolve("report.html"), "");
                 enter(one, lab, opened.gradebook());
             }
+            opened.gradebook().handIns().otherCode().forEach(other -> enter(other, lab, opened.gradebook()));
             opened.gradebook().write(new OutputFolder(out));
             screen.append(opened.gradebook().summary(out));
             opened.showChanges(screen::append);

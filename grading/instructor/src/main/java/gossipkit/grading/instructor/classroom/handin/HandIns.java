@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Deadline;
 import gossipkit.grading.core.lab.LatePolicy;
+import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.instructor.classroom.marking.Adjustments;
 import gossipkit.grading.instructor.classroom.marking.LearnerTerms;
 import gossipkit.grading.instructor.classroom.marking.MarkingScheme;
@@ -47,18 +48,16 @@ public final class HandIns {
     private final Map<String, List<LocalDateTime>> replacedAttempts = new HashMap<>();
     private final Map<String, List<String>> clonesBySource = new HashMap<>();
 
+    private final Map<Learner, List<OtherVersion>> otherVersions = new HashMap<>();
     private final Set<String> unusable = new HashSet<>();
     private Optional<HandInRecord> record = Optional.empty();
+    private Optional<TypedDaysRecord> typedDays = Optional.empty();
 
     public HandIns(Roster roster, Attribution attribution, Adjustments adjustments, LatePolicy policy) {
         this.roster = roster;
         this.attribution = attribution;
         this.adjustments = adjustments;
         this.policy = policy;
-    }
-
-    public List<Learner> authorsOf(String submission) {
-        return attribution.authorsOf(submission);
     }
 
     /** Adds a submission's receipt, before late days are counted. */
@@ -106,6 +105,34 @@ public final class HandIns {
         return adjustments.of(learner).hasTypedDays;
     }
 
+    public void addOtherVersion(String submission, OtherVersion version) {
+        attribution.authorsOf(submission).forEach(author -> addOtherVersion(author, version));
+    }
+
+    private void addOtherVersion(Learner learner, OtherVersion version) {
+        otherVersions.computeIfAbsent(learner, first -> new ArrayList<>()).add(version);
+    }
+
+    /** Adds punctual work that later code replaces. Entered late days accept the later code. */
+    public void addReplacedVersion(String submission, OtherVersion version) {
+        attribution.authorsOf(submission).stream()
+                .filter(author -> !hasTypedDays(author))
+                .forEach(author -> addOtherVersion(author, version));
+    }
+
+    public List<OtherVersion> otherVersionsOf(Learner learner) {
+        return adjustments.of(learner).mark.isPresent() ? List.of() : otherVersions.getOrDefault(learner, List.of());
+    }
+
+    /** What has to be graded beside the submissions. */
+    public List<Submission> otherCode() {
+        return roster.learners().stream()
+                .flatMap(learner -> otherVersionsOf(learner).stream())
+                .map(OtherVersion::code)
+                .distinct()
+                .toList();
+    }
+
     /** Notes an earlier attempt with other code than the graded one. */
     public void addReplacedAttempt(String submission, LocalDateTime time) {
         replacedAttempts.computeIfAbsent(submission, first -> new ArrayList<>()).add(time);
@@ -118,7 +145,7 @@ public final class HandIns {
         Notice shared = new Notice(
                 Notice.Kind.VERSION,
                 "the graded code is from " + commit + ", which another clone has too",
-                "if that is your published answer, check out the learner's last commit, or set mark in --adjust");
+                "if that is your published answer, set mark in --adjust");
         if (clones.size() == 2) {
             addNotice(clones.get(0), shared);
         }
@@ -130,6 +157,20 @@ public final class HandIns {
     /** Reads the hand-ins that a results folder has recorded. Only those with the same {@code graded} are compared. */
     public void openRecord(Path out, String graded) {
         record = Optional.of(new HandInRecord(out, graded));
+        typedDays = Optional.of(new TypedDaysRecord(out, graded));
+    }
+
+    /** Lists the authors whose late days were entered for other code than that with the hash. The record must be open. */
+    public void compareWithTypedDays(String submission, Supplier<String> hash) {
+        for (Learner author : attribution.authorsOf(submission)) {
+            adjustments
+                    .of(author)
+                    .lateDays
+                    .filter(any -> hasTypedDays(author)
+                            && attribution.onlySubmissionOf(author).isPresent())
+                    .flatMap(days -> typedDays.orElseThrow().add(author, days, hash.get()))
+                    .ifPresent(notice -> addNotice(author, notice));
+        }
     }
 
     /** Checks that the roster's time belongs to the code with that hash. The record must be open. */
@@ -147,6 +188,7 @@ public final class HandIns {
 
     public void write(OutputFolder out) {
         record.ifPresent(open -> open.write(out));
+        typedDays.ifPresent(open -> open.write(out));
     }
 
     /** The last minute that is on time for all authors of a submission; empty without a deadline or an extension. */
@@ -324,7 +366,12 @@ public final class HandIns {
         }
         receiptOf(learner).ifPresent(receipt -> notices.addAll(receipt.notices(counted, hasTypedDays(learner))));
         LearnerTerms terms = adjustments.of(learner);
-        if (hasTypedDays(learner) || terms.extension.isPresent() && terms.handInTime.isPresent() && !terms.isLate()) {
+        boolean platformAgrees = terms.lateDays.isPresent()
+                && terms.lateDays.equals(
+                        statusOf(learner).delay().map(policy::daysOf).map(BigDecimal::valueOf));
+        if (platformAgrees
+                || hasTypedDays(learner)
+                || terms.extension.isPresent() && terms.handInTime.isPresent() && !terms.isLate()) {
             notices.removeIf(notice -> notice.kind() == Notice.Kind.LATE);
         }
         notices.addAll(doubts.getOrDefault(learner, List.of()));

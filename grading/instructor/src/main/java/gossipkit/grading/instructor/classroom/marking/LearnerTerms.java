@@ -53,4 +53,13 @@ public final class LearnerTerms {
     public boolean isLate() {
         return lateDays.filter(days -> days.signum() > 0).isPresent();
     }
+
+    /** The terms for the sum of a version that is so many days late. Days that the instructor has entered stay. */
+    public LearnerTerms forVersion(long daysLate) {
+        LearnerTerms other = new LearnerTerms();
+        other.corrections.addAll(corrections);
+        other.parts.putAll(parts);
+        other.lateDays = hasTypedDays ? lateDays : Optional.of(BigDecimal.valueOf(daysLate));
+        return other;
+    }
 }

@@ -1,7 +1,9 @@
 package gossipkit.grading.instructor.classroom.marking;
 
 import gossipkit.grading.core.result.Points;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A learner's final mark, as {@link MarkingScheme} computes it.
@@ -22,5 +24,20 @@ public record Mark(Points score, Points points, boolean passed, String remark, L
 
     public boolean failsDespite(int passMark) {
         return !passed && !capped && points.compareTo(Points.of(passMark)) >= 0;
+    }
+
+    /** A missing mark counts as 0. */
+    public boolean exceeds(Optional<Mark> other) {
+        return points.compareTo(other.map(Mark::points).orElse(Points.ZERO)) > 0;
+    }
+
+    /** This mark, for a report that shows the checks of later code. */
+    public Mark ofEarlierCode() {
+        List<String> sum = new ArrayList<>(
+                account.isEmpty()
+                        ? List.of("final mark: " + points + " of 100, " + (passed ? "passed" : "not passed"))
+                        : account);
+        sum.add("this mark is for your earlier code, which gets more than the code in the report");
+        return new Mark(score, points, passed, String.join("; ", sum), List.copyOf(sum), capped);
     }
 }

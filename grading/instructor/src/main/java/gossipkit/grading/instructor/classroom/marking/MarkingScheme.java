@@ -66,16 +66,20 @@ public record MarkingScheme(
 
     /** Why a learner who has all scores gets no mark. Learners read it too. */
     public Optional<String> whyNoMark(LearnerTerms terms) {
-        BigDecimal days = terms.lateDays.orElse(BigDecimal.ZERO);
-        if (late.maxDays()
-                .filter(most -> days.compareTo(BigDecimal.valueOf(most)) > 0)
-                .isPresent()) {
-            return Optional.of(lateness(days) + ", and the course accepts at most "
+        if (isTooLate(terms)) {
+            return Optional.of(lateness(terms.lateDays.orElseThrow()) + ", and the course accepts at most "
                     + late.maxDays().orElseThrow());
         }
         return missingParts(terms).stream()
                 .reduce((some, next) -> some + ", " + next)
                 .map(missing -> "no points are entered yet for " + missing);
+    }
+
+    public boolean isTooLate(LearnerTerms terms) {
+        BigDecimal days = terms.lateDays.orElse(BigDecimal.ZERO);
+        return late.maxDays()
+                .filter(most -> days.compareTo(BigDecimal.valueOf(most)) > 0)
+                .isPresent();
     }
 
     /** The parts for which the instructor has yet to enter points. */

@@ -39,4 +39,8 @@ public record Score(Points points, String result, String summand, Optional<Strin
     public static Score of(Points points, String result) {
         return new Score(points, result, result, Optional.empty(), true);
     }
+
+    public Score withCause(String cause) {
+        return new Score(points, result + "; " + cause, summand, Optional.of(cause), graded);
+    }
 }

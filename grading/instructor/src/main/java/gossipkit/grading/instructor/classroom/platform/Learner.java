@@ -81,11 +81,6 @@ public record Learner(String name, boolean named, String id, List<String> ids, i
                 || written.endsWith("-" + name);
     }
 
-    public boolean hasNameOrLogin(String written) {
-        return !Words.key(written).isEmpty()
-                && (answersTo(written) || idsAndLogins().anyMatch(written::equalsIgnoreCase));
-    }
-
     private static boolean isPartOf(List<String> some, List<String> all) {
         return some.size() > 1 && all.containsAll(some);
     }

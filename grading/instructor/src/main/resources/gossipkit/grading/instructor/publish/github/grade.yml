@@ -25,7 +25,7 @@ jobs:
           # These matchers of setup-java would turn printed text into annotations.
           for owner in java javac maven-javac; do echo "::remove-matcher owner=$owner::"; done
           # A handout of Gossip Kit 1.3 or older cannot tell which labs are begun.
-          labs=$(grading/kit labs --begun) || labs="@labs@"
+          labs=$(bash grading/kit labs --begun) || labs="@labs@"
           # The lab that kit package got with --lab. If it is empty, all labs count.
           only="@only@"
           [ -z "$only" ] || labs=$(echo "$labs" | grep -ow "$only" || true)
@@ -34,7 +34,7 @@ jobs:
           failed=
           for lab in $labs; do
             out="$RUNNER_TEMP/grade/$lab"
-            grading/kit grade "$lab" --isolation process --out "$out" || { status=$?; failed="$failed $lab"; }
+            bash grading/kit grade "$lab" --isolation process --out "$out" || { status=$?; failed="$failed $lab"; }
             [ ! -f "$out/annotations.txt" ] || cat "$out/annotations.txt"
             printf '\n# Lab %s\n\n' "$lab" >> "$GITHUB_STEP_SUMMARY"
             # GitHub drops a summary of more than 1 MiB.

@@ -6,7 +6,7 @@ grade:
   script:
     - |
       # A handout of Gossip Kit 1.3 or older cannot tell which labs are begun.
-      labs=$(grading/kit labs --begun) || labs="@labs@"
+      labs=$(bash grading/kit labs --begun) || labs="@labs@"
       # The lab that kit package got with --lab. If it is empty, all labs count.
       only="@only@"
       [ -z "$only" ] || labs=$(echo "$labs" | grep -ow "$only" || true)
@@ -14,7 +14,7 @@ grade:
       status=0
       failed=
       for lab in $labs; do
-        grading/kit grade "$lab" --isolation process --out "grade/$lab" || { status=$?; failed="$failed $lab"; }
+        bash grading/kit grade "$lab" --isolation process --out "grade/$lab" || { status=$?; failed="$failed $lab"; }
         # Scripts that were written for one lab read its reports from the folder grade.
         [ -f grade/report.json ] || [ ! -f "grade/$lab/report.json" ] || cp "grade/$lab"/* grade
       done

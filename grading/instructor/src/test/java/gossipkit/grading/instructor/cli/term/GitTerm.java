@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.random.RandomGenerator;
 
 /** A finished term with one learner for each story. The teacher types the same cells for all of them. */
 final class GitTerm {
@@ -32,6 +33,10 @@ final class GitTerm {
     record Outcome(String score, String mark, String remark, boolean onScreen) {
         boolean isListed() {
             return mark.isEmpty() || remark.contains("check: ");
+        }
+
+        boolean reaches(String other) {
+            return !mark.isEmpty() && Double.parseDouble(mark) >= Double.parseDouble(other);
         }
 
         /** A notice about something else, such as an unused cell, would not lead the teacher to the work. */
@@ -48,6 +53,11 @@ final class GitTerm {
     private final Lab lab;
 
     GitTerm(long seed, boolean atDeadline, List<Story> stories, Path folder) throws IOException {
+        this(seed, new SplittableRandom(seed), atDeadline, stories, folder);
+    }
+
+    GitTerm(long seed, RandomGenerator naming, boolean atDeadline, List<Story> stories, Path folder)
+            throws IOException {
         this.term = new Term(seed);
         this.folder = folder;
         this.atDeadline = atDeadline;
@@ -58,7 +68,16 @@ final class GitTerm {
             // Odd seeds have RepoBee's layout.
             String clone = seed % 2 == 0 ? "ds-versions-" + story.login : story.login + "/" + story.login + "-versions";
             SplittableRandom random = new SplittableRandom(100 * seed + story.ordinal());
-            works.put(story, LearnerClone.write(story, folder.resolve("in/" + clone), term, random));
+            List<String> names =
+                    List.of(story.learner, story.login, Story.ON_MAIN.learner, "Teacher", "moonfish", "Gossip Kit");
+            works.put(
+                    story,
+                    LearnerClone.write(
+                            story,
+                            folder.resolve("in/" + clone),
+                            term,
+                            random,
+                            () -> names.get(naming.nextInt(names.size()))));
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.eclipse.jgit.dircache.DirCache;
@@ -56,23 +57,29 @@ final class LearnerClone {
     private final ObjectInserter objects;
     private final Term term;
     private final RandomGenerator random;
+    private final Story story;
+    private final Supplier<String> names;
     private final Commit handout;
 
-    private LearnerClone(ObjectInserter objects, Term term, RandomGenerator random) throws IOException {
+    private LearnerClone(Story story, ObjectInserter objects, Term term, RandomGenerator random, Supplier<String> names)
+            throws IOException {
         this.objects = objects;
         this.term = term;
         this.random = random;
+        this.story = story;
+        this.names = names;
         String starter = Files.readString(Path.of("../..", CODE));
         handout = commit(KIT, "The exercise, as it was handed out", Map.of(CODE, starter));
     }
 
     /** Returns the learner's own versions of the code, on all branches, oldest first. */
-    static List<Upload> write(Story story, Path folder, Term term, RandomGenerator random) throws IOException {
+    static List<Upload> write(Story story, Path folder, Term term, RandomGenerator random, Supplier<String> names)
+            throws IOException {
         try (Repository repository =
                         new FileRepositoryBuilder().setWorkTree(folder.toFile()).build();
                 ObjectInserter objects = repository.newObjectInserter()) {
             repository.create();
-            LearnerClone clone = new LearnerClone(objects, term, random);
+            LearnerClone clone = new LearnerClone(story, objects, term, random, names);
             clone.checkOut(story.script.apply(clone), folder);
             return clone.works;
         }
@@ -124,7 +131,7 @@ final class LearnerClone {
     Commit work(Commit parent, LocalDateTime time) {
         Upload work = new Upload(time, unusedScores.remove(random.nextInt(unusedScores.size())), "");
         works.add(work);
-        return commit(person("Kim", time), "Work", parent.with(CODE, work.source()), parent);
+        return commit(person(names.get(), time), "Work on " + story, parent.with(CODE, work.source()), parent);
     }
 
     /** Returns a draft whose punctual successor is only on that ref. */
@@ -135,7 +142,8 @@ final class LearnerClone {
     }
 
     Commit otherFile(Commit parent) {
-        return commit(person("Kim", lateTime()), "Next lab", parent.with("NextLab.java", "class NextLab {}"), parent);
+        return commit(
+                person(names.get(), lateTime()), "Next lab", parent.with("NextLab.java", "class NextLab {}"), parent);
     }
 
     Commit push(String ref, Commit commit) {
@@ -146,13 +154,13 @@ final class LearnerClone {
     /** Punctual work on a branch, which is merged at that time. */
     Commit merge(Commit main, LocalDateTime time) {
         Commit branch = push(BRANCH, punctual(main));
-        return commit(person("Kim", time), "Merge", branch.files, main, branch);
+        return commit(person(names.get(), time), "Merge", branch.files, main, branch);
     }
 
     /** Punctual work on a branch, which reaches main at that time in a commit with one parent. */
     Commit squash(Commit main, LocalDateTime time) {
         Commit branch = push(BRANCH, work(main, deadline().minusHours(any(0, 30))));
-        return commit(person("Kim", time), "Squashed", branch.files, main);
+        return commit(person(names.get(), time), "Squashed", branch.files, main);
     }
 
     /** A teacher's commit, and then the merge of {@code handout --update}, which is dated before that parent. */
@@ -160,15 +168,21 @@ final class LearnerClone {
         Map<String, String> files = publishesAnswer
                 ? handout.with("answers/" + Site.FILE, StoredScores.source(100))
                 : handout.with("NEWS.md", "The next lab is out.");
-        Commit teacher = commit(person("Teacher", deadline().plusHours(any(2, 168))), "Publish", files, handout);
+        Commit teacher =
+                commit(person("Teacher", deadline().plusHours(term.percent ? 2 : 168)), "Publish", files, handout);
+        return updateAfter(teacher);
+    }
+
+    /** What {@code handout --update} adds in a repository with that head. */
+    Commit updateAfter(Commit head) {
         Commit kit = commit(KIT, "Update to Gossip Kit 1.4.0 and add sets", handout.with("README.md", "sets"), handout);
-        return commit(KIT, "Merge Gossip Kit 1.4.0", teacher.with("README.md", "sets"), teacher, kit);
+        return commit(KIT, "Merge Gossip Kit 1.4.0", head.with("README.md", "sets"), head, kit);
     }
 
     Commit pull(Commit own, Commit update) {
         Map<String, String> files = new TreeMap<>(update.files);
         files.putAll(own.files);
-        return commit(person("Kim", deadline().plusDays(8)), "Pull", files, own, update);
+        return commit(person(names.get(), deadline().plusDays(8)), "Pull", files, own, update);
     }
 
     private Commit commit(PersonIdent person, String message, Map<String, String> files, Commit... parents) {

@@ -50,6 +50,20 @@ record MarkModel(Term term, boolean atDeadline) {
         return minute.isAfter(due(team).plusMinutes(term.graceMinutes)) ? days : 0;
     }
 
+    /** Whether the last punctual upload would get more than the one that counts. */
+    boolean losesByLateWork(Student student) {
+        Upload punctual = student.team.uploads().stream()
+                .filter(upload -> upload.time().isBefore(due(student.team).plusMinutes(term.graceMinutes + 1)))
+                .reduce((earlier, later) -> later)
+                .orElseThrow();
+        return pointsOf(result(student, punctual.score(), 0))
+                > pointsOf(of(student).result());
+    }
+
+    private static double pointsOf(String result) {
+        return result.isEmpty() ? -1 : Double.parseDouble(result.split(" ")[0]);
+    }
+
     private String result(Student student, int score, int days) {
         if (student.mark.isPresent()) {
             int set = 10 * student.mark.get();

@@ -26,6 +26,7 @@ enum Story {
     }),
     PULLED_UPDATE("Fujii", git -> git.pull(git.punctual(git.draft()), git.update(false))),
 
+    UPDATE_IN_OWN_REPOSITORY("Farah", git -> git.updateAfter(git.punctual(git.draft()))),
     UNMERGED_BRANCH("Gupta", git -> git.workElsewhere(BRANCH)),
     UNMERGED_LOCAL_BRANCH("Horvat", git -> git.workElsewhere(LOCAL_BRANCH)),
     ONLY_FETCHED("Ibarra", git -> git.workElsewhere(FETCHED)),
@@ -53,6 +54,9 @@ enum Story {
     WITHIN_GRACE("Petrov", git -> git.work(git.draft(), git.deadline().plusMinutes(GitTerm.GRACE_MINUTES))),
     LATE_AFTER_PUNCTUAL("Quinn", git -> git.late(git.punctual(git.draft()))),
     ONLY_LATE("Rossi", git -> git.late(git.handout())),
+    LATE_BEFORE_OWN_UPDATE("Reyes", git -> git.updateAfter(git.late(git.handout()))),
+    // An answer is the teacher's once five clones have it.
+    DRAFT_AND_ANSWER("Sato", git -> git.pull(git.draft(), git.update(true))),
     ONLY_PULLED_ANSWER("Silva", git -> git.update(true)),
     MERGED_ANSWER_WITHOUT_WORK("Tanaka", git -> git.pull(git.otherFile(git.handout()), git.update(true))),
     WORK_AND_ANSWER("Ueda", git -> git.pull(git.punctual(git.draft()), git.update(true))),

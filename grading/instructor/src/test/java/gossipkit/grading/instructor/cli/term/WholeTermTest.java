@@ -128,7 +128,10 @@ class WholeTermTest {
                                 student.name, day, settings, model.due(student.team), student.team.uploads(), screen)
                         .isEqualTo(now.result());
                 // Everybody was punctual on the first day. A teacher who types the late days needs no notice.
-                if (now.lateDays() > 0 && !now.setByHand() && !givenTables.containsKey("late")) {
+                if (now.lateDays() > 0
+                        && !now.setByHand()
+                        && !givenTables.containsKey("late")
+                        && (!(site instanceof GitSite) || model.losesByLateWork(student))) {
                     assertThat(new Listings(screen, folder.resolve("out")).inTable())
                             .as(
                                     "seed %d, %s: late work replaces punctual work in %s%n%s",
@@ -182,8 +185,33 @@ class WholeTermTest {
         Listings listings = new GitTerm(2, true, stories, folder).command(List.of(new Cell("adjust", "points", 3)));
 
         listings.assertAllAgreeWithClassJson();
-        assertThat(listings.onPage())
-                .containsOnly(Story.FORCED_PUSH.learner, Story.LATE_SQUASH.learner, Story.WITHIN_GRACE.learner);
+        // The work of the forced push is graded too, and gains nothing.
+        assertThat(listings.onPage()).containsOnly(Story.LATE_SQUASH.learner, Story.WITHIN_GRACE.learner);
+    }
+
+    @Test
+    @Tag("slow")
+    void aZeroForTheUntouchedStarterSaysSo() throws IOException {
+        Listings listings = new GitTerm(2, true, List.of(Story.ON_MAIN, Story.ONLY_LATE), folder).command(List.of());
+
+        assertThat(listings.screen().lines().filter(line -> line.contains("the untouched starter")))
+                .singleElement()
+                .asString()
+                .startsWith("0 points for " + Story.ONLY_LATE.learner);
+    }
+
+    @Test
+    @Tag("slow")
+    void gitNamesChangeNoMark() throws IOException {
+        List<List<String>> draws = new ArrayList<>();
+        for (int draw = 0; draw < 3; draw++) {
+            GitTerm term = new GitTerm(0, new SplittableRandom(draw), false, Story.ALL, folder.resolve("draw" + draw));
+            Map<Story, Outcome> all = term.batch(List.of());
+            assertThat(all.get(Story.LATE_BEFORE_OWN_UPDATE).score()).isIn("60.0", "70.0", "80.0");
+            draws.add(all.values().stream().map(Outcome::mark).toList());
+        }
+
+        assertThat(draws).containsOnly(draws.get(0));
     }
 
     private static Stream<Arguments> oneTerm() {
@@ -239,6 +267,7 @@ class WholeTermTest {
             }
             term.markBeyondDoubt(story, cells)
                     .filter(mark -> !outcome.isListedForACommit() && !mark.equals(outcome.mark()))
+                    .filter(mark -> Story.UNEVENTFUL.contains(story) || !outcome.reaches(mark))
                     .ifPresent(mark -> report.accept("neither listed nor marked " + mark));
             for (Cell cell : cells) {
                 List<Cell> others =

@@ -1,0 +1,41 @@
+package gossipkit.grading.instructor.batch;
+
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.search.Submission;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.classroom.Gradebook;
+import gossipkit.grading.instructor.classroom.marking.MarkingScheme.Work;
+import gossipkit.grading.instructor.classroom.marking.Score;
+import java.util.Optional;
+
+/** Enters the scores of versions that only notices show. They get no report, and are no part of the cohort. */
+public record OtherScores(Pipeline.ScoredReports reports, Gradebook gradebook) implements Pipeline.Reports {
+
+    @Override
+    public JobKind kind() {
+        return reports.kind();
+    }
+
+    @Override
+    public Grade write(Submission version, JobResult result) {
+        Optional<Score> score = reports.scoreOf(result);
+        enter(version, score);
+        return new Grade(version.name(), score.isPresent() ? Verdict.GRADED : Verdict.GRADER_ERROR, false);
+    }
+
+    @Override
+    public void write(Submission version, Ungradable why, boolean wasRead) {
+        enter(
+                version,
+                Optional.of(Score.of(Points.ZERO, why.reason()))
+                        .filter(any -> why.verdict().hasScore()));
+    }
+
+    private void enter(Submission version, Optional<Score> score) {
+        Work work = kind().mutants().isPresent() ? Work.TESTS : Work.CODE;
+        score.ifPresentOrElse(
+                known -> gradebook.enter(version.name(), work, known),
+                () -> gradebook.withhold(version.name(), "it has no score"));
+    }
+}

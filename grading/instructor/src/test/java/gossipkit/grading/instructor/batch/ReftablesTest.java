@@ -1,0 +1,128 @@
+package gossipkit.grading.instructor.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Map;
+import org.apache.commons.io.function.IOConsumer;
+import org.eclipse.jgit.internal.storage.reftable.ReftableWriter;
+import org.eclipse.jgit.lib.ObjectId;
+import org.eclipse.jgit.lib.ObjectIdRef;
+import org.eclipse.jgit.lib.PersonIdent;
+import org.eclipse.jgit.lib.Ref;
+import org.eclipse.jgit.lib.SymbolicRef;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** JGit writes the tables, since git before 2.45 cannot. */
+class ReftablesTest {
+
+    private static final String MAIN = "refs/heads/main";
+    private static final PersonIdent ANN = new PersonIdent("Ann", "ann@uni.example", Instant.EPOCH, ZoneOffset.UTC);
+
+    @TempDir
+    private Path git;
+
+    @Test
+    void laterTablesMoveAndDeleteBranches() throws IOException {
+        addTable(1, table -> {
+            table.writeRef(new SymbolicRef("HEAD", ref(MAIN, 1)));
+            table.writeRef(ref(MAIN, 1));
+            table.writeRef(ref("refs/heads/old", 2));
+            table.writeRef(ref("refs/remotes/origin/work", 3));
+            table.writeLog("refs/heads/old", 1, ANN, id(2), id(2), "");
+        });
+        addTable(2, table -> {
+            table.writeRef(ref(MAIN, 4));
+            table.writeRef(new ObjectIdRef.Unpeeled(Ref.Storage.NEW, "refs/heads/old", null));
+            table.writeLog(MAIN, 2, ANN, id(1), id(4), "");
+            table.deleteLog("refs/heads/old", 1);
+        });
+        GitRefs refs = new GitRefs(git);
+
+        assertThat(refs.head()).isEqualTo(id(4));
+        assertThat(refs.isDetached()).isFalse();
+        assertThat(refs.places())
+                .isEqualTo(Map.of(
+                        id(4).name(),
+                        "on the branch main",
+                        id(3).name(),
+                        "on the branch origin/work",
+                        id(1).name(),
+                        "no longer on a branch, as after a forced push"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"../1.ref", "/1.ref", "..\\1.ref", "C:1.ref"})
+    void theListNamesOnlyFilesBesideIt(String name) throws IOException {
+        list(name);
+
+        assertThatThrownBy(() -> new GitRefs(git)).hasMessageContaining("wrong name");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aLinkIsNotFollowed() throws IOException {
+        Files.createSymbolicLink(list("1.ref"), git.resolve("other.ref"));
+
+        assertThatThrownBy(() -> new GitHistory(git)).hasMessageContaining("has a link");
+    }
+
+    @Test
+    void aLargeTableIsRefused() throws IOException {
+        Files.write(list("1.ref"), new byte[5_000_001]);
+
+        assertThatThrownBy(() -> new GitRefs(git)).hasMessageContaining("too many branches");
+    }
+
+    @Test
+    void logsCountWithTheirUnpackedSize() throws IOException {
+        addTable(1, table -> {
+            table.writeRef(ref("HEAD", 1));
+            for (int index = 7_000; index > 0; index--) {
+                table.writeLog(MAIN, index, ANN, id(1), id(1), "x".repeat(7_500));
+            }
+        });
+        GitRefs refs = new GitRefs(git);
+
+        assertThat(refs.head()).isEqualTo(id(1));
+        assertThatThrownBy(refs::places).hasMessageContaining("too many branches");
+    }
+
+    private void addTable(int index, IOConsumer<ReftableWriter> content) throws IOException {
+        try (OutputStream out = Files.newOutputStream(list(index + ".ref"))) {
+            ReftableWriter table = new ReftableWriter(out)
+                    .setMinUpdateIndex(index)
+                    .setMaxUpdateIndex(index)
+                    .begin();
+            content.accept(table);
+            table.finish();
+        }
+    }
+
+    private Path list(String name) throws IOException {
+        Path tables = Files.createDirectories(git.resolve("reftable"));
+        Files.writeString(
+                tables.resolve("tables.list"), name + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        return tables.resolve(name);
+    }
+
+    private static Ref ref(String name, int commit) {
+        return new ObjectIdRef.PeeledNonTag(Ref.Storage.PACKED, name, id(commit));
+    }
+
+    private static ObjectId id(int number) {
+        return ObjectId.fromString("%040x".formatted(number));
+    }
+}
