@@ -71,6 +71,7 @@ class HandoutUpdateTest {
     }
 
     @Test
+    @Tag("weekly")
     void aRepositoryFromATemplateGetsTheUpdateThroughTheInstructorsClone() throws Exception {
         git(course, "commit", "--amend", "--reset-author", "--message=Initial commit");
         git(folder, "clone", "--bare", "course", "server");
