@@ -10,9 +10,7 @@
 <div class="suggestion stack" id="${id}">
 <h3>${title}</h3>
 @if(test.isDisputed())
-<p><span class="badge warn">disputed</span> Most submissions with full marks agree against the reference. Either may be wrong.@if(suggested.found().tests().contains(test)) The test is commented out in its file.@endif</p>
-@elseif(test.isContested())
-<p><span class="badge warn">most fail</span> Most submissions with full marks fail this test, with different answers. Does the exercise specify the answer?</p>
+<p><span class="badge warn">disputed</span> Most submissions with full marks fail this test. The answer may be unspecified, or the reference may be wrong.@if(suggested.found().tests().contains(test)) The test is commented out in its file.@endif</p>
 @endif
 @if(!test.unusual().isEmpty())
 <p><span class="badge warn">unusual input</span> Compared with your tests' inputs, it has ${String.join(" and ", test.unusual())}. Does the exercise allow that?</p>

@@ -81,7 +81,7 @@ class SuggestTest {
                         "Stamp.kind(501)",
                         "&lt;i&gt;parcel",
                         "bo, cy &amp; co",
-                        "Either may be wrong",
+                        "the reference may be wrong",
                         "Stamp.express(int)")
                 .doesNotContain("<b>parcel", "<i>parcel");
     }

@@ -81,7 +81,6 @@ final class Selection {
         Comparator<Input> mostUseful = Comparator.comparing(
                         (Input test) -> candidates.get(test).isDisputed())
                 .thenComparing(test -> test.distance() == Novelty.Distance.OUTSIDE)
-                .thenComparing(test -> candidates.get(test).isContested())
                 .thenComparingLong(test -> -gain(test))
                 .thenComparing(Input.BEST_FIRST);
         List<Input> chosen = new ArrayList<>();

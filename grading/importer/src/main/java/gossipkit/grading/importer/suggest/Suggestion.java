@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * A test, and how the reference, the mutants and the submissions answer it.
@@ -75,25 +73,14 @@ public record Suggestion(
                 + (answer.statement() < calls - 1 ? " in call " + (answer.statement() + 1) + " of " + calls : "");
     }
 
-    /** Whether most of the cohort gives one and the same other answer than the reference. */
-    public boolean isDisputed() {
-        return submissions.values().stream()
-                .filter(Comparison::differs)
-                .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()))
-                .values()
-                .stream()
-                .anyMatch(count -> isMajority(count, submissions.size()));
-    }
-
     /** Why this test is disabled, if it is. It goes into a source file, so it quotes no submission. */
     Optional<String> dispute() {
-        return Optional.of(exposed().size() + " of " + submissions.size()
-                        + " submissions with full marks fail it, and most agree against the reference.")
+        return Optional.of(exposed().size() + " of " + submissions.size() + " submissions with full marks fail it.")
                 .filter(any -> isDisputed());
     }
 
     /** Whether most of the cohort fails this test, with any answers. */
-    public boolean isContested() {
+    public boolean isDisputed() {
         return isMajority(exposed().size(), submissions.size());
     }
 

@@ -113,9 +113,10 @@ final class TestBody {
         boolean prints = last.printed().kind() != Kind.ANY;
         if (last.result().kind() != Kind.ANY && call.kind() != Kind.NEW) {
             boolean usedOnce = assertions.needsOne(last.result());
+            String actual = usedOnce ? expressions.of(call) : assign(last, "result");
             assertions.expect(
                     last.result(),
-                    usedOnce ? expressions.of(call) : assign(last, "result"),
+                    call.isComparison() ? "Integer.signum(" + actual + ")" : actual,
                     !call.text().endsWith(";"));
         } else if (prints || !call.equals(last.call())) {
             lines.add(expressions.of(call) + ";");

@@ -6,6 +6,7 @@ import gossipkit.grading.remote.sequence.Comparison;
 import gossipkit.grading.remote.sequence.Comparison.Result;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -15,9 +16,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Each character is a submission's answer: {@code =} is the reference's, and {@code ?} could not be compared. */
 class SuggestionTest {
     @ParameterizedTest
-    @CsvSource({"11=, true, true", "12=, true, false", "11==, false, false", "1, false, false", "1??, false, false"})
-    void onlyAMajorityOfSeveralCastsDoubtOnATest(String answers, boolean contested, boolean disputed) {
-        assertThat(answered(answers).isContested()).isEqualTo(contested);
+    @CsvSource({"11=, true", "12=, true", "11==, false", "1, false", "1??, false"})
+    void onlyAMajorityOfSeveralDisablesATest(String answers, boolean disputed) {
+        assertThat(answered(answers).dispute())
+                .isEqualTo(Optional.of("2 of 3 submissions with full marks fail it.")
+                        .filter(any -> disputed));
         assertThat(answered(answers).isDisputed()).isEqualTo(disputed);
     }
 

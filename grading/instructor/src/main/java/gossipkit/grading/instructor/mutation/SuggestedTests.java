@@ -130,8 +130,8 @@ public record SuggestedTests(Suggestions found, PitResults before, List<PitMutat
         long disputed = found.tests().stream().filter(Suggestion::isDisputed).count();
         if (disputed > 0) {
             facts.put(
-                    "tests on which most submissions agree against the reference",
-                    disputed + " (either may be wrong: disabled, and left out of the kills and failures above)");
+                    "tests that most submissions with full marks fail",
+                    disputed + " (disabled, and left out of the kills and failures above)");
         }
         return facts;
     }

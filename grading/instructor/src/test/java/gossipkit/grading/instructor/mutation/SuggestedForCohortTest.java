@@ -83,6 +83,22 @@ class SuggestedForCohortTest {
     }
 
     @Test
+    void onlyTheSignOfAComparisonCounts(@TempDir Path folder) throws Exception {
+        String shop =
+                "class Shop { int size; Shop(int size) { this.size = size; } int compareTo(Shop other) { return 7 * Integer.compare(size, other.size); } }";
+        String scaled = shop.replace("7", "3");
+        String reversed = shop.replace("7", "-7");
+        WeakLab sorted =
+                new WeakLab(folder, "", shop, WeakLab.JUNIT_5.formatted("new Shop(3).compareTo(new Shop(9));"));
+
+        SuggestedTests tests = sorted.suggest(Map.of("scaled", scaled, "reversed", reversed));
+
+        assertThat(tests.found().exposed()).isOne();
+        assertThat(sorted.failingOn(scaled, tests)).isEmpty();
+        assertThat(sorted.failingOn(reversed, tests)).isNotEmpty();
+    }
+
+    @Test
     void comparingBoxedNumbersByIdentityIsFound(@TempDir Path folder) throws Exception {
         String shop =
                 "class Shop { static boolean twice(List<Integer> all) { return all.get(0).equals(all.get(1)); } }";

@@ -40,7 +40,9 @@ public final class SequencePlayer {
         try {
             Object result = evaluator.call(call, parts);
             evaluator.define(statement.id(), result);
-            return new Effect(result, null, printed(), arguments);
+            Object specified =
+                    result instanceof Integer order && call.isComparison() ? (Object) Integer.signum(order) : result;
+            return new Effect(specified, null, printed(), arguments);
         } catch (InvocationTargetException e) {
             return new Effect(Void.class, e.getCause(), printed(), arguments);
         }
@@ -147,7 +149,11 @@ public final class SequencePlayer {
             return "throws " + text.apply(effect.thrown().getClass());
         }
         StringJoiner all = new StringJoiner(", and ").setEmptyValue("throws nothing");
-        if (effect.result() != Void.class && expected.call().kind() != Kind.NEW) {
+        if (effect.result() instanceof Integer sign
+                && sign != 0
+                && expected.call().isComparison()) {
+            all.add(sign < 0 ? "returns a negative number" : "returns a positive number");
+        } else if (effect.result() != Void.class && expected.call().kind() != Kind.NEW) {
             all.add("returns " + text.apply(effect.result()));
         }
         if (expected.printed().kind() != Kind.ANY) {

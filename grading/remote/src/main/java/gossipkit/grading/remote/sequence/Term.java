@@ -142,6 +142,11 @@ public record Term(Kind kind, String type, String text, List<Term> parts) {
         return text.substring(text.indexOf('('));
     }
 
+    /** Whether this calls {@code compareTo} or a comparator, which specify only the sign of their result. */
+    public boolean isComparison() {
+        return kind == Kind.CALL && text.matches("(compareTo\\(|compare\\(L[^;]+;)L[^;]+;\\)I");
+    }
+
     public boolean returnsNothing() {
         return kind != Kind.NEW && text.endsWith(")V");
     }
