@@ -187,7 +187,9 @@ final class EarlierLab {
                     // Release 1.4.0 hashed a named starter as a guessed one, so it cannot be compared with the new one.
                     case NAMED -> written.stream().anyMatch(Origin.GUESSED::isOf) && !isUnedited.test(Origin.GUESSED);
                 };
-        return Optional.of(new Starter(present, proposed.origin())).filter(one -> stays && !present.isEmpty());
+        // A named starter has no file of its own if learners create all their classes.
+        boolean wasRemoved = present.isEmpty() && !isUnedited.test(Origin.NAMED);
+        return Optional.of(new Starter(present, proposed.origin())).filter(one -> stays && !wasRemoved);
     }
 
     boolean hasNamedStarter() {

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.search;
 
+import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
@@ -7,6 +8,7 @@ import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -54,7 +56,15 @@ public sealed interface Subject {
 
         @Override
         public SubjectSources sources() throws Ungradable {
-            return SubjectFinder.inKit(argument, lab, searched());
+            Path searched = searched();
+            if (lab.isProject() && !Files.isDirectory(searched)) {
+                // If learners create all classes, the folder is empty at first, and git does not keep it.
+                throw new Ungradable(
+                        Verdict.NOT_FOUND,
+                        argument,
+                        "there is no " + lab.exercise().file() + " in " + folder);
+            }
+            return SubjectFinder.inKit(argument, lab, searched);
         }
     }
 

@@ -1,15 +1,17 @@
 package gossipkit.grading.instructor.batch;
 
+import java.util.Collection;
 import gossipkit.grading.core.base.FileSelection;
-import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.compiler.LabKind;
+import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.Rubric;
+import gossipkit.grading.core.imported.ProjectSources;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.search.Subject;
@@ -66,10 +68,11 @@ public final class ReportWriter implements Pipeline.ScoredReports {
     private final Grader grader;
     private final Gathering gathering;
     private final Gradebook gradebook;
+    private final Extras extras;
     private final Course course;
     private final Mistakes mistakes;
     private final ClassSchema schema;
-    private final String starterHash;
+    private final Optional<String> starterHash;
     private final Map<String, String> notBegun = new ConcurrentHashMap<>();
     private final GradesCsv grades = new GradesCsv();
     private final Map<String, Optional<FileSelection>> files = new ConcurrentHashMap<>();
@@ -90,21 +93,31 @@ public final class ReportWriter implements Pipeline.ScoredReports {
         this.grader = grader;
         this.mistakes = mistakes;
         this.schema = schema;
-        SubjectSources starter = starter(subjects);
-        this.starterHash = starter.codeHash();
-        this.gathering = new Gathering(starter.files().values());
+        this.starterHash = starterHash(subjects);
+        this.extras = new Extras(gradebook);
+        this.gathering = new Gathering(
+                extras.attempt("leave the starter out of the search for similar code", () -> starter(subjects))
+                        .orElse(List.of()));
         course.known()
                 .forEach(known ->
                         gathering.compareWith(known.name(), known.files().values()));
     }
 
-    /** What everybody was given. */
-    private SubjectSources starter(Subjects subjects) {
+    /** Empty if the starter lacks the lab's class. A copy of it then has no score to explain. */
+    private Optional<String> starterHash(Subjects subjects) {
         try {
-            return subjects.starter(order.lab()).sources();
-        } catch (Ungradable why) {
-            throw new GraderFault("the starter cannot be read: " + why.reason(), why);
+            return Optional.of(subjects.starter(order.lab()).sources().codeHash());
+        } catch (Ungradable noSubmission) {
+            return Optional.empty();
         }
+    }
+
+    /** What everybody was given. It need not be a whole submission. */
+    private Collection<String> starter(Subjects subjects) {
+        return CourseFolder.files(subjects.kit().exercise(order.lab())).stream()
+                .filter(file -> file.toString().endsWith(".java"))
+                .map(ProjectSources::text)
+                .toList();
     }
 
     @Override
@@ -122,7 +135,7 @@ public final class ReportWriter implements Pipeline.ScoredReports {
     @Override
     public void found(Submission submission, SubjectSources sources) {
         files.put(submission.name(), sources.selection());
-        if (sources.codeHash().equals(starterHash)) {
+        if (starterHash.equals(Optional.of(sources.codeHash()))) {
             notBegun.put(submission.name(), "the code is the untouched starter");
         } else if (order.lab().items().stream().allMatch(sources::hasTodo)) {
             // The starter of an older handout may differ from the kit's.
@@ -135,11 +148,12 @@ public final class ReportWriter implements Pipeline.ScoredReports {
                         .filter(file -> kind.changesGiven(sources.files().get(file)))
                         .toList());
         gradebook.inputs().add(submission.name(), Input.CODE, GradeKey.hash(sources));
-        comparedByName.put(
-                submission.name(),
-                comparedByHash.computeIfAbsent(
-                        GradeKey.hash(sources),
-                        hash -> gathering.sources(hash, sources.files().values())));
+        extras.attempt(
+                        "search a submission for similar code",
+                        () -> comparedByHash.computeIfAbsent(
+                                GradeKey.hash(sources),
+                                hash -> gathering.sources(hash, sources.files().values())))
+                .ifPresent(compared -> comparedByName.put(submission.name(), compared));
     }
 
     /** The marking may have changed since it was graded. */
@@ -150,7 +164,7 @@ public final class ReportWriter implements Pipeline.ScoredReports {
         return write(
                 submission,
                 report,
-                Optional.of(comparedByName.get(submission.name())),
+                Optional.ofNullable(comparedByName.get(submission.name())),
                 OptionalLong.of(graded.millis()));
     }
 
@@ -236,7 +250,10 @@ public final class ReportWriter implements Pipeline.ScoredReports {
         List<List<String>> failures = gathering.failures();
         KnownMistakes known = failures.isEmpty()
                 ? KnownMistakes.of(List.of())
-                : mistakes.find(failures, () -> writeClassReport(out, PENDING));
+                : extras.attempt(
+                                "compare the submissions with the mutants",
+                                () -> mistakes.find(failures, () -> writeClassReport(out, PENDING)))
+                        .orElse(KnownMistakes.absent("the comparison failed"));
         writeClassReport(out, known);
     }
 

@@ -11,6 +11,7 @@ import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.batch.BatchOrder;
 import gossipkit.grading.instructor.batch.Course;
+import gossipkit.grading.instructor.batch.Extras;
 import gossipkit.grading.instructor.batch.HandInReader;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.batch.Unpacked;
@@ -63,7 +64,10 @@ final class CourseOptions {
                 .map(table -> table.reportIgnored(opened.terms()::tell))
                 .map(table -> Comments.of(table, SharedMistake.possibleKeys(lab, checks)))
                 .orElse(Comments.NONE);
-        List<SubjectSources> known = new ArrayList<>(Samples.right(lab, equipment.kit()));
+        List<SubjectSources> known = new ArrayList<>();
+        new Extras(opened.gradebook())
+                .attempt("search for copies of the lab's solutions", () -> Samples.right(lab, equipment.kit()))
+                .ifPresent(known::addAll);
         earlier.forEach(folder -> addEarlier(folder, order, known, opened.terms()::tell));
         return new Course(opened.submissions(), opened.gradebook(), said, known);
     }

@@ -31,8 +31,12 @@ final class ClassesReview {
 
     Finding starterAndReference() {
         List<Flaw> flaws = new ArrayList<>(flawsOf(kit.exercise(lab)));
-        flaws.addAll(flawsOf(kit.solution(lab)));
         LabStandard standard = LabStandard.of(lab);
+        if (lab.isProject() && !flaws.isEmpty()) {
+            // A teacher's starter may lack a class, or not compile.
+            return Finding.of("the reference compiles", standard.calledType(), flawsOf(kit.solution(lab)));
+        }
+        flaws.addAll(flawsOf(kit.solution(lab)));
         return Finding.of("starter and reference " + standard.demandOnClasses(), standard.calledType(), flaws);
     }
 

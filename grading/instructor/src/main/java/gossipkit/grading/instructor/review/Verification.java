@@ -135,8 +135,29 @@ public final class Verification {
 
     private Finding starter() {
         doing.accept("the starter");
-        GradeReport report = outcomes.grade(load(starter), SEED, Optional.empty());
-        return LabStandard.of(lab).starter(report, subjects.kit().exercise(lab));
+        return whyStarterHasNoGrade()
+                .map(reason -> new Finding("the starter does not pass", true, "it cannot be graded yet: " + reason))
+                .orElseGet(() -> LabStandard.of(lab)
+                        .starter(
+                                outcomes.grade(load(starter), SEED, Optional.empty()),
+                                subjects.kit().exercise(lab)));
+    }
+
+    /** Only the starter of a teacher's project may lack a class, or not compile. */
+    private Optional<String> whyStarterHasNoGrade() {
+        try {
+            if (lab.isProject()) {
+                subjects.load(starter.sources()).close();
+            }
+            return Optional.empty();
+        } catch (Ungradable why) {
+            why.requireSubjectAtFault();
+            return why.reason().lines().findFirst();
+        }
+    }
+
+    private Subject starterOrElseReference() {
+        return whyStarterHasNoGrade().isEmpty() ? starter : reference;
     }
 
     private Finding trivialSubjects() {
@@ -172,9 +193,15 @@ public final class Verification {
     }
 
     private Finding reportsAgree() {
-        List<GradeReport> reports =
-                Stream.of(starter, reference, mutant(0)).map(this::explained).toList();
-        List<String> found = Stream.concat(reports.stream(), Agreement.ungraded(reports.get(0)))
+        List<GradeReport> reports = Stream.of(starterOrElseReference(), reference, mutant(0))
+                .map(this::explained)
+                .toList();
+        GradeReport withoutPoints = explaining.ungradable(
+                new Ungradable(Verdict.NOT_COMPILED, starter.argument(), "a reason"),
+                Isolation.NONE,
+                SEED,
+                Optional.empty());
+        List<String> found = Stream.concat(reports.stream(), Agreement.ungraded(withoutPoints))
                 .flatMap(report -> Agreement.disagreements(report).stream()
                         .map(one -> report.subject() + " " + report.verdict() + ": " + one))
                 .toList();
@@ -243,7 +270,7 @@ public final class Verification {
 
     /** One whose report has failures in it. */
     private Subject mutant(int number) {
-        return mutants.isEmpty() ? starter : subjects.mutant(mutants.get(number % mutants.size()));
+        return mutants.isEmpty() ? starterOrElseReference() : subjects.mutant(mutants.get(number % mutants.size()));
     }
 
     private LoadedSubject load(Subject subject) {

@@ -1,0 +1,29 @@
+package gossipkit.grading.instructor.batch;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.process.StoppedException;
+import gossipkit.grading.instructor.classroom.Gradebook;
+import gossipkit.grading.instructor.classroom.handin.Notice;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Runs the parts of a batch that no mark depends on. If one fails, the instructor gets a notice, and still the marks. */
+public record Extras(Gradebook gradebook) {
+
+    /** @param what the work, as it follows "could not" */
+    public <T> Optional<T> attempt(String what, Supplier<T> work) {
+        try {
+            return Optional.of(work.get());
+        } catch (StoppedException interrupted) {
+            throw interrupted;
+        } catch (RuntimeException failure) {
+            String reason =
+                    Harmless.line(Objects.toString(failure.getMessage(), failure.toString()), Harmless.CHARS_MAX);
+            gradebook.addCohortNotice(new Notice(
+                    Notice.Kind.INCOMPLETE_REPORT,
+                    "no mark is affected, but the kit could not " + what + ": " + reason));
+            return Optional.empty();
+        }
+    }
+}
