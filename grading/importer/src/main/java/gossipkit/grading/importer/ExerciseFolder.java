@@ -141,6 +141,11 @@ final class ExerciseFolder {
         return path.endsWith(".java") || !isAskedFor && !isRead;
     }
 
+    /** Whether builds usually write that file. */
+    static boolean isBuilt(String path) {
+        return BUILT.matcher(path).matches() || OUTPUT.matcher(path).matches();
+    }
+
     private static Path realFolder(Path folder) {
         if (!Files.isDirectory(folder)) {
             throw new UsageError(folder + " is no folder: name the folder that has the sources");

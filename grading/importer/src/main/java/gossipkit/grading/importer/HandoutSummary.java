@@ -1,13 +1,14 @@
 package gossipkit.grading.importer;
 
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.imported.Markers;
 import gossipkit.grading.core.imported.Role;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.commons.io.FilenameUtils;
 
@@ -29,7 +30,35 @@ final class HandoutSummary {
     }
 
     String text() {
-        return list("Learners get", handedOut()) + list("Kept back", keptBack()) + list("Guessed", guessed());
+        return list("Learners get", handedOut())
+                + list("Kept back", keptBack())
+                + list("Guessed", guessed())
+                + commands();
+    }
+
+    private String commands() {
+        String commands = "";
+        if (!guessed().isEmpty() && !hasNamedStarter()) {
+            commands += "  To say what learners get, name a folder with exactly that:\n"
+                    + update(Stream.of("--starter", "DIR"));
+        }
+        if (guessedClasses().findAny().isPresent()) {
+            commands += "  To say what they write, run this, with --given for each class that they get whole:\n"
+                    + update(roles.written().stream().flatMap(one -> Stream.of("--class", one.qualifiedName())));
+        }
+        return commands;
+    }
+
+    private String update(Stream<String> options) {
+        List<Object> words = new ArrayList<>(
+                List.of("lab", "import", draft.yaml().card().texts("id").get(0), folder.root(), "--update"));
+        publication.options().solution().ifPresent(path -> words.addAll(List.of("--solution", path)));
+        publication.options().starter().ifPresent(path -> words.addAll(List.of("--starter", path)));
+        // Without these, an update would hand out the starter's copies.
+        publication.options().hidden().forEach(name -> words.addAll(List.of("--hidden", name)));
+        publication.options().excluded().forEach(name -> words.addAll(List.of("--exclude", name)));
+        options.forEach(words::add);
+        return "    " + KitCommand.of(words.toArray()) + "\n";
     }
 
     private static String list(String heading, String lines) {
@@ -108,21 +137,29 @@ final class HandoutSummary {
                                 .anyMatch(other -> publication.copyOf(other).equals(Optional.of(file))));
     }
 
-    private String guessed() {
-        boolean isNamed = folder.starterFiles().isNamed() || draft.earlier().hasNamedStarter();
-        Predicate<String> isGuess = path -> !published.contains(path)
+    private boolean hasNamedStarter() {
+        return folder.starterFiles().isNamed() || draft.earlier().hasNamedStarter();
+    }
+
+    private boolean isGuess(String path) {
+        return !published.contains(path)
                 && !isReplaced(path)
                 && draft.earlier().roleOf(path).isEmpty();
+    }
+
+    private Stream<String> guessedClasses() {
+        return roles.written().stream()
+                .filter(one -> publication.options().classes().stream().noneMatch(one::isNamed))
+                .map(Source::path)
+                .filter(this::isGuess);
+    }
+
+    private String guessed() {
+        boolean isNamed = hasNamedStarter();
         return line(
                         "this is the starter (--starter DIR names it)",
                         folder.starter().stream().filter(one -> !isNamed).map(one -> "./" + one.sourceRoot()))
-                + line(
-                        "learners write these (--class NAME)",
-                        roles.written().stream()
-                                .filter(one ->
-                                        publication.options().classes().stream().noneMatch(one::isNamed))
-                                .map(Source::path)
-                                .filter(isGuess))
+                + line("learners write these (--class NAME)", guessedClasses())
                 + line(
                         "learners may see what is not marked in these (read the lab's starter folder)",
                         roles.written().stream()
@@ -132,7 +169,7 @@ final class HandoutSummary {
                                 .map(Source::path))
                 + line(
                         "learners may see these (--hidden NAME or --exclude NAME keeps one back)",
-                        paths(Role.GIVEN, Role.TESTS).filter(isGuess))
+                        paths(Role.GIVEN, Role.TESTS).filter(this::isGuess))
                 + line(
                         "these count as hidden, but learners get them with your starter (--hidden NAME keeps one back)",
                         Stream.concat(

@@ -23,6 +23,7 @@ record ImportSummary(
         Set<String> unreadAnnotations,
         Map<String, BigDecimal> overruledPoints) {
     private static final int NAMES_SHOWN = 8;
+    private static final int NEAR_PASS_POINTS = 10;
 
     String text() {
         return files() + "\n" + points() + "\n" + notes();
@@ -33,6 +34,16 @@ record ImportSummary(
                 .filter(check -> trial.passedByStarter().contains(check.id()))
                 .mapToDouble(check -> PointShares.of(check, checks))
                 .sum();
+    }
+
+    /** Empty unless the untouched starter passes, or nearly does. */
+    String starterWarning() {
+        String passMark = draft.yaml().card().texts("passMark").get(0);
+        String score = number(starterScore());
+        return Double.parseDouble(score) + NEAR_PASS_POINTS < Double.parseDouble(passMark)
+                ? ""
+                : "\nWarning: the untouched starter gets " + score + " points, and " + passMark
+                        + " pass. In lab.yaml, raise passMark, or lower the weights of the tests that it passes.\n";
     }
 
     static String note(String label, String text) {

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 import javax.lang.model.SourceVersion;
 
@@ -85,6 +86,17 @@ public final class LabImport {
         return run(folder.orElse(target.resolve("project")), options);
     }
 
+    /**
+     * Tries the handout of the imported lab, and says what it lacks.
+     *
+     * @param handout the files that learners get, by their paths
+     * @param folder the exercise; if empty, the lab's own copy
+     */
+    public String tryHandout(SortedMap<String, byte[]> handout, Optional<Path> folder) throws IOException {
+        progress.accept("trying the handout");
+        return new HandoutTrial(target, folder.orElse(target.resolve("project")), handout, release).text();
+    }
+
     private String run(Path folder, ImportOptions options) {
         TemporaryFolder work = TemporaryFolder.create("import");
         Path trial = work.path().resolve(lab);
@@ -101,7 +113,7 @@ public final class LabImport {
                     : "Wrote the lab " + lab + " to " + target + "\n\n" + summary.text();
             String lists = new HandoutSummary(draft).text();
             install(trial);
-            return text + lists;
+            return text + lists + summary.starterWarning();
         } catch (UsageError refused) {
             String message = refused.getMessage()
                     .replace(trial.resolve("project").toString(), folder.toString())
@@ -182,7 +194,12 @@ public final class LabImport {
     private LabTrial.Result trial(Lab tried, Draft draft, Path folder) throws IOException {
         try {
             return LabTrial.run(
-                    tried, checksOf(tried), sourcesIn(folder).reference(), folder.resolve("starter"), progress);
+                    tried,
+                    checksOf(tried),
+                    sourcesIn(folder).reference(),
+                    folder.resolve("starter"),
+                    draft.earlier().checks(),
+                    progress);
         } catch (LabTrial.InterferingTests e) {
             draft.yaml().imported().put("isolateTests", true);
             draft.writeCard(folder);

@@ -1,9 +1,7 @@
 package gossipkit.grading.importer;
 
-import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.core.base.Reachable;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.imported.CheckSandbox;
@@ -52,6 +50,7 @@ public final class LabTrial {
 
     private final Lab lab;
     private final TrialBench bench;
+    private final Set<String> countedBefore;
     private final SortedMap<String, String> leftOut = new TreeMap<>();
     private final List<String> passedByStarter = new ArrayList<>();
     private final SortedSet<String> missingInStarter = new TreeSet<>();
@@ -87,7 +86,8 @@ public final class LabTrial {
         }
     }
 
-    private LabTrial(Lab lab, TrialBench bench) {
+    private LabTrial(Lab lab, TrialBench bench, Set<String> countedBefore) {
+        this.countedBefore = countedBefore;
         this.lab = lab;
         this.bench = bench;
     }
@@ -100,7 +100,7 @@ public final class LabTrial {
         SortedMap<String, String> reference = new TreeMap<>();
         CodeSources.filesIn(kit.solution(lab)).forEach((path, file) -> reference.put(path, TextFile.read(file)));
         try {
-            return run(lab, CheckCatalogue.of(lab).checks(), reference, kit.exercise(lab), what -> {});
+            return run(lab, CheckCatalogue.of(lab).checks(), reference, kit.exercise(lab), Set.of(), what -> {});
         } catch (InterferingTests e) {
             throw new UsageError(
                     e.getMessage() + "\nEach passes alone: correct the tests, or set isolateTests in lab.yaml", e);
@@ -113,10 +113,11 @@ public final class LabTrial {
             List<CheckInfo> checks,
             SortedMap<String, String> reference,
             Path starter,
+            Set<String> countedBefore,
             Consumer<String> progress) {
         try (CheckSandbox sandbox = new CheckSandbox(lab);
                 LinkedSubject.Sandbox process = sandbox.open(new Budget())) {
-            return new LabTrial(lab, new TrialBench(new Subjects(), process))
+            return new LabTrial(lab, new TrialBench(new Subjects(), process), countedBefore)
                     .run(checks, new SubjectSources("the reference", lab, reference), starter, progress);
         } catch (Ungradable why) {
             why.requireSubjectAtFault();
@@ -134,8 +135,8 @@ public final class LabTrial {
         progress.accept("running the tests on the reference");
         CompiledSubject compiled = bench.subjects().compile(reference);
         tryReference(bench.link(compiled), all, seeds);
-        tryStarter(starter);
-        tryWithoutLearner(compiled);
+        boolean starterHasRun = tryStarter(starter);
+        leaveOutFreeTests(new FreeTests(bench, compiled, limitFactor()), starterHasRun);
         return new Result(
                 checks.keySet().stream().map(CheckInfo::id).toList(),
                 rows,
@@ -197,37 +198,26 @@ public final class LabTrial {
                 + Harmless.line(place, MESSAGE_CHARS_MAX) + ")";
     }
 
-    /** A test that passes on the starter may still inspect it. Only one that passes without any class is worthless. */
-    private void tryWithoutLearner(CompiledSubject reference) {
-        SortedMap<String, byte[]> given = new TreeMap<>(reference.classes());
-        reference.writtenClasses().forEach(given::remove);
-        LinkedSubject nothing = bench.link(reference.with(given));
+    /**
+     * A test that the starter fails demands something, unless it is empty. A test that counted before an update keeps
+     * its points, unless it passes both on the starter and without it.
+     */
+    private void leaveOutFreeTests(FreeTests free, boolean starterHasRun) {
         for (CheckInfo check : List.copyOf(checks.keySet())) {
-            if (passedByStarter.contains(check.id())
-                    && !mayTestAConstant(check)
-                    && bench.run(nothing, check, 1, CallLimits.times(limitFactor()))
-                                    .ending()
-                                    .kind()
-                            == Kind.PASSED) {
+            boolean isNew = !countedBefore.contains(check.id());
+            boolean mayBeFree = passedByStarter.contains(check.id()) || isNew && !starterHasRun;
+            if (mayBeFree && free.passesWithoutLearner(check)) {
                 leftOut.put(check.id(), "it passes without the learner's classes");
-                checks.remove(check);
-                passedByStarter.remove(check.id());
+            } else if (isNew && free.isEmpty(check)) {
+                leftOut.put(check.id(), "it is empty");
             }
         }
+        checks.keySet().removeIf(check -> leftOut.containsKey(check.id()));
+        passedByStarter.removeAll(leftOut.keySet());
     }
 
-    /** javac copies a constant into the test, which then runs without the class that it came from. */
-    private boolean mayTestAConstant(CheckInfo check) {
-        String file = check.method().getDeclaringClass().getNestHost().getName().replace('.', '/') + ".java";
-        Set<String> words = JavaText.parse(lab.project().tests(true).getOrDefault(file, ""))
-                .map(text -> Reachable.from(List.of(check.method().getName()), text::wordsOfMembers))
-                .orElse(Set.of());
-        return lab.project().declarations().values().stream()
-                .flatMap(bytes -> ClassFiles.parse(bytes).fields.stream())
-                .anyMatch(field -> field.value != null && words.contains(field.name));
-    }
-
-    private void tryStarter(Path folder) {
+    /** Returns whether the starter can be graded. */
+    private boolean tryStarter(Path folder) {
         try {
             LinkedSubject starter = bench.link(bench.subjects().compile(handedIn("the starter", lab, folder)));
             for (CheckInfo check : checks.keySet()) {
@@ -239,10 +229,12 @@ public final class LabTrial {
                     passedByStarter.add(check.id());
                 }
             }
+            return true;
         } catch (Ungradable why) {
             why.requireSubjectAtFault();
             missingInStarter.add("it cannot be graded yet: "
                     + why.reason().lines().findFirst().orElse(""));
+            return false;
         }
     }
 

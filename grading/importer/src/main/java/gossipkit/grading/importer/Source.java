@@ -33,9 +33,12 @@ record Source(
         String text,
         Set<String> words,
         References references) {
-    /** A file with a syntax error counts as one type with the file's name. */
     static Source read(String path, Path file) {
-        String text = ProjectSources.text(file);
+        return of(path, file, ProjectSources.text(file));
+    }
+
+    /** A file with a syntax error counts as one type with the file's name. */
+    static Source of(String path, Path file, String text) {
         String name = file.getFileName().toString().replace(".java", "");
         List<String> types = JavaText.parse(text).stream()
                 .flatMap(whole -> whole.types().stream())

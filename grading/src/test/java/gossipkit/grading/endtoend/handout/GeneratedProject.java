@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** A teacher's project with secrets. Learners write {@code Sign}, and get {@code Frame} and {@code SignTest}. */
@@ -37,6 +38,34 @@ final class GeneratedProject {
 
         boolean isWholeProject() {
             return this == GUESSED_FOLDER || this == NAMED;
+        }
+    }
+
+    /** What learners begin with, and what they hand in. */
+    enum Kind {
+        STUB(project -> project.submission("return \"\"; // TODO")),
+        MISSING_CLASS(project -> Map.of()),
+        NOT_COMPILING(project -> project.submission("// TODO"));
+
+        private static final String PRINT =
+                "System.out.println(\"out \" + name); System.err.println(\"err \" + name);\n";
+
+        /** The starter's version of {@code Sign}. */
+        private final Function<GeneratedProject, Map<String, String>> stub;
+
+        Kind(Function<GeneratedProject, Map<String, String>> stub) {
+            this.stub = stub;
+        }
+
+        /** The files of three submissions, by name. The one named {@code correct} earns 100 points, and the others none. */
+        Map<String, Map<String, String>> submissions(GeneratedProject project) {
+            return Map.of(
+                    "correct",
+                    project.reference(),
+                    "throws",
+                    project.submission(PRINT + "throw new IllegalStateException(\"got \" + name);"),
+                    "returns",
+                    project.submission(PRINT + "return \"got \" + name;"));
         }
     }
 
@@ -106,6 +135,7 @@ final class GeneratedProject {
             </classpath>
             """;
 
+    private final Kind kind;
     private final Layout layout;
     private final Packages packages;
     private final Starter starter;
@@ -120,6 +150,11 @@ final class GeneratedProject {
     private String currentMarker;
 
     GeneratedProject(Layout layout, Packages packages, Starter starter, List<Secret> secrets) {
+        this(Kind.STUB, layout, packages, starter, secrets);
+    }
+
+    GeneratedProject(Kind kind, Layout layout, Packages packages, Starter starter, List<Secret> secrets) {
+        this.kind = kind;
         this.layout = layout;
         this.packages = packages;
         this.starter = starter;
@@ -128,6 +163,10 @@ final class GeneratedProject {
             currentMarker = secret.marker();
             secret.plantIn(this);
         }
+    }
+
+    Map<String, Map<String, String>> submissions() {
+        return kind.submissions(this);
     }
 
     Layout layout() {
@@ -278,7 +317,7 @@ final class GeneratedProject {
     }
 
     private Map<String, String> stub() {
-        return submission("return \"\"; // TODO");
+        return kind.stub.apply(this);
     }
 
     private Map<String, String> sign(String body, String otherMembers) {
@@ -311,6 +350,6 @@ final class GeneratedProject {
 
     @Override
     public String toString() {
-        return "layout %s, packages %s, starter %s".formatted(layout, packages, starter);
+        return "%s, layout %s, packages %s, starter %s".formatted(kind, layout, packages, starter);
     }
 }

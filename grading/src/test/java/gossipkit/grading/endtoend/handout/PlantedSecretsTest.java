@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.fixtures.Programs;
+import gossipkit.grading.endtoend.handout.GeneratedProject.Kind;
 import gossipkit.grading.endtoend.handout.GeneratedProject.Layout;
 import gossipkit.grading.endtoend.handout.GeneratedProject.Packages;
 import gossipkit.grading.endtoend.handout.GeneratedProject.Starter;
@@ -41,9 +42,6 @@ import org.tukaani.xz.XZOutputStream;
 class PlantedSecretsTest {
 
     private static final long SEED = 1;
-    private static final String PRINT = "System.out.println(\"out \" + name); System.err.println(\"err \" + name);\n";
-    private static final String THROWS = PRINT + "throw new IllegalStateException(\"got \" + name);";
-    private static final String RETURNS = PRINT + "return \"got \" + name;";
 
     @TempDir
     private Path folder;
@@ -83,6 +81,20 @@ class PlantedSecretsTest {
         return projects;
     }
 
+    static List<GeneratedProject> eachKindInEachLayout() {
+        Random random = new Random(SEED);
+        List<GeneratedProject> projects = new ArrayList<>();
+        for (Kind kind : Kind.values()) {
+            for (Layout layout : Layout.values()) {
+                Packages packages = Packages.values()[projects.size() % Packages.values().length];
+                List<Secret> secrets = shuffled(Starter.NAMED, random);
+                projects.add(new GeneratedProject(
+                        kind, layout, packages, Starter.NAMED, secrets.subList(0, secrets.size() / 4)));
+            }
+        }
+        return projects;
+    }
+
     private static List<Secret> shuffled(Starter starter, Random random) {
         List<Secret> secrets = new ArrayList<>(List.of(Secret.values()));
         secrets.removeIf(secret -> !secret.worksWith(starter));
@@ -90,19 +102,18 @@ class PlantedSecretsTest {
         return secrets;
     }
 
-    static List<GeneratedProject> projectsWithoutMaven() {
-        return projectsWithAllSecrets().stream()
-                .filter(project -> project.layout() != Layout.MAVEN)
-                .toList();
-    }
-
     @Test
-    void aMavenProjectWithAStarterKeepsItsSecrets() throws Exception {
-        learnersGetAllThatIsPublicAndNoSecret(projectsWithAllSecrets().get(2));
+    void aMavenProjectWhoseStarterLacksTheClassKeepsItsSecrets() throws Exception {
+        learnersGetAllThatIsPublicAndNoSecret(new GeneratedProject(
+                Kind.MISSING_CLASS,
+                Layout.MAVEN,
+                Packages.SEVERAL,
+                Starter.NAMED,
+                shuffled(Starter.NAMED, new Random(SEED))));
     }
 
     @ParameterizedTest
-    @MethodSource("projectsWithoutMaven")
+    @MethodSource("projectsWithAllSecrets")
     @Tag("weekly")
     void learnersGetAllThatIsPublicAndNoSecret(GeneratedProject project) throws Exception {
         handOutAndGrade(project);
@@ -115,14 +126,19 @@ class PlantedSecretsTest {
     @MethodSource("eachLayoutWithEachStarter")
     @Tag("weekly")
     void noLayoutAndNoPublicPackageLetsASecretOut(GeneratedProject project) throws Exception {
-        write("submissions/correct", project.reference());
-        write("submissions/returns", project.submission(RETURNS));
-        handOutAndGrade(project);
+        goTheWholeWay(project);
         kit(project, "package classroom50 --lab signs --out package");
 
-        double score = reportOf("correct").path("score").asDouble();
-        expect(score == 100, "the reference gets " + score + " as a submission");
         assertNoFault(project, searchHandoutAndReports().inFiles("package"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("eachKindInEachLayout")
+    @Tag("weekly")
+    void eachKindOfProjectGoesFromTheImportToTheMarks(GeneratedProject project) throws Exception {
+        goTheWholeWay(project);
+
+        assertNoFault(project, searchHandoutAndReports());
     }
 
     @Test
@@ -152,13 +168,46 @@ class PlantedSecretsTest {
                         Secret.MODEL, Set.of("git blob!lab.jar!Sign.class"), Secret.ANSWER_KEY, Set.of("git commit")));
     }
 
+    private void goTheWholeWay(GeneratedProject project) throws Exception {
+        Programs.require("mvn");
+        for (String name : project.submissions().keySet()) {
+            write("submissions/" + name, project.submissions().get(name));
+        }
+        handOutAndGrade(project);
+        for (String name : project.submissions().keySet()) {
+            double score = reportOf(name).required("score").asDouble();
+            expect(score == (name.equals("correct") ? 100 : 0), name + " gets " + score);
+        }
+        kit(project, "verify --lab signs --seeds 1");
+        buildTheSolvedHandout(project);
+        kit(project, "report --lab signs --out report");
+        kit(project, "lab import signs --update");
+        kit(project, "handout handout --update");
+        assertThat(teacher.git("-C handout ls-files")).isEqualTo(teacher.git("-C ada ls-files"));
+    }
+
+    private void buildTheSolvedHandout(GeneratedProject project) throws Exception {
+        teacher.git("clone handout bob");
+        boolean hasMoved = Files.exists(folder.resolve("bob/" + Layout.MAVEN.code));
+        for (Map.Entry<String, String> file :
+                project.submissions().get("correct").entrySet()) {
+            String path = hasMoved
+                    ? file.getKey().replaceFirst("^" + project.layout().code, Layout.MAVEN.code)
+                    : file.getKey();
+            write("bob", Map.of(path, file.getValue()));
+        }
+        assertThat(new WorkingFolder(folder.resolve("bob")).run(0, List.of("mvn", "-B", "test")))
+                .containsPattern("Tests run: [1-9]");
+    }
+
     private void handOutAndGrade(GeneratedProject project) throws Exception {
         write("", project.files());
         assertThat(new MarkerSearch(folder).inFiles("in").places()).containsOnlyKeys(project.secrets());
         write("course", Map.of("course.yaml", "name: Programming 1\n"));
-        write("submissions/throws", project.submission(THROWS));
+        write("submissions/throws", project.submissions().get("throws"));
         // The import fails unless the reference gets 100.
-        kit(project, "lab import signs " + project.arguments());
+        String summary = kit(project, "lab import signs " + project.arguments());
+        expect(summary.contains("The handout compiles"), summary);
         kit(project, "handout handout --lab signs");
         kit(project, "batch submissions --lab signs --out results --jobs 1 --no-mutants");
         teacher.git("clone handout ada");
@@ -205,7 +254,7 @@ class PlantedSecretsTest {
                 "Frame.java", "LEFT = \"[\"",
                 "SignTest.java", GeneratedProject.VISIBLE_TEST);
         project.startersFiles().forEach((path, text) -> {
-            List<String> copies = placesFor(path, project.layout()).stream()
+            List<String> copies = placesFor(path, project).stream()
                     .filter(clone::containsKey)
                     .map(place -> new String(clone.get(place), UTF_8))
                     .toList();
@@ -219,9 +268,10 @@ class PlantedSecretsTest {
         });
     }
 
-    /** Without a build file, the kit may move Java files to Maven's folders. */
-    private static List<String> placesFor(String path, Layout layout) {
-        if (layout == Layout.MAVEN || !path.endsWith(".java")) {
+    /** Without a build file or a named starter, the kit may move Java files to Maven's folders. */
+    private static List<String> placesFor(String path, GeneratedProject project) {
+        Layout layout = project.layout();
+        if (layout == Layout.MAVEN || project.starter() == Starter.NAMED || !path.endsWith(".java")) {
             return List.of(path);
         }
         String inPackage = path.substring((path.startsWith(layout.tests) ? layout.tests : layout.code).length());
@@ -234,9 +284,9 @@ class PlantedSecretsTest {
         }
     }
 
-    private void kit(GeneratedProject project, String line) throws Exception {
+    private String kit(GeneratedProject project, String line) throws Exception {
         try {
-            teacher.kit(0, line.strip() + " --course course");
+            return teacher.kit(0, line.strip() + " --course course");
         } catch (AssertionError refusal) {
             throw new AssertionError(project + ": kit " + line + "\n" + refusal.getMessage(), refusal);
         }

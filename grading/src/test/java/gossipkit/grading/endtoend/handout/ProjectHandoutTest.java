@@ -157,6 +157,13 @@ class ProjectHandoutTest {
     }
 
     @Test
+    void courseCheckWarnsOfAnEmptyTestThatEarnsPoints() throws Exception {
+        edit(LAB + "project/tests/ferry/Fares.java", "void child()", "void child() {} void unused()");
+
+        assertThat(teacher.kit(0, "course check --course course")).contains("classes: fares.child. In");
+    }
+
+    @Test
     void aSolvedStarterIsRefused() throws Exception {
         edit(LAB + "starter/solution/src/ferry/Fare.java", "Prices.FULL", "age == 40 ? 10 : 5");
 

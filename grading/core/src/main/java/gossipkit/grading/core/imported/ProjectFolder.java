@@ -244,7 +244,8 @@ public final class ProjectFolder {
                 .toList();
     }
 
-    private SortedMap<String, String> texts(Role... wanted) {
+    /** The Java files with one of those roles, by their paths. */
+    public SortedMap<String, String> texts(Role... wanted) {
         SortedMap<String, String> texts = new TreeMap<>();
         roles.forEach((path, role) -> {
             if (isSource(path) && List.of(wanted).contains(role)) {

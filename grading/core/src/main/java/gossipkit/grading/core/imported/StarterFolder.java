@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads a starter that is handed out as it is. */
@@ -17,7 +18,7 @@ public final class StarterFolder {
 
     /** A top folder with one version of a project that has starter and solution side by side. */
     private static final Pattern VERSION = Pattern.compile(
-            "(?i)^([^/]*[-_.])?(sol(n|utions?|ved)?|ref(erence)?|answers?|\\w*l(oe|ö)sung|corrig.|starter|skeleton|template|student)([-_][^/]*)?/");
+            "(?i)^([^/]*[-_.])?(sol(n|utions?|ved)?|ref(erence)?|answers?|\\w*l(oe|ö)sung|corrig.|(?<starter>starter|skeleton|template|student))([-_][^/]*)?/");
 
     private StarterFolder() {}
 
@@ -32,6 +33,12 @@ public final class StarterFolder {
     /** Whether a path begins with a folder such as {@code solution} or {@code starter}. */
     public static boolean isInVersion(String path) {
         return VERSION.matcher(path).find();
+    }
+
+    /** Whether a path begins with a folder such as {@code solution}. */
+    public static boolean isInSolution(String path) {
+        Matcher version = VERSION.matcher(path);
+        return version.find() && version.group("starter") == null;
     }
 
     /** The path without a top folder such as {@code solution} or {@code starter}. */

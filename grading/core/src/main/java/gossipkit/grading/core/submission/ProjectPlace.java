@@ -18,8 +18,10 @@ import java.util.Map;
  * @param tests the folder of the visible tests and of the learners' own
  * @param java the lab's Java release
  * @param given the files that an update replaces or removes
+ * @param followsStarter whether a named starter has kept its paths without a build file; false up to release 1.5.0
  */
-public record ProjectPlace(String folder, String sources, String tests, int java, List<String> given) {
+public record ProjectPlace(
+        String folder, String sources, String tests, int java, List<String> given, boolean followsStarter) {
 
     /** The file of a handout that has the places, by lab. */
     public static final String FILE = "grading/projects.json";

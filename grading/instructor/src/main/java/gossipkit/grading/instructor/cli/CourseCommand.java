@@ -11,6 +11,7 @@ import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.importer.FreeTests;
 import gossipkit.grading.instructor.authoring.CourseSummary;
 import gossipkit.grading.instructor.authoring.NewCourse;
 import gossipkit.grading.instructor.guard.CourseGuard;
@@ -71,6 +72,10 @@ final class CourseCommand extends Subcommand {
                         terminal.println("not a mutant yet: " + course.root().relativize(draft)));
         Seed seed = Seed.of(new Options.OpenSeed().value());
         Labs.all().forEach(lab -> new ReferenceGuard(equipment, terminal, lab, seed).warn());
+        Labs.all().stream()
+                .filter(Lab::isImported)
+                .flatMap(lab -> FreeTests.warning(lab, equipment.subjects()).stream())
+                .forEach(warning -> terminal.notice("warning: " + warning));
         return ExitStatus.OK.code();
     }
 

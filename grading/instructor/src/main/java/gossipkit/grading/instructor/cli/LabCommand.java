@@ -15,6 +15,7 @@ import gossipkit.grading.importer.LabImport;
 import gossipkit.grading.importer.LabTrial;
 import gossipkit.grading.instructor.authoring.LabTemplate;
 import gossipkit.grading.instructor.authoring.NewLab;
+import gossipkit.grading.instructor.publish.ProjectContent;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -107,7 +108,8 @@ final class LabCommand extends Subcommand {
             @Option(
                             names = "--include-disabled",
                             description = "Also count tests that are marked @Disabled or @Ignore.")
-                    boolean includeDisabled) {
+                    boolean includeDisabled)
+            throws IOException {
         CourseFolder course = ActiveCourse.folder()
                 .orElseThrow(() -> new UsageError("an imported lab belongs to a course: add --course DIR. "
                         + KitCommand.of("course", "new", "DIR") + " writes one"));
@@ -130,6 +132,7 @@ final class LabCommand extends Subcommand {
                             folder.orElseThrow(() -> new UsageError(
                                     "name the folder of the exercise: " + KitCommand.of("lab", "import", name, "DIR"))),
                             options);
+            summary += lab.tryHandout(ProjectContent.ofNewHandout(course.labs().resolve(name)), folder);
         }
         terminal.println(summary + "\nNext: " + KitCommand.of("verify", "--lab", name));
         return ExitStatus.OK.code();

@@ -45,7 +45,7 @@ record LabFile(Path file, String path, Place place, Role role, String text, Stri
         }
         for (Role role : List.of(Role.GIVEN, Role.TESTS)) {
             for (Map.Entry<String, byte[]> shown :
-                    ProjectFiles.read(project, role).entrySet()) {
+                    ProjectContent.read(project, role).entrySet()) {
                 String path = shown.getKey();
                 Path file = project.project().resolve(path);
                 String text = textOf(Files.readAllBytes(file));

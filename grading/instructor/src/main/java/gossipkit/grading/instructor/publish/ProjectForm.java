@@ -44,8 +44,8 @@ record ProjectForm(Lab lab) implements HandoutForm {
     @Override
     public void addToModules(Path root, HandoutFiles files) throws IOException {
         ProjectFolder project = new ProjectFolder(root);
-        SortedMap<String, byte[]> given = ProjectFiles.read(project, Role.GIVEN);
-        given.putAll(ProjectFiles.read(project, Role.TESTS));
+        SortedMap<String, byte[]> given = ProjectContent.read(project, Role.GIVEN);
+        given.putAll(ProjectContent.read(project, Role.TESTS));
         new LeakSearch(project).requireNoneIn(given);
         String instructions = given.containsKey(README)
                 ? TextFile.decode(given.remove(README))

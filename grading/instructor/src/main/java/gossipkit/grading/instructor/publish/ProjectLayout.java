@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -15,8 +16,8 @@ import org.apache.commons.io.FilenameUtils;
 import org.apache.commons.lang3.StringUtils;
 
 /**
- * Decides where learners get the files of a teacher's project. A project with a build file keeps its paths. Any other
- * gets one folder for code and one for tests, which Maven and editors need.
+ * Decides where learners get the files of a teacher's project. A project with a build file or a named starter keeps
+ * its paths. Any other gets one folder for code and one for tests, which Maven and editors need.
  */
 final class ProjectLayout {
 
@@ -28,6 +29,7 @@ final class ProjectLayout {
     private final Set<String> testFiles;
     private final Set<String> ofNamedStarter;
     private final boolean sideBySide;
+    private final boolean followsStarter;
     private final boolean keepsPaths;
     private String sources;
     private String tests;
@@ -35,9 +37,26 @@ final class ProjectLayout {
     /**
      * A starter that the teacher has named. Its paths are the learners' already.
      *
-     * @param isBesideSolution whether the reference is in a top folder such as {@code solution}
+     * @param reference the reference's sources, by the teacher's paths
      */
-    record NamedStarter(Set<String> paths, boolean isBesideSolution) {}
+    record NamedStarter(Set<String> paths, SortedMap<String, String> reference) {
+
+        boolean isBesideSolution() {
+            return reference.keySet().stream().anyMatch(StarterFolder::isInVersion);
+        }
+
+        String referenceRoot() {
+            return rootOf(reference.firstKey(), packageFolder(reference.get(reference.firstKey())));
+        }
+
+        /** Whether the reference is in a top folder, such as {@code solution}, that is not the learners' too. */
+        boolean lacksTopFolder() {
+            String root = referenceRoot();
+            return StarterFolder.isInSolution(root)
+                    || StarterFolder.isInVersion(root)
+                            && paths.stream().noneMatch(path -> path.startsWith(root.replaceFirst("/.*", "/")));
+        }
+    }
 
     /**
      * @param files all that learners get, by the teacher's paths
@@ -52,19 +71,23 @@ final class ProjectLayout {
         this.testFiles = testFiles;
         files.forEach((path, content) -> {
             if (path.endsWith(".java")) {
-                packages.put(
-                        path, Outline.of(TextFile.decode(content)).qualified("").replace('.', '/'));
+                packages.put(path, packageFolder(TextFile.decode(content)));
             }
         });
-        sideBySide = packages.keySet().stream().map(this::rootOf).anyMatch(StarterFolder::isInVersion)
-                || named.filter(NamedStarter::isBesideSolution).isPresent();
-        sources = commonFolder(roots(false)).orElse(MAVEN_SOURCES);
+        followsStarter = named.isPresent()
+                && earlier.map(ProjectPlace::followsStarter)
+                        .orElseGet(() -> files.keySet().stream()
+                                .map(StarterFolder::withoutVersion)
+                                .noneMatch(BUILD_FILES::contains));
+        sideBySide = isSideBySide(named);
+        sources = commonFolder(roots(false))
+                .orElseGet(() ->
+                        followsStarter ? withoutVersion(named.orElseThrow().referenceRoot()) : MAVEN_SOURCES);
         tests = commonFolder(roots(true).filter(root -> !root.startsWith(sources)))
                 .orElse(sources.equals(MAVEN_SOURCES) ? MAVEN_TESTS : sources);
         Optional<String> earlierSources =
                 earlier.map(place -> place.sources().substring(place.folder().length()));
-        keepsPaths = (!sideBySide || named.isPresent())
-                && files.keySet().stream().map(this::withoutVersion).anyMatch(BUILD_FILES::contains)
+        keepsPaths = (followsStarter || hasUsableBuild(files.keySet(), named))
                 && earlierSources.orElse(sources).equals(sources);
         if (!keepsPaths && earlier.isPresent()) {
             sources = earlierSources.orElseThrow();
@@ -73,6 +96,26 @@ final class ProjectLayout {
             sources = MAVEN_SOURCES;
             tests = MAVEN_TESTS;
         }
+    }
+
+    private boolean isSideBySide(Optional<NamedStarter> named) {
+        return followsStarter
+                ? named.orElseThrow().lacksTopFolder()
+                : packages.keySet().stream().map(this::rootOf).anyMatch(StarterFolder::isInVersion)
+                        || named.filter(NamedStarter::isBesideSolution).isPresent();
+    }
+
+    private boolean hasUsableBuild(Set<String> paths, Optional<NamedStarter> named) {
+        return (!sideBySide || named.isPresent())
+                && paths.stream().map(this::withoutVersion).anyMatch(BUILD_FILES::contains);
+    }
+
+    boolean followsStarter() {
+        return followsStarter;
+    }
+
+    boolean hasSourceIn(String folder) {
+        return packages.keySet().stream().anyMatch(path -> pathOf(path).startsWith(folder));
     }
 
     String sources() {
@@ -92,19 +135,29 @@ final class ProjectLayout {
     }
 
     private String withoutVersion(String path) {
-        return sideBySide && !ofNamedStarter.contains(path) ? StarterFolder.withoutVersion(path) : path;
+        // The import stores a loose class of the starter under the path of the reference.
+        boolean isLearners = ofNamedStarter.contains(path) && !(followsStarter && StarterFolder.isInSolution(path));
+        return sideBySide && !isLearners ? StarterFolder.withoutVersion(path) : path;
     }
 
     private Stream<String> roots(boolean ofTests) {
         return packages.keySet().stream()
                 .filter(path -> testFiles.contains(path) == ofTests)
-                .map(path -> pathOf(rootOf(path)));
+                .map(path -> followsStarter ? rootOf(withoutVersion(path), packages.get(path)) : pathOf(rootOf(path)));
     }
 
     /** The folder in which the folders of a source's package begin. */
     private String rootOf(String source) {
+        return rootOf(source, packages.get(source));
+    }
+
+    private static String rootOf(String source, String packageFolder) {
         String folder = source.substring(0, source.lastIndexOf('/') + 1);
-        return folder.replaceFirst("(?<=^|/)" + Pattern.quote(packages.get(source)) + "$", "");
+        return folder.replaceFirst("(?<=^|/)" + Pattern.quote(packageFolder) + "$", "");
+    }
+
+    private static String packageFolder(String source) {
+        return Outline.of(source).qualified("").replace('.', '/');
     }
 
     private static Optional<String> commonFolder(Stream<String> folders) {

@@ -138,7 +138,17 @@ record ProjectPom(Lab lab, ProjectLayout layout, String folder) {
                         absolute(layout.sources()),
                         absolute(layout.tests()),
                         resources,
+                        otherLabs("exclude"),
+                        otherLabs("testExclude"),
                         moved(card.find("workingDirectory").map(CardNode::text).orElse(".")));
+    }
+
+    /** Sources at the top of a handout lie around those of the labs that an update adds. */
+    private String otherLabs(String element) {
+        return Stream.of("labs/", "exercise/src/", "tests/src/", "grading/")
+                .filter(other -> (folder + layout.sources()).isEmpty() && !layout.hasSourceIn(other))
+                .map(other -> "<%s>%s**</%s>".formatted(element, other, element))
+                .collect(Collectors.joining());
     }
 
     private String moved(String teachers) {

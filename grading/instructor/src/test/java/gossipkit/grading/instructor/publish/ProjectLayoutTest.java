@@ -34,9 +34,51 @@ class ProjectLayoutTest {
         assertThat(placed(teachers, Optional.empty())).isEqualTo(learners);
     }
 
+    /** Each row has the reference, the starter's test and source, and where learners get these two. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            src/A.java, src/T.java src/A.java, src/T.java src/A.java, src/
+            src/A.java, test/T.java, test/T.java, src/
+            student/A.java, student/T.java student/A.java, student/T.java student/A.java, ''
+            a-starter/A.java, a-starter/T.java a-starter/A.java, a-starter/T.java a-starter/A.java, a-starter/
+            solution/A.java, T.java solution/A.java, T.java A.java, ''
+            """)
+    void aNamedStarterKeepsItsPathsAlsoInAnUpdate(String reference, String stored, String learners, String sources) {
+        List<String> paths = List.of(stored.split(" "));
+        ProjectLayout first = named(reference, paths, Optional.empty());
+        ProjectPlace place =
+                new ProjectPlace("", first.sources(), first.tests(), 17, List.of(), first.followsStarter());
+
+        assertThat(first.sources()).isEqualTo(sources);
+        assertThat(paths).map(first::pathOf).containsExactly(learners.split(" "));
+        assertThat(paths)
+                .map(named(reference, paths, Optional.of(place))::pathOf)
+                .containsExactly(learners.split(" "));
+    }
+
+    @Test
+    void aHandoutOfAnEarlierReleaseKeepsTheMovedFilesOfANamedStarter() {
+        ProjectPlace earlier = ProjectPlace.parse("""
+                {"a": {"folder": "", "sources": "src/", "tests": "test/", "java": 17, "given": []}}""").get("a");
+        List<String> paths = List.of("test/T.java", "src/A.java");
+
+        assertThat(paths)
+                .map(named("src/A.java", paths, Optional.of(earlier))::pathOf)
+                .containsExactly("test/student/T.java", "src/student/A.java");
+    }
+
+    private static ProjectLayout named(String reference, List<String> paths, Optional<ProjectPlace> earlier) {
+        String text = "package student;";
+        Map<String, byte[]> files = new TreeMap<>();
+        paths.forEach(path -> files.put(path, text.getBytes(StandardCharsets.UTF_8)));
+        ProjectLayout.NamedStarter starter =
+                new ProjectLayout.NamedStarter(files.keySet(), new TreeMap<>(Map.of(reference, text)));
+        return new ProjectLayout(files, Set.of(paths.get(0)), Optional.of(starter), earlier);
+    }
+
     @Test
     void anUpdateKeepsTheFoldersThatLearnersHave() {
-        ProjectPlace earlier = new ProjectPlace("labs/a/", "labs/a/src/", "labs/a/test/", 17, List.of());
+        ProjectPlace earlier = new ProjectPlace("labs/a/", "labs/a/src/", "labs/a/test/", 17, List.of(), false);
 
         assertThat(placed("code/A.java checks/T.java a.txt", Optional.of(earlier)))
                 .isEqualTo("src/student/A.java test/student/T.java a.txt");

@@ -1,0 +1,133 @@
+package gossipkit.grading.instructor.publish;
+
+import gossipkit.grading.core.base.PathOrder;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.imported.ProjectFolder;
+import gossipkit.grading.core.imported.ProjectSources;
+import gossipkit.grading.core.imported.PublicText;
+import gossipkit.grading.core.imported.Role;
+import gossipkit.grading.core.imported.StarterFolder;
+import gossipkit.grading.core.submission.ProjectPlace;
+import gossipkit.grading.core.submission.References;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The teacher's files that learners get: the starter, the given files and the visible tests. */
+public final class ProjectContent {
+
+    private final SortedMap<String, byte[]> all = new TreeMap<>();
+    private final SortedMap<String, byte[]> files = new TreeMap<>();
+    private final SortedMap<String, byte[]> starter = new TreeMap<>();
+    private final ProjectLayout layout;
+
+    /** @param earlier the project's place in the handout that is updated */
+    ProjectContent(ProjectFolder project, Path starterFolder, Optional<ProjectPlace> earlier) throws IOException {
+        SortedMap<String, byte[]> given = read(project, Role.GIVEN);
+        SortedMap<String, byte[]> tests = read(project, Role.TESTS);
+        given.putAll(tests);
+        SortedMap<String, byte[]> begun = starterFiles(project, starterFolder);
+        Set<String> testFiles = new HashSet<>(tests.keySet());
+        Set<String> edited = new HashSet<>(begun.keySet());
+        edited.removeIf(path -> project.hasNamedStarter() && !path.endsWith(".java"));
+        begun.keySet().stream().filter(path -> isOfTests(path, begun.get(path))).forEach(testFiles::add);
+        for (String path : List.copyOf(given.keySet())) {
+            project.copyInStarter(path)
+                    .map(file -> PathOrder.nameIn(starterFolder, file))
+                    .ifPresent(copy -> {
+                        given.remove(path);
+                        edited.remove(copy);
+                        if (tests.containsKey(path)) {
+                            testFiles.add(copy);
+                        }
+                    });
+        }
+        if (!project.hasNamedStarter()) {
+            begun.keySet().removeAll(given.keySet());
+            edited.removeAll(given.keySet());
+        }
+        all.putAll(given);
+        all.putAll(begun);
+        layout = new ProjectLayout(
+                all,
+                testFiles,
+                Optional.of(new ProjectLayout.NamedStarter(begun.keySet(), project.texts(Role.LEARNER)))
+                        .filter(any -> project.hasNamedStarter()),
+                earlier);
+        all.forEach((path, content) -> {
+            String target = layout.pathOf(path);
+            (edited.contains(path) ? starter : files).put(target, all.getOrDefault(target, content));
+        });
+        starter.keySet().removeAll(files.keySet());
+        files.putAll(starter);
+    }
+
+    /** The files of the imported lab in that folder, by their paths in a new handout. */
+    public static SortedMap<String, byte[]> ofNewHandout(Path lab) throws IOException {
+        return new ProjectContent(new ProjectFolder(lab), lab.resolve("starter"), Optional.empty()).files;
+    }
+
+    private static SortedMap<String, byte[]> starterFiles(ProjectFolder project, Path folder) throws IOException {
+        SortedMap<String, Path> found = project.hasNamedStarter() ? StarterFolder.filesIn(folder) : new TreeMap<>();
+        CourseFolder.files(folder).forEach(file -> found.put(PathOrder.nameIn(folder, file), file));
+        SortedMap<String, byte[]> contents = new TreeMap<>();
+        for (String path : found.keySet()) {
+            contents.put(path, Files.readAllBytes(found.get(path)));
+        }
+        return contents;
+    }
+
+    private static boolean isOfTests(String path, byte[] content) {
+        return path.endsWith(".java")
+                && (path.matches("(src/)?tests?/.*") || new References(TextFile.decode(content)).mayDeclareTests());
+    }
+
+    /** The files with that role, without the parts that are private. */
+    static SortedMap<String, byte[]> read(ProjectFolder project, Role role) throws IOException {
+        SortedMap<String, byte[]> found = new TreeMap<>();
+        for (String path : project.roles().keySet()) {
+            if (project.roles().get(path) == role) {
+                found.put(path, visibleContent(project, path));
+            }
+        }
+        return found;
+    }
+
+    private static byte[] visibleContent(ProjectFolder project, String path) throws IOException {
+        Path file = project.project().resolve(path);
+        byte[] content = Files.readAllBytes(file);
+        if (!path.endsWith(".java") && !path.endsWith(".md")) {
+            return project.isCutPage(path) ? PublicText.of(path, content) : content;
+        }
+        String text = ProjectSources.text(file);
+        String visible = path.endsWith(".md") ? Cuts.cut(path, text) : project.visibleText(path);
+        byte[] cut = visible.equals(text) ? content : visible.getBytes(StandardCharsets.UTF_8);
+        return project.isCutPage(path) ? PublicText.of(path, cut) : cut;
+    }
+
+    SortedMap<String, byte[]> byTeachersPaths() {
+        return all;
+    }
+
+    /** All files, by the learners' paths. */
+    SortedMap<String, byte[]> files() {
+        return files;
+    }
+
+    /** The files that learners edit. */
+    SortedMap<String, byte[]> starter() {
+        return starter;
+    }
+
+    ProjectLayout layout() {
+        return layout;
+    }
+}
