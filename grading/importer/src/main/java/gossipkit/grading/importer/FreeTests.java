@@ -42,6 +42,9 @@ public final class FreeTests {
 
     /** A warning if such tests earn points in an imported lab, or if its tests cannot be tried. */
     public static Optional<String> warning(Lab lab, Subjects subjects) {
+        if (!lab.isImported()) {
+            return Optional.empty();
+        }
         try (CheckSandbox sandbox = new CheckSandbox(lab);
                 LinkedSubject.Sandbox process = sandbox.open(new Budget())) {
             CompiledSubject reference = subjects.compile(subjects.reference(lab).sources());

@@ -59,6 +59,11 @@ public interface LabKind {
         return false;
     }
 
+    /** Whether the starter may lack a class, or not compile. */
+    default boolean allowsUngradableStarter() {
+        return false;
+    }
+
     /** Whether a source declares a given type with other code. */
     default boolean changesGiven(String source) {
         return false;

@@ -71,6 +71,11 @@ record ImportedKind(Lab lab, Relocation relocation) implements LabKind {
     }
 
     @Override
+    public boolean allowsUngradableStarter() {
+        return lab().isProject();
+    }
+
+    @Override
     public boolean changesGiven(String source) {
         return !new GivenCopies(lab).changedIn(source).isEmpty();
     }

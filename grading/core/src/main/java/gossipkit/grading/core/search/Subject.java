@@ -1,6 +1,7 @@
 package gossipkit.grading.core.search;
 
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.compiler.LabKind;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KitFolder;
@@ -57,7 +58,7 @@ public sealed interface Subject {
         @Override
         public SubjectSources sources() throws Ungradable {
             Path searched = searched();
-            if (lab.isProject() && !Files.isDirectory(searched)) {
+            if (LabKind.of(lab).allowsUngradableStarter() && !Files.isDirectory(searched)) {
                 // If learners create all classes, the folder is empty at first, and git does not keep it.
                 throw new Ungradable(
                         Verdict.NOT_FOUND,

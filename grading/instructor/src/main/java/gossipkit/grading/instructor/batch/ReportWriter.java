@@ -29,6 +29,7 @@ import gossipkit.grading.instructor.cohort.ClassReport;
 import gossipkit.grading.instructor.cohort.ClassReport.Setting;
 import gossipkit.grading.instructor.cohort.ClassSchema;
 import gossipkit.grading.instructor.cohort.Entry;
+import gossipkit.grading.instructor.cohort.Extras;
 import gossipkit.grading.instructor.cohort.Gathering;
 import gossipkit.grading.instructor.cohort.KnownMistakes;
 import gossipkit.grading.report.platform.ReportFiles;

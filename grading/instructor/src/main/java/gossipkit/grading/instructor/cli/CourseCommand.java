@@ -73,7 +73,6 @@ final class CourseCommand extends Subcommand {
         Seed seed = Seed.of(new Options.OpenSeed().value());
         Labs.all().forEach(lab -> new ReferenceGuard(equipment, terminal, lab, seed).warn());
         Labs.all().stream()
-                .filter(Lab::isImported)
                 .flatMap(lab -> FreeTests.warning(lab, equipment.subjects()).stream())
                 .forEach(warning -> terminal.notice("warning: " + warning));
         return ExitStatus.OK.code();

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.review;
 
+import gossipkit.grading.core.compiler.LabKind;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Part;
@@ -32,8 +33,7 @@ final class ClassesReview {
     Finding starterAndReference() {
         List<Flaw> flaws = new ArrayList<>(flawsOf(kit.exercise(lab)));
         LabStandard standard = LabStandard.of(lab);
-        if (lab.isProject() && !flaws.isEmpty()) {
-            // A teacher's starter may lack a class, or not compile.
+        if (LabKind.of(lab).allowsUngradableStarter() && !flaws.isEmpty()) {
             return Finding.of("the reference compiles", standard.calledType(), flawsOf(kit.solution(lab)));
         }
         flaws.addAll(flawsOf(kit.solution(lab)));

@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.compiler.LabKind;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
@@ -146,7 +147,7 @@ public final class Verification {
     /** Only the starter of a teacher's project may lack a class, or not compile. */
     private Optional<String> whyStarterHasNoGrade() {
         try {
-            if (lab.isProject()) {
+            if (LabKind.of(lab).allowsUngradableStarter()) {
                 subjects.load(starter.sources()).close();
             }
             return Optional.empty();

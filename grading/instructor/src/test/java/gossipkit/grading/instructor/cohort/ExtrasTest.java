@@ -1,7 +1,8 @@
-package gossipkit.grading.instructor.batch;
+package gossipkit.grading.instructor.cohort;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.classroom.Gradebook;
 import gossipkit.grading.instructor.classroom.marking.MarkingScheme;
 import gossipkit.grading.instructor.classroom.marking.Schemes;

@@ -1,4 +1,4 @@
-package gossipkit.grading.instructor.batch;
+package gossipkit.grading.instructor.cohort;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.process.StoppedException;
