@@ -69,7 +69,16 @@ ${test.kills().size()}
 </div>
 </section>
 <section class="card stack" aria-labelledby="rules">
+@if(report.lab().isTestsOnly())
+<h2 id="rules">Mutants</h2>
+<ul>
+@for(var score : report.mutants())
+<li class="quoted">${score.label()}: ${score.isKilled() ? "killed by " : ""}${OwnTestsText.fate(score)}</li>
+@endfor
+</ul>
+@else
 <h2 id="rules">Rules and their mutants</h2>
+@endif
 @for(var rule : report.rules())
 <h3>${rule.rule().id()}
 @template.piece.badge(

@@ -39,6 +39,9 @@ final class Draft {
         if (keptStarter.isEmpty()) {
             yaml.imported().put("starterHash", starter.hash());
         }
+        if (exercise.isTestsOnly()) {
+            yaml.imported().put("testsOnly", true);
+        }
         if (options.includeDisabled()) {
             yaml.imported().put("includeDisabled", true);
         }

@@ -192,6 +192,10 @@ final class EarlierLab {
         return Optional.of(new Starter(present, proposed.origin())).filter(one -> stays && !wasRemoved);
     }
 
+    boolean isTestsOnly() {
+        return imported.texts("testsOnly").contains("true");
+    }
+
     boolean hasNamedStarter() {
         return imported.texts("starterHash").stream().anyMatch(Origin.NAMED::isOf);
     }

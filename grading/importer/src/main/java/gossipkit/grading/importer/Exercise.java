@@ -29,6 +29,7 @@ final class Exercise {
 
     private final ExerciseFolder folder;
     private final JavaRelease release;
+    private final boolean testsOnly;
     private List<Source> used;
     private final ExerciseJars libraries = new ExerciseJars();
     private Map<Source, JavaText> trees;
@@ -37,6 +38,10 @@ final class Exercise {
     Exercise(ExerciseFolder folder, ImportOptions options, EarlierLab earlier, JavaRelease release) throws IOException {
         this.folder = folder;
         this.release = release;
+        testsOnly = options.testsOnly() || earlier.isTestsOnly();
+        if (testsOnly && earlier.exists() && !earlier.isTestsOnly()) {
+            throw new UsageError("--tests-only would hand out the solution of this lab: import it under a new name");
+        }
         List<Source> start = new ArrayList<>(named(options.classes()));
         for (String name : options.classes()) {
             if (named(List.of(name)).isEmpty()) {
@@ -205,6 +210,11 @@ final class Exercise {
                         .anyMatch(one -> folder.hasTests(one) && one.file().startsWith(file.getParent())))
                 .max(Comparator.comparing(Path::getNameCount).thenComparing(file -> file.endsWith("pom.xml")))
                 .map(BuildFile::new);
+    }
+
+    /** Whether learners get the classes with the role {@code learner}, and write tests for them. */
+    boolean isTestsOnly() {
+        return testsOnly;
     }
 
     ExerciseFolder folder() {

@@ -92,6 +92,9 @@ final class HandoutSummary {
                         "the starter",
                         draft.starter().files().keySet().stream()
                                 .sorted(Comparator.comparing(path -> !path.endsWith(".java"))))
+                + (roles.exercise().isTestsOnly()
+                        ? line("the classes to test, and their mutants", paths(Role.LEARNER))
+                        : "")
                 + line("given files", paths(Role.GIVEN).filter(path -> !isReplaced(path)))
                 + line("visible tests and their data", paths(Role.TESTS).filter(path -> !isReplaced(path)))
                 + line("libraries", LabYaml.namesOf(roles.exercise().libraries().jars()).stream());
@@ -101,7 +104,7 @@ final class HandoutSummary {
         List<String> unused = Stream.concat(draft.withoutRole().stream(), paths(Role.UNUSED))
                 .filter(path -> !isStartersCopy(path))
                 .toList();
-        return line("the reference", paths(Role.LEARNER))
+        return (roles.exercise().isTestsOnly() ? "" : line("the reference", paths(Role.LEARNER)))
                 + line(
                         "the solution's copies, since learners get the starter's (--visible FILE hands one out)",
                         Stream.concat(paths(Role.TESTS, Role.PRIVATE), unused.stream())
@@ -159,7 +162,7 @@ final class HandoutSummary {
         return line(
                         "this is the starter (--starter DIR names it)",
                         folder.starter().stream().filter(one -> !isNamed).map(one -> "./" + one.sourceRoot()))
-                + line("learners write these (--class NAME)", guessedClasses())
+                + line("learners " + (roles.exercise().isTestsOnly() ? "test" : "write") + " these (--class NAME)", guessedClasses())
                 + line(
                         "learners may see what is not marked in these (read the lab's starter folder)",
                         roles.written().stream()

@@ -161,8 +161,8 @@ final class HiddenMarks {
 
     private boolean looksHidden(Element test, Source file) {
         ExerciseFolder folder = exercise.folder();
-        boolean isKeptFromStarter =
-                folder.starterHasAllVisibleTests() && folder.inStarter(file).isEmpty();
+        boolean isKeptFromStarter = (exercise.isTestsOnly() || folder.starterHasAllVisibleTests())
+                && folder.inStarter(file).isEmpty();
         Stream<String> annotations = Stream.iterate(test, Objects::nonNull, Element::getEnclosingElement)
                 .flatMap(Annotation::on)
                 // The rows of a test are data, whatever words they have.

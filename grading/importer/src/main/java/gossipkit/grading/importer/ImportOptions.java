@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param solution the folder with the reference, if the exercise also holds the starter
  * @param libraries jars, and folders of jars
  * @param includeDisabled whether tests count although they are marked as disabled
+ * @param testsOnly whether learners get the classes, and write tests for them
  */
 public record ImportOptions(
         List<String> classes,
@@ -27,7 +28,8 @@ public record ImportOptions(
         Optional<Path> starter,
         Optional<Path> solution,
         List<Path> libraries,
-        boolean includeDisabled) {
+        boolean includeDisabled,
+        boolean testsOnly) {
 
     /** The classes, members, files and folders that the teacher hands out on purpose. */
     Stream<String> published() {

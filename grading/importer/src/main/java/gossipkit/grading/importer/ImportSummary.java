@@ -26,7 +26,7 @@ record ImportSummary(
     private static final int NEAR_PASS_POINTS = 10;
 
     String text() {
-        return files() + "\n" + points() + "\n" + notes();
+        return files() + "\n" + (checks.lab().isTestsOnly() ? notesOnTestsOnly() : points() + "\n" + notes());
     }
 
     double starterScore() {
@@ -37,7 +37,7 @@ record ImportSummary(
     }
 
     /** Empty unless the untouched starter passes, or nearly does. */
-    String starterWarning() {
+    String starterWarning() { if (checks.lab().isTestsOnly()) { return ""; }
         String passMark = draft.yaml().card().texts("passMark").get(0);
         String score = number(starterScore());
         return Double.parseDouble(score) + NEAR_PASS_POINTS < Double.parseDouble(passMark)
@@ -111,7 +111,9 @@ record ImportSummary(
         boolean isCut = !roles.cutFrom(source).isEmpty();
         return switch (role) {
             case LEARNER -> {
-                if (draft.hasStarterFor(source.file())) {
+                if (checks.lab().isTestsOnly()) {
+                    yield "the file, to write tests for";
+                } else if (draft.hasStarterFor(source.file())) {
                     yield "a starter";
                 }
                 yield roles.written().contains(source)
@@ -125,6 +127,22 @@ record ImportSummary(
             case TESTS -> isCut ? "the file without its hidden parts" : "the file";
             default -> "nothing";
         };
+    }
+
+    private String notesOnTestsOnly() {
+        StringBuilder notes = new StringBuilder();
+        trial.leftOut().forEach((id, why) -> notes.append(note("Does not count", id + ": " + why)));
+        if (checks.lab().project().tests(true).values().stream().anyMatch(text -> text.contains("org.mockito"))) {
+            notes.append(note("Warning", "your tests import Mockito, which learners' tests may not use"));
+        }
+        return notes
+                + note("Mutants", trial.mutants().text())
+                + note("Graded tests", trial.mutants().forOwnTests())
+                + note(
+                        "Pass mark",
+                        draft.yaml().card().texts("passMark").get(0)
+                                + ". Mutants that throw in your tests, and so need no assertion: "
+                                + trial.mutants().throwing());
     }
 
     private String points() {

@@ -153,11 +153,18 @@ public final class LabImport {
         CheckCatalogue catalogue = CheckCatalogue.of(ProjectBuild.lab(sourcesIn(folder), release));
         ImportSummary summary =
                 new ImportSummary(draft, catalogue, trial, annotations.unread(), points.overruledIn(catalogue.lab()));
-        if (Math.round(summary.starterScore()) == PointShares.ALL) {
+        if (tried.isTestsOnly()) {
+            if (!earlier.exists()) {
+                trial.mutants().requireSomeForOwnTests();
+                yaml.card().put("passMark", trial.mutants().passMarkOfTests());
+                Files.writeString(folder.resolve("lab.yaml"), yaml.card().text());
+            }
+        } else if (Math.round(summary.starterScore()) == PointShares.ALL) {
             throw draft.roles()
                     .mainClass()
                     .refusal("gets all points as a starter, so learners would have nothing to do."
-                            + " Add a test, or name a starter that has less with --starter");
+                            + " Add a test, or name a starter that has less with --starter."
+                            + " If learners write only tests, add --tests-only");
         } else if (!earlier.exists()) {
             yaml.card().put("passMark", PointShares.passMark(summary.starterScore()));
             Files.writeString(folder.resolve("lab.yaml"), yaml.card().text());

@@ -1,6 +1,7 @@
 package gossipkit.grading.importer;
 
 import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.imported.LimitFactor;
 import gossipkit.grading.core.imported.LinkedSubject;
 import gossipkit.grading.core.lab.CheckInfo;
@@ -39,6 +40,7 @@ public final class MutantSearch {
     private final Map<String, Integer> numbers = new HashMap<>();
     private final Map<CheckInfo, Integer> kills = new HashMap<>();
     private int onlyHidden;
+    private int throwing;
     private int survived;
     private int stopped;
 
@@ -47,17 +49,34 @@ public final class MutantSearch {
      *
      * @param diffs those that the tests kill, by id
      * @param onlyHidden how many of them no visible test kills
+     * @param throwing how many of those throw an exception in a test; counted only if learners write only tests
      * @param stopped how many took far more steps than the reference
      * @param withoutSource how many of PIT's mutations no edit of the source stands for
      */
     public record Result(
-            SortedMap<String, String> diffs, int onlyHidden, int survived, int stopped, int withoutSource) {
+            SortedMap<String, String> diffs,
+            int onlyHidden,
+            int throwing,
+            int survived,
+            int stopped,
+            int withoutSource) {
         /** Whether learners' own tests can be graded by these mutants. */
         String forOwnTests() {
             return onlyHidden == 0
                     ? "no generated mutant can grade learners' own tests: one counts only if a hidden test kills it and the visible tests do not"
                     : "generated mutants that only hidden tests kill, and so can grade learners' own tests: "
                             + onlyHidden;
+        }
+
+        void requireSomeForOwnTests() {
+            if (onlyHidden == 0) {
+                throw new UsageError(forOwnTests() + ". Add a test, or keep one back with --hidden");
+            }
+        }
+
+        /** Halfway between all points and those for the mutants that a test kills without an assertion. */
+        int passMarkOfTests() {
+            return (int) Math.ceil(PointShares.ALL * (onlyHidden + throwing) / (2.0 * onlyHidden));
         }
 
         String text() {
@@ -90,7 +109,7 @@ public final class MutantSearch {
                 compiling.add(all.get(i));
             }
         }
-        return new Result(diffs, onlyHidden, survived, stopped, (int) ofPit.stream()
+        return new Result(diffs, onlyHidden, throwing, survived, stopped, (int) ofPit.stream()
                 .filter(edits -> Collections.disjoint(compiling, edits))
                 .count());
     }
@@ -100,8 +119,12 @@ public final class MutantSearch {
         SortedMap<String, String> files = new TreeMap<>(reference.files());
         files.put(mutation.file(), mutation.text());
         try {
-            killerOf(bench.link(bench.subjects().compile(new SubjectSources("a mutant", reference.lab(), files))))
-                    .ifPresent(killer -> keep(mutation, killer, files));
+            LinkedSubject mutant =
+                    bench.link(bench.subjects().compile(new SubjectSources("a mutant", reference.lab(), files)));
+            killerOf(mutant).ifPresent(killer -> {
+                keep(mutation, killer, files);
+                throwing += reference.lab().isTestsOnly() && killer.hidden() && throwsInATest(mutant) ? 1 : 0;
+            });
             return true;
         } catch (Ungradable why) {
             why.requireSubjectAtFault();
@@ -118,8 +141,7 @@ public final class MutantSearch {
                 .thenComparing(check -> -kills.getOrDefault(check, 0))
                 .thenComparing(check -> Long.highestOneBit(checks.get(check).steps()));
         for (CheckInfo check : checks.keySet().stream().sorted(order).toList()) {
-            CallLimits limits =
-                    new CallLimits(limit(check, Usage::stepsOfCallMax), limit(check, Usage::callsOfCaseMax));
+            CallLimits limits = limitsOf(check);
             Optional<Kind> noKill = IntStream.rangeClosed(1, seeds)
                     .mapToObj(seed ->
                             bench.run(mutant, check, seed, limits).ending().kind())
@@ -134,6 +156,16 @@ public final class MutantSearch {
         }
         survived++;
         return Optional.empty();
+    }
+
+    private boolean throwsInATest(LinkedSubject mutant) {
+        return checks.keySet().stream()
+                .anyMatch(check ->
+                        bench.run(mutant, check, 1, limitsOf(check)).ending().kind() == Kind.CRASHED);
+    }
+
+    private CallLimits limitsOf(CheckInfo check) {
+        return new CallLimits(limit(check, Usage::stepsOfCallMax), limit(check, Usage::callsOfCaseMax));
     }
 
     /** The tests of a class run together, so the most demanding one sets their limit. */

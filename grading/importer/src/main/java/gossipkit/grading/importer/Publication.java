@@ -66,7 +66,9 @@ record Publication(SourceRoles java, SortedMap<String, Role> roles, ImportOption
 
     /** The file that the project stores at that path. The solution's copy of the same code may have other comments. */
     Path stored(String path) {
-        boolean isShared = path.endsWith(".java") && isHandedOut(path) && isSameInStarter(path) && !isAskedFor(path);
+        boolean isTested = java.exercise().isTestsOnly() && roles.get(path) == Role.LEARNER;
+        boolean isShared =
+                path.endsWith(".java") && (isHandedOut(path) || isTested) && isSameInStarter(path) && !isAskedFor(path);
         return isShared ? copyOf(path).orElseThrow() : folder().files().get(path);
     }
 

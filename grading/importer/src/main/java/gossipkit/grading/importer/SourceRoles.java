@@ -59,8 +59,13 @@ final class SourceRoles {
         written = new ArrayList<>(with(Role.LEARNER));
         if (written.isEmpty()) {
             throw new UsageError("the tests in " + folder.root() + " use no class that "
-                    + (folder.starter().isEmpty() ? "has logic of its own" : "differs from the starter")
-                    + ": name the classes that learners write with --class");
+                    + (folder.starter().isEmpty() || exercise.isTestsOnly()
+                            ? "has logic of its own"
+                            : "differs from the starter")
+                    + (exercise.isTestsOnly()
+                            ? ": name the classes to test with --class"
+                            : ": name the classes that learners write with --class"
+                                    + ". If they write only tests, add --tests-only"));
         }
         folder.reachedFrom(written).forEach(helper -> roles.putIfAbsent(helper, Role.LEARNER));
         exercise.used().forEach(ofModel -> roles.putIfAbsent(ofModel, Role.PRIVATE));
@@ -77,8 +82,22 @@ final class SourceRoles {
                 symbol -> marks.hides(symbol) || allNeedPrivateData);
         with(Role.TESTS).stream().filter(hidden::covers).forEach(test -> roles.put(test, Role.PRIVATE));
         keepBackWhatOnlyHiddenTestsUse();
-        if (folder.starterFiles().isNamed() && folder.starterHasAllVisibleTests() && named.isEmpty()) {
+        if (exercise.isTestsOnly()) {
+            written.forEach(this::requirePublishable);
+        } else if (folder.starterFiles().isNamed() && folder.starterHasAllVisibleTests() && named.isEmpty()) {
             leaveToLearnersWhatTheStarterLacks();
+        }
+    }
+
+    /** A class to test is handed out whole. An update need not repeat the starter to change it. */
+    private void requirePublishable(Source tested) {
+        boolean differs = folder.inStarter(tested).isPresent()
+                && !folder.isSameInStarter(tested)
+                && (options.starter().isPresent() || !earlier.hasNamedStarter());
+        if (differs || !tested.marked().isEmpty()) {
+            throw tested.refusal((differs ? "differs from the starter's copy" : "has a part that is marked as private")
+                    + ", but with --tests-only learners get all of it. "
+                    + (differs ? "Make both copies equal" : "Remove that part or its markers"));
         }
     }
 
@@ -231,7 +250,7 @@ final class SourceRoles {
     }
 
     private void addWhatItNeeds(Source source) {
-        boolean isWhole = roles.get(source) != Role.LEARNER;
+        boolean isWhole = roles.get(source) != Role.LEARNER || exercise.isTestsOnly();
         Set<String> words = isWhole
                 ? source.words()
                 : folder.inStarter(source)
@@ -244,6 +263,9 @@ final class SourceRoles {
     }
 
     private Role defaultRole(Source source, boolean isUsedByWhatLearnersGet) {
+        if (exercise.isTestsOnly()) {
+            return earlier.roleOf(source).orElse(isToBeTested(source) ? Role.LEARNER : Role.GIVEN);
+        }
         Optional<Role> decided = earlier.roleOf(source)
                 .or(() -> folder.inStarter(source).map(begun -> source.hasSameCode(begun) ? Role.GIVEN : Role.LEARNER));
         if (decided.isPresent()) {
@@ -255,6 +277,14 @@ final class SourceRoles {
         }
         boolean isClass = exercise.types(source).anyMatch(type -> type.getKind() == ElementKind.CLASS);
         return exercise.hasLogic(source) || hasOwnTests(source) && isClass ? Role.LEARNER : Role.GIVEN;
+    }
+
+    /** A class that is missing from a starter with other classes may serve only the private tests. */
+    private boolean isToBeTested(Source source) {
+        return named.isEmpty()
+                && (exercise.hasLogic(source) || hasOwnTests(source))
+                && (folder.inStarter(source).isPresent()
+                        || folder.starter().stream().allMatch(folder::isOfTests));
     }
 
     private boolean hasOwnTests(Source source) {

@@ -83,7 +83,9 @@ record Starter(SortedMap<String, byte[]> files, Origin origin) {
                     && !folder.isSameInStarter(test)
                     && !roles.isPublishedByOption(test)) {
                 files.put(
-                        test.path(),
+                        roles.exercise().isTestsOnly()
+                                ? folder.inStarter(test).get().path()
+                                : test.path(),
                         Publication.withoutShared(
                                 roles.cutFrom(test),
                                 test,
@@ -97,7 +99,8 @@ record Starter(SortedMap<String, byte[]> files, Origin origin) {
             throws IOException {
         Map<Source, String> texts = new LinkedHashMap<>();
         for (Source source : sources) {
-            Optional<String> stripped = MarkedStarter.of(source, roles);
+            Optional<String> stripped =
+                    roles.exercise().isTestsOnly() ? Optional.of(source.text()) : MarkedStarter.of(source, roles);
             List<Source> together = new ArrayList<>(roles.with(Role.GIVEN, Role.TESTS, Role.PRIVATE));
             together.addAll(roles.exercise()
                     .folder()

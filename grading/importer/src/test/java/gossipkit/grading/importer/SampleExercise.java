@@ -66,7 +66,8 @@ final class SampleExercise {
                 paths.apply("starter").findFirst(),
                 paths.apply("solution").findFirst(),
                 paths.apply("library").toList(),
-                line.contains("--include-disabled"));
+                line.contains("--include-disabled"),
+                line.contains("--tests-only"));
     }
 
     String importWith(ImportOptions options) {

@@ -108,6 +108,7 @@ final class GradeCommand extends Subcommand {
         LabChoice labs = new LabChoice(equipment, terminal.err());
         Subject subject = subject(labs);
         Lab lab = subject.lab();
+        subject.requireGradableBy("grade");
         hintSteps = hint.steps(lab);
         Optional<Item> item = Optional.ofNullable(itemId).map(id -> item(lab, id));
         Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);

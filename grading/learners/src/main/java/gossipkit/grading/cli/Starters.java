@@ -53,7 +53,10 @@ public record Starters(KitFolder kit) {
 
     /** Only a handout has checksums. Elsewhere, a lab is begun when no stub of its first task is left. */
     public boolean isBegun(Lab lab) {
-        if (new MisplacedCode(kit, lab).exists()) {
+        if (lab.isTestsOnly()) {
+            // Callers grade the code of each begun lab, and this one has none.
+            return false;
+        } else if (new MisplacedCode(kit, lab).exists()) {
             return true;
         }
         try {

@@ -5,6 +5,8 @@ import gossipkit.grading.core.base.PitFile;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.owntests.PublicMutants;
+import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.report.text.SurvivorsText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,9 +22,14 @@ import picocli.CommandLine.Parameters;
         name = "survivors",
         description = {
             "Show which changes to your code your own tests do not notice.",
-            "In a handout, mvn -Pmutation verify makes these changes with PIT, and runs your tests on each."
+            "In a handout, mvn -Pmutation verify makes these changes with PIT, and runs your tests on each.",
+            "In a lab where you write only tests, it needs no Maven, and uses the mutants that grade you."
         },
-        exitCodeList = {"0:shown", "2:wrong usage, or PIT has no results for your sources", "4:the grader itself failed"
+        exitCodeList = {
+            "0:shown",
+            "2:wrong usage, or PIT has no results for your sources",
+            "3:no test can run",
+            "4:the grader itself failed"
         })
 final class SurvivorsCommand extends Subcommand {
 
@@ -38,7 +45,9 @@ final class SurvivorsCommand extends Subcommand {
     @Override
     protected ExitStatus execute() {
         List<Lab> asked = named == null ? Labs.all() : List.of(Labs.of(named));
-        if (asked.stream().allMatch(lab -> equipment.kit().project(lab).isPresent())) {
+        if (asked.get(0).isTestsOnly()) {
+            return showGraded(asked.get(0));
+        } else if (asked.stream().allMatch(lab -> equipment.kit().project(lab).isPresent())) {
             throw new UsageError(
                     "this command does not work in your instructor's own project. To check your tests, run "
                             + KitCommand.of("grade-tests", asked.get(0)));
@@ -57,6 +66,26 @@ final class SurvivorsCommand extends Subcommand {
         tested.forEach(lab -> requireCurrent(lab, results));
         show(tested, results);
         tested.forEach(this::warn);
+        return ExitStatus.OK;
+    }
+
+    private ExitStatus showGraded(Lab lab) {
+        List<String> all = TestsAtHome.publicMutants(lab).mutants().stream()
+                .map(PublicMutants.Mutant::change)
+                .toList();
+        TestsAtHome tests;
+        try (ProgressLine progress = terminal.progress("tests")) {
+            tests = TestsAtHome.run(equipment, lab, TestsAtHome.SEED, progress);
+        } catch (Ungradable why) {
+            terminal.notice(TestsAtHome.notGraded(why));
+            return ExitStatus.of(why.verdict(), false);
+        }
+        terminal.print(tests.warnings(terminal.paint()));
+        List<String> survivors =
+                all.stream().filter(mutant -> !tests.kills(mutant)).toList();
+        survivors.forEach(change -> terminal.println("  " + terminal.paint().bad("survives") + ": " + change));
+        terminal.println(lab + ": your tests kill " + (all.size() - survivors.size()) + " of " + all.size()
+                + " mutants. The pass mark is " + lab.passMark() + " %");
         return ExitStatus.OK;
     }
 

@@ -1,12 +1,15 @@
 package gossipkit.grading.cli;
 
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.PathOrder;
+import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.owntests.Implementation;
 import gossipkit.grading.core.owntests.OwnTest;
+import gossipkit.grading.core.owntests.PublicMutants;
 import gossipkit.grading.core.owntests.TestBench;
 import gossipkit.grading.core.owntests.TestResults;
 import gossipkit.grading.core.owntests.TestRunner;
@@ -24,7 +27,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** A learner's tests, run on the learner's own class under the instructor's rules. It needs no mutants. */
+/** A learner's tests, run on the learner's own class under the instructor's rules. Only a tests-only lab has mutants here. */
 record TestsAtHome(Lab lab, TestResults results) {
 
     static final long SEED = 1;
@@ -45,10 +48,17 @@ record TestsAtHome(Lab lab, TestResults results) {
                             + PathOrder.nameIn(equipment.kit().rootOf(lab), folder));
         }
         SubjectSources tests = OwnTests.find(folder.toString(), Optional.of(lab));
-        TestBench bench = bench(equipment.subjects(), lab);
+        TestBench bench = lab.isTestsOnly() ? publicMutants(lab).bench(lab) : bench(equipment.subjects(), lab);
         try (IsolatedTests isolated = IsolatedTests.start()) {
             return new TestsAtHome(lab, TestRunner.run(tests, () -> bench, seed, isolated, progress));
         }
+    }
+
+    /** @throws UsageError outside a handout */
+    static PublicMutants publicMutants(Lab lab) {
+        return PublicMutants.of(lab)
+                .orElseThrow(() -> new UsageError("this command works only in a handout. Here, run "
+                        + KitCommand.of("grade-tests", "PATH", "--lab", lab)));
     }
 
     private static TestBench bench(Subjects subjects, Lab lab) throws Ungradable {
@@ -81,7 +91,7 @@ record TestsAtHome(Lab lab, TestResults results) {
         StringBuilder text = new StringBuilder();
         results.remarks().forEach(remark -> text.append("  " + remark + "\n"));
         if (!failed().isEmpty()) {
-            text.append("  these tests do not pass on your class\n");
+            text.append("  these tests do not pass on " + testedCode() + "\n");
             for (OwnTest test : failed()) {
                 text.append("    " + paint.bad(test.name()) + "\n");
                 test.faults().forEach(fault -> text.append("      " + fault.text() + "\n"));
@@ -93,6 +103,14 @@ record TestsAtHome(Lab lab, TestResults results) {
             text.append(LeftOutText.of("this would not be graded", results.leftOut(), paint));
         }
         return text.toString();
+    }
+
+    String testedCode() {
+        return lab.isTestsOnly() ? "the given code" : "your class";
+    }
+
+    boolean kills(String mutant) {
+        return results.tests().stream().anyMatch(test -> test.kills().contains(mutant));
     }
 
     private List<OwnTest> failed() {

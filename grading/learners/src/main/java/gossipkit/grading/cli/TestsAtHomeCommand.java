@@ -37,7 +37,8 @@ final class TestsAtHomeCommand extends Subcommand {
         try {
             TestsAtHome tests = run(lab);
             String warnings = tests.warnings(terminal.paint());
-            terminal.print("Gossip Kit " + KitVersion.text() + "  your tests on your class, lab " + lab + ", seed "
+            terminal.print("Gossip Kit " + KitVersion.text() + "  your tests on " + tests.testedCode() + ", lab " + lab
+                    + ", seed "
                     + seed
                     + "\n" + lab.terms().headingLine() + "\n" + (warnings.isEmpty() ? "" : warnings + "\n") + "  "
                     + tests.summary() + "\n");

@@ -59,6 +59,7 @@ final class WatchCommand extends Subcommand {
                 || argument.toLowerCase(Locale.ROOT).endsWith(".zip")) {
             throw new UsageError("cannot watch " + argument + ": give a lab, or the path of a folder or .java file");
         }
+        subject.requireGradableBy("watch");
         requireFolder(subject);
         return isolation.with(equipment, subject, (loader, where) -> watch(subject, loader, where));
     }

@@ -102,6 +102,11 @@ public final class ProjectFolder {
         return Collections.unmodifiableSortedMap(roles);
     }
 
+    /** Whether learners write only tests, which makes the reference public. */
+    public boolean isTestsOnly() {
+        return imported.find("testsOnly").map(CardNode::yesOrNo).orElse(false);
+    }
+
     /** Whether the teacher has named the starter, which makes all of it public. */
     public boolean hasNamedStarter() {
         return imported.texts("starterHash").stream().anyMatch(hash -> hash.startsWith(NAMED_STARTER));
@@ -228,7 +233,8 @@ public final class ProjectFolder {
         return new ProjectOutline(
                 main,
                 own.stream()
-                        .filter(type -> type.equals(main) || words.contains(ClassFiles.simpleName(type)))
+                        .filter(type ->
+                                isTestsOnly() || type.equals(main) || words.contains(ClassFiles.simpleName(type)))
                         .toList(),
                 types(Role.GIVEN),
                 imported.texts("packages"),

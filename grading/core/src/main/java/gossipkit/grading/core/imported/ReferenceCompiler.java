@@ -1,5 +1,6 @@
 package gossipkit.grading.core.imported;
 
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.compiler.CompilerMessages;
@@ -74,6 +75,14 @@ public final class ReferenceCompiler {
             Set<String> words = JavaLexer.words(project.tests(hidden).values());
             words.addAll(JavaLexer.words(project.given().values()));
             words.addAll(JavaLexer.words(project.outline().required()));
+            if (lab.isTestsOnly()) {
+                // Learners read these classes, so their tests may use members that no given test names.
+                reference.values().stream().map(ClassFiles::parse).forEach(type -> {
+                    words.add(type.name.replaceFirst(".*[/$]", ""));
+                    type.fields.forEach(field -> words.add(field.name));
+                    type.methods.forEach(method -> words.add(method.name));
+                });
+            }
             return new Tests(classes, Declarations.ofReference(reference, words), names.lines());
         } catch (Ungradable why) {
             throw refusal(

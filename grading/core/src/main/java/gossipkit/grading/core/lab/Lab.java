@@ -3,6 +3,8 @@ package gossipkit.grading.core.lab;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import gossipkit.grading.core.base.JavaRelease;
+import gossipkit.grading.core.base.KitCommand;
+import gossipkit.grading.core.base.UsageError;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -133,6 +135,20 @@ public record Lab(
     /** Whether it is an imported lab that keeps the teacher's files as they are. */
     public boolean isProject() {
         return isImported() && !project().isConverted();
+    }
+
+    /** Whether learners get the reference, and only their tests of it are graded. */
+    public boolean isTestsOnly() {
+        return exercise.imported().filter(Part.Imported::testsOnly).isPresent();
+    }
+
+    /** @throws UsageError if learners write no code that the command could work on */
+    public void requireCodeFor(String command) {
+        if (isTestsOnly()) {
+            throw new UsageError("kit " + command + " does not work for the lab " + id
+                    + ", in which learners write only tests. In a handout, run " + KitCommand.of("survivors", id)
+                    + ". For marks, run " + KitCommand.of("batch", "DIR", "--lab", id));
+        }
     }
 
     /** Whether this grader lacks the checks that earn the points of that task, because they are hidden. */

@@ -124,7 +124,8 @@ public final class LabCard {
                 new TreeSet<>(node.texts("leftOut")),
                 Math.max(1, node.find("limitFactor").map(CardNode::number).orElse(1)),
                 new Weights(items.entries()),
-                node.find("locale").map(LabCard::locale).orElse(Locale.ENGLISH.toLanguageTag()));
+                node.find("locale").map(LabCard::locale).orElse(Locale.ENGLISH.toLanguageTag()),
+                node.find("testsOnly").map(CardNode::yesOrNo).orElse(false));
     }
 
     private static String locale(CardNode tag) {

@@ -39,8 +39,10 @@ public record Part(
      * @param leftOut the ids of the tests that are no checks
      * @param limitFactor multiplies the limits of steps and calls
      * @param locale the default locale of the tests, as a language tag
+     * @param testsOnly whether learners get the reference, and write tests for it
      */
-    public record Imported(Project project, Set<String> leftOut, int limitFactor, Weights weights, String locale) {}
+    public record Imported(
+            Project project, Set<String> leftOut, int limitFactor, Weights weights, String locale, boolean testsOnly) {}
 
     /**
      * What it costs if answers depend on an order or a hash code that the JVM chooses.

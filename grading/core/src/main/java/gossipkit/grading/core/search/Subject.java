@@ -40,6 +40,13 @@ public sealed interface Subject {
         return isOfKit() ? argument() : Starter.argumentFor(lab());
     }
 
+    /** Refuses a learner's code in a tests-only lab. Its teacher may still run the checks on the reference and mutants. */
+    default void requireGradableBy(String command) {
+        if (this instanceof Starter || this instanceof AtPath) {
+            lab().requireCodeFor(command);
+        }
+    }
+
     /** The class in the exercise folder: the starter, or what the learner has made of it. */
     record Starter(String argument, Lab lab, Path folder, KitFolder kit) implements Subject {
 

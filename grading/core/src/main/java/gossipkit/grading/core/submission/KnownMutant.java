@@ -36,4 +36,9 @@ public record KnownMutant(
     public boolean isGenerated() {
         return lab.isImported() && origin.equals("pit");
     }
+
+    /** This mutant under another title. */
+    public KnownMutant withTitle(String other) {
+        return new KnownMutant(lab, id, other, rule, origin, declared, belief, wrong);
+    }
 }

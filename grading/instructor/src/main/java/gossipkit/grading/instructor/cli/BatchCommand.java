@@ -118,22 +118,24 @@ final class BatchCommand extends Subcommand {
     }
 
     private ExitStatus grade(Path handedIn, Unpacked unpacked) {
-        BatchRun.requireOwnFolder(out(), tests);
+
         Optional<QueueAddress> address = workers.queue();
         if (address.isPresent() && (workers.isCountGiven() || isolation.insideGrader())) {
             throw new UsageError("with --queue, kit worker does the grading: give --jobs to kit worker, and"
                     + " leave out --isolation none");
         }
         Lab graded = lab(handedIn);
+        boolean ofTests = tests || graded.isTestsOnly();
+        BatchRun.requireOwnFolder(out(), ofTests);
         CourseGuard.require(equipment.kit(), graded);
         KeptTerms kept = course.terms(out(), graded, terminal::notice);
         BatchOrder order = order(kept, graded);
         // A wrong file is reported before anything slow begins.
         GradebookOptions.Opened opened = course.open(
-                order, tests ? MarkingScheme.Work.TESTS : MarkingScheme.Work.CODE, kept, handedIn, unpacked);
+                order, ofTests ? MarkingScheme.Work.TESTS : MarkingScheme.Work.CODE, kept, handedIn, unpacked);
         Function<Graders, ExitStatus> checked = batch(order, opened);
         Function<Graders, ExitStatus> batch = graders -> {
-            if (!tests) {
+            if (!ofTests) {
                 new ReferenceGuard(equipment, terminal, graded, order.seed()).require(isolation.insideGrader());
             }
             opened.keep();
@@ -154,9 +156,10 @@ final class BatchCommand extends Subcommand {
 
     private Function<Graders, ExitStatus> batch(BatchOrder order, GradebookOptions.Opened opened) {
         boolean testsPart = opened.gradebook().scheme().hasTestsPart();
-        BatchRun.requireOwnOptions(spec.commandLine(), tests, testsPart, isolation);
+        boolean ofTests = opened.gradebook().scheme().work() == MarkingScheme.Work.TESTS;
+        BatchRun.requireOwnOptions(spec.commandLine(), ofTests, testsPart, isolation);
         BatchRun run = new BatchRun(terminal, order, opened);
-        if (tests) {
+        if (ofTests) {
             TestsReports reports = testsReports(order, opened);
             return graders -> run.grade(reports, graders);
         }

@@ -63,8 +63,9 @@ final class BatchRun {
         List<String> forTests = testsPart ? List.of() : List.of(InstructorOptions.HideMutants.NAME);
         for (String option : tests ? FOR_CLASSES_ONLY : forTests) {
             if (command.getParseResult().hasMatchedOption(option)) {
-                throw new UsageError(
-                        option + (tests ? " does not work with" : " works only with") + " --tests: leave it out");
+                throw new UsageError(option
+                        + (tests ? " does not work with --tests or a tests-only lab" : " works only with --tests")
+                        + ": leave it out");
             }
         }
         if ((tests || testsPart) && isolation.insideGrader()) {

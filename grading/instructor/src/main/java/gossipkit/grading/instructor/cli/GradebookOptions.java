@@ -132,12 +132,13 @@ final class GradebookOptions {
         requireCourse(kept);
         // A hunt is an exam, with a date of its own.
         CourseTerms course = work == Work.HUNT ? CourseTerms.NONE : lab.terms();
+        boolean isMarkOfLab = work == Work.CODE || lab.isTestsOnly();
         MarkingScheme scheme = new MarkingScheme(
                 work,
                 lab.passMark(),
-                work == Work.CODE ? course.parts() : Map.of(),
+                isMarkOfLab ? course.parts() : Map.of(),
                 latePolicy(course, kept),
-                course.maxIfNotPassed().filter(any -> work == Work.CODE).map(Points::of));
+                course.maxIfNotPassed().filter(any -> isMarkOfLab).map(Points::of));
         Optional<Table> table = kept.table("roster", roster, Roster.LAYOUT);
         Optional<Roster> learners = table.map(Roster::of);
         learners.ifPresent(known -> known.teams().addLab(lab.id()));
@@ -204,7 +205,8 @@ final class GradebookOptions {
                 rows -> gradebook.adjustments().addLateDays(rows.reportIgnored(kept::warn), kept.unknownNames()));
         changes.ifPresent(
                 rows -> gradebook.adjustments().add(rows, course, noteColumns(rows, kept), kept.unknownNames()));
-        if (gradebook.scheme().work() == Work.TESTS) {
+        if (gradebook.scheme().work() == Work.TESTS
+                && gradebook.scheme().parts().isEmpty()) {
             gradebook.adjustments().noteUnusedParts();
         }
     }

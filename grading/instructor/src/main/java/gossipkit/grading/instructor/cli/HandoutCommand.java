@@ -16,6 +16,7 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.authoring.CourseSummary;
+import gossipkit.grading.instructor.guard.CourseGuard;
 import gossipkit.grading.instructor.guard.ReferenceGuard;
 import gossipkit.grading.instructor.mutation.GradedMutants;
 import gossipkit.grading.instructor.publish.Handout;
@@ -145,6 +146,10 @@ final class HandoutCommand extends Subcommand {
 
     /** Whoever tries the exercise in this kit must not hand out the answer. */
     private void requireStarter(Lab lab) {
+        if (lab.isTestsOnly()) {
+            CourseGuard.requireMutants(equipment.kit(), lab);
+            return;
+        }
         try (ProgressLine progress = terminal.progress("checks of the starter");
                 LoadedSubject exercise = equipment
                         .loader()

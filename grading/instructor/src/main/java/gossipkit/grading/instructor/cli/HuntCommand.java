@@ -72,6 +72,9 @@ final class HuntCommand extends Subcommand {
         Seed seed = secret.seed()
                 .orElseThrow(() ->
                         new UsageError("a hunt needs --hidden-seed FILE. Make one: " + HiddenSeedOption.HOW_TO_MAKE));
+        if (named.isGiven()) {
+            named.one().requireCodeFor("hunt");
+        }
         Hunt hunt = new Hunt(folder, Optional.of(named.one()).filter(any -> named.isGiven()), equipment.kit());
         return submissions == null ? deal(hunt, gradebook.roster(terminal::notice), seed) : mark(hunt, seed);
     }

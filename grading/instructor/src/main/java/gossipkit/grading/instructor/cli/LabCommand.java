@@ -108,8 +108,12 @@ final class LabCommand extends Subcommand {
             @Option(
                             names = "--include-disabled",
                             description = "Also count tests that are marked @Disabled or @Ignore.")
-                    boolean includeDisabled)
-            throws IOException {
+                    boolean includeDisabled,
+            @Option(
+                            names = "--tests-only",
+                            description =
+                                    "Learners get your classes and write only tests, which mutants grade. Your tests stay private.")
+                    boolean testsOnly) throws IOException {
         CourseFolder course = ActiveCourse.folder()
                 .orElseThrow(() -> new UsageError("an imported lab belongs to a course: add --course DIR. "
                         + KitCommand.of("course", "new", "DIR") + " writes one"));
@@ -122,7 +126,8 @@ final class LabCommand extends Subcommand {
                 starter,
                 solution,
                 Objects.requireNonNullElse(libraries, List.of()),
-                includeDisabled);
+                includeDisabled,
+                testsOnly);
         String summary;
         try (ProgressLine progress = terminal.progress(name)) {
             LabImport lab = new LabImport(course, name, progress::show);

@@ -29,6 +29,7 @@ final class PackCommand extends Subcommand {
 
     @Override
     protected ExitStatus execute() {
+        lab.one().requireCodeFor("pack");
         String card = JsonText.of(
                 Card.of(equipment.kit(), lab.one(), equipment.mutants().get()));
         if (out == null) {

@@ -91,6 +91,7 @@ final class PackageCommand extends Subcommand {
     }
 
     private void requireMarkable(Lab graded, Seed seed) {
+        graded.requireCodeFor("package");
         CourseGuard.require(equipment.kit(), graded);
         new ReferenceGuard(equipment, terminal, graded, seed).require(false);
     }

@@ -97,6 +97,7 @@ final class VivaCommand extends Subcommand {
                 ? Optional.empty()
                 : Optional.of(equipment.subjects().parse(subject));
         Lab asked = named.map(Subject::lab).orElseGet(lab::one);
+        asked.requireCodeFor("viva");
         try (ProgressLine progress = terminal.progress("submissions");
                 IsolatedSubjects isolated = unsafe.start(equipment.isolated(), !isOfKit())) {
             Examiner examiner = new Examiner(asked, equipment.mutants().get(), equipment.subjects(), isolated);

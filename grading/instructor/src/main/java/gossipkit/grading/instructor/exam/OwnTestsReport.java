@@ -62,6 +62,11 @@ public record OwnTestsReport(
             List<String> reachedBy,
             List<String> disputedIn) {
 
+        /** What learners read. If they have the reference, the title is the changed line, unless names are hidden. */
+        public String label() {
+            return mutant.lab().isTestsOnly() && !mutant.title().isEmpty() ? mutant.title() : mutant.id();
+        }
+
         /** Whether its points are earned. */
         public boolean isKilled() {
             return !killedBy.isEmpty();

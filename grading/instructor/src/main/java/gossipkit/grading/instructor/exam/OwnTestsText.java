@@ -199,10 +199,7 @@ public final class OwnTestsText {
         String checks =
                 score.checks().isPresent() ? String.valueOf(score.checks().getAsInt()) : "-";
         String line = String.format(
-                "  %6s%s  %s",
-                score.points(),
-                weighted ? String.format("  %6s", checks) : "",
-                score.mutant().id());
+                "  %6s%s  %s", score.points(), weighted ? String.format("  %6s", checks) : "", score.label());
         return (score.isKilled() ? paint.good(line) + ": " + fate(score) : paint.weak(line + ": " + fate(score)))
                 + "\n";
     }

@@ -16,8 +16,13 @@ public final class CourseGuard {
     public static void require(KitFolder kit, Lab lab) {
         // The columns of --adjust are named after the parts of the mark, so it refuses a part with a taken name.
         Adjustments.layout(lab.terms());
+        if (lab.isTestsOnly() && lab.terms().parts().containsKey("code")) {
+            throw new UsageError(
+                    lab
+                            + ": learners write only tests, so the part \"code\" cannot be graded. In course.yaml, give this lab its own parts, such as {tests: 100}");
+        }
         // A package without the reference awards no points for tests.
-        if (lab.terms().parts().containsKey("tests") && !kit.isLearners()) {
+        if ((lab.isTestsOnly() || lab.terms().parts().containsKey("tests")) && !kit.isLearners()) {
             requireMutants(kit, lab);
         }
     }

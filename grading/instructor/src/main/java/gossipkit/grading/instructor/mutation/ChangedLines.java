@@ -8,12 +8,14 @@ import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.Origin;
 import gossipkit.grading.core.suspects.Listing;
 import gossipkit.grading.core.suspects.Probes;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -50,6 +52,26 @@ final class ChangedLines {
                     .forEach(delta -> changed.addAll(lines(file, delta.getTarget(), runs)));
         });
         return changed;
+    }
+
+    /** Each change with its place, such as {@code Fare.java:5: `a < b` becomes `a <= b`}. */
+    static String describe(Map<String, String> reference, Map<String, String> mutant) {
+        List<String> changes = new ArrayList<>();
+        mutant.forEach((file, text) -> {
+            List<String> before = reference.getOrDefault(file, "").lines().toList();
+            for (AbstractDelta<String> delta :
+                    DiffUtils.diff(before, text.lines().toList()).getDeltas()) {
+                changes.add(file + ":" + (delta.getSource().getPosition() + 1) + ": " + quote(delta.getSource())
+                        + " becomes " + quote(delta.getTarget()));
+            }
+        });
+        return String.join("; ", changes);
+    }
+
+    private static String quote(Chunk<String> chunk) {
+        return chunk.getLines().isEmpty()
+                ? "nothing"
+                : chunk.getLines().stream().map(String::strip).collect(Collectors.joining(" ", "`", "`"));
     }
 
     private static boolean changesCode(AbstractDelta<String> delta) {

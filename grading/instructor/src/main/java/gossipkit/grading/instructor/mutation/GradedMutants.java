@@ -7,12 +7,15 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.owntests.PublicMutants;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.core.submission.Ungradable;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
@@ -48,7 +51,27 @@ public record GradedMutants(KitFolder kit, Lab lab) {
         FailureRecord record =
                 FailureRecord.kept(ResultStore.inCache(kit, lab, "graded mutants"), run, FailureRecord.SEED);
         return all.filter(mutant -> record.failed(mutant, visible).isEmpty()
-                && !record.failed(mutant, hidden).isEmpty());
+                        && !record.failed(mutant, hidden).isEmpty())
+                .map(mutant -> lab.isTestsOnly()
+                        ? mutant.withTitle(ChangedLines.describe(reference(), filesOf(mutant)))
+                        : mutant);
+    }
+
+    /** For the handout of a lab in which learners write only tests. */
+    public PublicMutants published() {
+        return new PublicMutants(
+                reference(),
+                stream()
+                        .map(mutant -> new PublicMutants.Mutant(mutant.title(), filesOf(mutant)))
+                        .toList());
+    }
+
+    private SortedMap<String, String> reference() {
+        return Ungradable.orFault(new Subjects(kit).reference(lab)::sources).files();
+    }
+
+    private SortedMap<String, String> filesOf(KnownMutant mutant) {
+        return Ungradable.orFault(() -> new KnownMutants(kit).sources(mutant)).files();
     }
 
     /** What learners are told if not all mutants count. */

@@ -40,7 +40,9 @@ record LabFile(Path file, String path, Place place, Role role, String text, Stri
             Role role = project.roles().get(path);
             if (role == Role.LEARNER || role == Role.PRIVATE) {
                 Path file = project.project().resolve(path);
-                files.add(new LabFile(file, path, Place.PROJECT, role, textOf(Files.readAllBytes(file)), "", false));
+                String text = textOf(Files.readAllBytes(file));
+                boolean isPublic = role == Role.LEARNER && project.isTestsOnly();
+                files.add(new LabFile(file, path, Place.PROJECT, role, text, isPublic ? text : "", isPublic));
             }
         }
         for (Role role : List.of(Role.GIVEN, Role.TESTS)) {

@@ -37,7 +37,8 @@ final class ProjectFiles {
         boolean fitsRoot = alone && files.keySet().stream().noneMatch(path -> path.matches("(?i)grading/.*"));
         String folder = earlier.map(ProjectPlace::folder).orElse(fitsRoot ? "" : "labs/" + lab + "/");
         addPom(new ProjectPom(lab, layout, folder));
-        PublicProject.hiddenTasks(lab)
+        PublicProject.hiddenTasks(lab).stream()
+                .filter(task -> !lab.isTestsOnly())
                 .forEach(task -> notes.add("only hidden tests earn the points of the task " + task
                         + ", so the score that learners see leaves it out"));
         place = new ProjectPlace(

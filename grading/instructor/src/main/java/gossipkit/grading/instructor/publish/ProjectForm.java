@@ -2,16 +2,19 @@ package gossipkit.grading.instructor.publish;
 
 import static gossipkit.grading.instructor.publish.Contents.README;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.imported.ProjectFolder;
 import gossipkit.grading.core.imported.Role;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.ProjectJar;
+import gossipkit.grading.core.owntests.PublicMutants;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.ProjectPlace;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.instructor.mutation.GradedMutants;
 import gossipkit.grading.report.text.MarkdownText;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -58,9 +61,15 @@ record ProjectForm(Lab lab) implements HandoutForm {
 
     @Override
     public SortedMap<String, byte[]> graderEntries(KitFolder kit, boolean withHidden) throws IOException {
-        return withHidden
+        SortedMap<String, byte[]> entries = withHidden
                 ? lab.project().entries()
                 : new PublicProject(lab).entries(new LeakSearch(new ProjectFolder(kit.rootOf(lab))));
+        if (lab.isTestsOnly()) {
+            entries.put(
+                    ProjectJar.rootOf(lab.id()) + ProjectJar.Folder.INDEX.path(false) + PublicMutants.FILE,
+                    new ObjectMapper().writeValueAsBytes(new GradedMutants(kit, lab).published()));
+        }
+        return entries;
     }
 
     /** The names and lines of a project may well be in the kit too. */

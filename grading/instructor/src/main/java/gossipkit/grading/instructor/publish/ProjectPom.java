@@ -166,7 +166,8 @@ record ProjectPom(Lab lab, ProjectLayout layout, String folder) {
     /** None has the scope test, since tests may lie beside the code. */
     private String dependencies() {
         StringBuilder xml = new StringBuilder();
-        boolean usesJqwik = lab.project().tests(false).values().stream().anyMatch(text -> text.contains("net.jqwik"));
+        boolean usesJqwik =
+                lab.project().tests(lab.isTestsOnly()).values().stream().anyMatch(text -> text.contains("net.jqwik"));
         for (Path jar : TestLibrary.jars(TestLibrary.of(lab))) {
             Artifact artifact = Artifact.of(jar);
             String group = TestLibrary.MAVEN_GROUPS.get(artifact.name());

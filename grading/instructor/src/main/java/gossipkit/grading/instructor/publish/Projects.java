@@ -118,7 +118,10 @@ final class Projects {
                             lab,
                             MarkdownText.escape(lab.title()),
                             pages,
-                            link(project.place().sources())));
+                            link(
+                                    lab.isTestsOnly()
+                                            ? project.place().tests()
+                                            : project.place().sources())));
         });
         return text + "\n[How your work is graded](" + KitFolder.GRADING_PAGE + ") has the commands and the points.\n";
     }
@@ -133,8 +136,9 @@ final class Projects {
 
     /** The text of {@link KitFolder#GRADING_PAGE}. */
     static String gradingPage(List<Lab> labs) {
-        return Resource.text(Projects.class, "project/README.md")
-                .replace("{lab}", labs.get(0).id())
+        Optional<Lab> withCode = labs.stream().filter(lab -> !lab.isTestsOnly()).findFirst();
+        return Resource.text(Projects.class, withCode.isPresent() ? "project/README.md" : "project/tests-only.md")
+                .replace("{lab}", withCode.orElse(labs.get(0)).id())
                 .replace("{labs}", labs.stream().map(Projects::points).collect(Collectors.joining("\n")));
     }
 
@@ -143,7 +147,10 @@ final class Projects {
         StringBuilder text = new StringBuilder("## " + MarkdownText.escape(lab.title()) + " (`" + lab + "`)\n\n");
         text.append(new CourseInstructions(lab, Labs.whole(lab.id())).terms());
         text.append("To pass, you need " + lab.passMark() + " % of the points.");
-        if (checks.checks().stream().anyMatch(CheckInfo::hidden)) {
+        if (lab.isTestsOnly()) {
+            return text
+                    + Resource.text(Projects.class, "project/tests-only.txt").replace("{lab}", lab.id());
+        } else if (checks.checks().stream().anyMatch(CheckInfo::hidden)) {
             text.append(
                     " Only your instructor has the hidden tests, so your grade may differ from the score that you see.");
         }

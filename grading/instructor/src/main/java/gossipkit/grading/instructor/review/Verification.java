@@ -75,7 +75,7 @@ public final class Verification {
         this.seeds = seeds;
         this.lab = checks.lab();
         this.reference = subjects.reference(lab);
-        this.starter = subjects.starter(lab);
+        this.starter = lab.isTestsOnly() ? reference : subjects.starter(lab);
         this.outcomes = new Grader(checks, SuiteSettings.outcomesOnly());
         this.explaining = new Grader(checks, SuiteSettings.explaining());
         this.soak = new Soak(subjects, outcomes, SEED, seeds);
@@ -135,7 +135,7 @@ public final class Verification {
     }
 
     private Finding starter() {
-        doing.accept("the starter");
+        doing.accept("the starter"); if (lab.isTestsOnly()) { return TestsOnlyReview.review(subjects.kit(), lab); }
         return whyStarterHasNoGrade()
                 .map(reason -> new Finding("the starter does not pass", true, "it cannot be graded yet: " + reason))
                 .orElseGet(() -> LabStandard.of(lab)

@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.ArrayList;
@@ -66,7 +67,7 @@ public record SubmittedLab(List<Submission> submissions, boolean tests) {
     }
 
     private void read(Submission submission, Lab lab) throws Ungradable {
-        if (tests) {
+        if (tests || lab.isTestsOnly()) {
             submission.readTests(lab);
         } else if (!submission.read(lab).files().containsKey(lab.exercise().file())
                 && !submission.labs().contains(lab)) {
@@ -78,7 +79,8 @@ public record SubmittedLab(List<Submission> submissions, boolean tests) {
     private UsageError nobodyHas(Lab lab, Ungradable example) {
         List<Map.Entry<Lab, Long>> counts = counts();
         counts.removeIf(count -> count.getKey().equals(lab));
-        return new UsageError("no submission has " + (tests ? "tests" : "the class") + " of the lab " + lab
+        return new UsageError("no submission has " + (tests || lab.isTestsOnly() ? "tests" : "the class")
+                + " of the lab " + lab
                 + ", so no marks are written. "
                 + (counts.isEmpty()
                         ? "Check the folder. For example: " + Harmless.line(example.reason(), Harmless.CHARS_MAX)
@@ -99,7 +101,10 @@ public record SubmittedLab(List<Submission> submissions, boolean tests) {
 
     private List<Lab> labsOf(Submission submission) {
         try {
-            return tests ? submission.labsOfTests() : submission.labs();
+            List<Lab> labs = tests ? submission.labsOfTests() : submission.labs();
+            return labs.isEmpty() && Labs.all().stream().anyMatch(Lab::isTestsOnly)
+                    ? submission.labsOfTests().stream().filter(Lab::isTestsOnly).toList()
+                    : labs;
         } catch (Ungradable reportedWhenItIsGraded) {
             return List.of();
         }

@@ -38,7 +38,7 @@ public record MarkingScheme(
         public String kindIn(Lab lab) {
             return switch (this) {
                 case CODE -> lab.id();
-                case TESTS -> lab + "-tests";
+                case TESTS -> lab.isTestsOnly() ? lab.id() : lab + "-tests";
                 case HUNT -> "hunt";
             };
         }
@@ -53,7 +53,7 @@ public record MarkingScheme(
 
     /** Whether the learners' tests are graded beside their code. */
     public boolean hasTestsPart() {
-        return parts.containsKey("tests");
+        return work == Work.CODE && parts.containsKey("tests");
     }
 
     /** The names of the reports that a learner gets. */

@@ -1,0 +1,42 @@
+package gossipkit.grading.core.owntests;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.compiler.TrustedCompiler;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.SubjectSources;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** What a handout needs to grade tests as the instructor's kit does, in a lab where learners write only tests. */
+public record PublicMutants(SortedMap<String, String> reference, List<Mutant> mutants) {
+    /** Its file in the index of the project. */
+    public static final String FILE = "mutants.json";
+
+    /** @param change names the lines that differ from the reference */
+    public record Mutant(String change, SortedMap<String, String> files) {}
+
+    /** Empty outside a handout. */
+    public static Optional<PublicMutants> of(Lab lab) {
+        return lab.project().index(FILE, false).map(lines -> {
+            try {
+                return new ObjectMapper().readValue(String.join("\n", lines), PublicMutants.class);
+            } catch (JsonProcessingException e) {
+                throw new GraderFault("the mutants of the lab " + lab + " cannot be read: " + e.getMessage(), e);
+            }
+        });
+    }
+
+    /** Compiles them, and names each mutant by its change. */
+    public TestBench bench(Lab lab) {
+        SubjectSources given = new SubjectSources("the given code", lab, reference);
+        List<SubjectSources> sources = new ArrayList<>(List.of(given));
+        mutants.forEach(mutant -> sources.add(new SubjectSources(mutant.change(), lab, mutant.files())));
+        List<Implementation> all = new TrustedCompiler()
+                .compile(sources).stream().map(Implementation::new).toList();
+        return new TestBench(given, all.subList(0, 1), all.get(0), all.subList(1, all.size()));
+    }
+}
