@@ -42,7 +42,7 @@ final class HandoutSummary {
             commands += "  To say what learners get, name a folder with exactly that:\n"
                     + update(Stream.of("--starter", "DIR"));
         }
-        if (guessedClasses().findAny().isPresent()) {
+        if (guessedClasses().findAny().isPresent() && !roles.exercise().isTestsOnly()) {
             commands += "  To say what they write, run this, with --given for each class that they get whole:\n"
                     + update(roles.written().stream().flatMap(one -> Stream.of("--class", one.qualifiedName())));
         }

@@ -60,7 +60,7 @@ class TestsOnlyLabTest {
     @Tag("weekly")
     void theLabGoesTheWholeWay() throws Exception {
         Programs.require("git");
-        write("begun/Fare.java", FARE);
+        write("begun/src/main/java/bus/Fare.java", FARE);
         kit(0, "lab import fare in --tests-only --starter begun");
         assertThat(kit(0, "verify --quick --lab fare")).contains("your tests get 100");
         kit(0, "handout handout --lab fare");

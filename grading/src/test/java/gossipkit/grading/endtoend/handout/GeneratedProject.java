@@ -232,7 +232,13 @@ final class GeneratedProject {
         return sign(body, "");
     }
 
-    /** The number of the solution's test methods. */
+    /** Hands out {@code Sign} whole, with a method that only a private test calls. Returns the files of a submission. */
+Map<String, String> makeTestsOnly() {
+String test = "@Test void doubles() { assertEquals(6, Sign.twice(3)); }";
+member("Sign", "public static int twice(int n) { return n * 2; }").testClass("TwiceTest", test).option("--tests-only");
+return testSource(layout.tests, "YourTest", test); }
+
+/** The number of the solution's test methods. */
     long testCount() {
         return Pattern.compile("@Test|ParameterizedTest")
                 .matcher(String.join("", solution().values()))
@@ -317,7 +323,7 @@ final class GeneratedProject {
     }
 
     private Map<String, String> stub() {
-        return kind.stub.apply(this);
+        return options.contains("--tests-only") ? reference() : kind.stub.apply(this);
     }
 
     private Map<String, String> sign(String body, String otherMembers) {
