@@ -162,7 +162,9 @@ final class HandoutSummary {
         return line(
                         "this is the starter (--starter DIR names it)",
                         folder.starter().stream().filter(one -> !isNamed).map(one -> "./" + one.sourceRoot()))
-                + line("learners " + (roles.exercise().isTestsOnly() ? "test" : "write") + " these (--class NAME)", guessedClasses())
+                + line(
+                        "learners " + (roles.exercise().isTestsOnly() ? "test" : "write") + " these (--class NAME)",
+                        guessedClasses())
                 + line(
                         "learners may see what is not marked in these (read the lab's starter folder)",
                         roles.written().stream()

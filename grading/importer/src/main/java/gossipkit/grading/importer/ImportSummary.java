@@ -37,7 +37,10 @@ record ImportSummary(
     }
 
     /** Empty unless the untouched starter passes, or nearly does. */
-    String starterWarning() { if (checks.lab().isTestsOnly()) { return ""; }
+    String starterWarning() {
+        if (checks.lab().isTestsOnly()) {
+            return "";
+        }
         String passMark = draft.yaml().card().texts("passMark").get(0);
         String score = number(starterScore());
         return Double.parseDouble(score) + NEAR_PASS_POINTS < Double.parseDouble(passMark)

@@ -233,12 +233,15 @@ final class GeneratedProject {
     }
 
     /** Hands out {@code Sign} whole, with a method that only a private test calls. Returns the files of a submission. */
-Map<String, String> makeTestsOnly() {
-String test = "@Test void doubles() { assertEquals(6, Sign.twice(3)); }";
-member("Sign", "public static int twice(int n) { return n * 2; }").testClass("TwiceTest", test).option("--tests-only");
-return testSource(layout.tests, "YourTest", test); }
+    Map<String, String> makeTestsOnly() {
+        String test = "@Test void doubles() { assertEquals(6, Sign.twice(3)); }";
+        member("Sign", "public static int twice(int n) { return n * 2; }")
+                .testClass("TwiceTest", test)
+                .option("--tests-only");
+        return testSource(layout.tests, "YourTest", test);
+    }
 
-/** The number of the solution's test methods. */
+    /** The number of the solution's test methods. */
     long testCount() {
         return Pattern.compile("@Test|ParameterizedTest")
                 .matcher(String.join("", solution().values()))

@@ -142,23 +142,24 @@ class PlantedSecretsTest {
     }
 
     @Test
-@Tag("weekly")
-void aTestsOnlyLabKeepsAllButItsClassSecret() throws Exception {
-List<Secret> secrets = shuffled(Starter.NAMED, new Random(SEED));
-secrets.removeIf(secret -> secret.name().matches("REFERENCE_.*|.*_CODE|SOLUTIONS_JAVADOC"));
-GeneratedProject project = new GeneratedProject(Layout.MAVEN, Packages.ONE, Starter.NAMED, secrets);
-write("submissions/correct", project.makeTestsOnly());
-write("", project.files());
-write("course", Map.of("course.yaml", ""));
+    @Tag("weekly")
+    void aTestsOnlyLabKeepsAllButItsClassSecret() throws Exception {
+        List<Secret> secrets = shuffled(Starter.NAMED, new Random(SEED));
+        secrets.removeIf(secret -> secret.name().matches("REFERENCE_.*|.*_CODE|SOLUTIONS_JAVADOC"));
+        GeneratedProject project = new GeneratedProject(Layout.MAVEN, Packages.ONE, Starter.NAMED, secrets);
+        write("submissions/correct", project.makeTestsOnly());
+        write("", project.files());
+        write("course", Map.of("course.yaml", ""));
 
-kit(project, "lab import signs " + project.arguments());
-kit(project, "handout handout --lab signs");
-kit(project, "batch submissions --out results --jobs 1");
+        kit(project, "lab import signs " + project.arguments());
+        kit(project, "handout handout --lab signs");
+        kit(project, "batch submissions --out results --jobs 1");
 
-assertThat(searchHandoutAndReports().places()).isEmpty();
-assertThat(folder.resolve("results/grades.csv")).content().contains("correct,100.0"); }
+        assertThat(searchHandoutAndReports().places()).isEmpty();
+        assertThat(folder.resolve("results/grades.csv")).content().contains("correct,100.0");
+    }
 
-@Test
+    @Test
     void bothSetsOfProjectsUseEveryWayToHide() {
         assertThat(projectsWithAllSecrets()).flatMap(GeneratedProject::secrets).contains(Secret.values());
         assertThat(eachLayoutWithEachStarter())

@@ -113,7 +113,8 @@ final class LabCommand extends Subcommand {
                             names = "--tests-only",
                             description =
                                     "Learners get your classes and write only tests, which mutants grade. Your tests stay private.")
-                    boolean testsOnly) throws IOException {
+                    boolean testsOnly)
+            throws IOException {
         CourseFolder course = ActiveCourse.folder()
                 .orElseThrow(() -> new UsageError("an imported lab belongs to a course: add --course DIR. "
                         + KitCommand.of("course", "new", "DIR") + " writes one"));

@@ -53,12 +53,17 @@ public final class ProjectContent {
         if (!project.hasNamedStarter()) {
             begun.keySet().removeAll(given.keySet());
             edited.removeAll(given.keySet());
-        } if (project.isTestsOnly()) {
-// Learners must test the code that the mutants are made from, also after the teacher has changed it.
-for (String path : read(project, Role.LEARNER).keySet()) {
-String target = project.copyInStarter(path).map(file -> PathOrder.nameIn(starterFolder, file)).orElse(path);
-begun.put(target, Files.readAllBytes(project.project().resolve(path)));
-edited.remove(target); } }
+        }
+        if (project.isTestsOnly()) {
+            // Learners must test the code that the mutants are made from, also after the teacher has changed it.
+            for (String path : read(project, Role.LEARNER).keySet()) {
+                String target = project.copyInStarter(path)
+                        .map(file -> PathOrder.nameIn(starterFolder, file))
+                        .orElse(path);
+                begun.put(target, Files.readAllBytes(project.project().resolve(path)));
+                edited.remove(target);
+            }
+        }
         all.putAll(given);
         all.putAll(begun);
         layout = new ProjectLayout(

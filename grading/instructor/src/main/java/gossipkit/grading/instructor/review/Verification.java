@@ -135,7 +135,10 @@ public final class Verification {
     }
 
     private Finding starter() {
-        doing.accept("the starter"); if (lab.isTestsOnly()) { return TestsOnlyReview.review(subjects.kit(), lab); }
+        doing.accept("the starter");
+        if (lab.isTestsOnly()) {
+            return TestsOnlyReview.review(subjects.kit(), lab);
+        }
         return whyStarterHasNoGrade()
                 .map(reason -> new Finding("the starter does not pass", true, "it cannot be graded yet: " + reason))
                 .orElseGet(() -> LabStandard.of(lab)
