@@ -1,6 +1,5 @@
 package gossipkit.grading.instructor.batch;
 
-import java.util.Collection;
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.KitVersion;
@@ -36,6 +35,7 @@ import gossipkit.grading.report.platform.ReportFiles;
 import gossipkit.grading.report.text.Feedback;
 import gossipkit.grading.report.text.NotGraded;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
