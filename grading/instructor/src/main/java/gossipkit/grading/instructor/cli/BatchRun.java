@@ -11,7 +11,6 @@ import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.instructor.batch.BatchOrder;
 import gossipkit.grading.instructor.batch.BatchResult;
 import gossipkit.grading.instructor.batch.Graders;
-import gossipkit.grading.instructor.batch.OtherScores;
 import gossipkit.grading.instructor.batch.Pipeline;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.classroom.Gradebook;

@@ -128,10 +128,7 @@ class WholeTermTest {
                                 student.name, day, settings, model.due(student.team), student.team.uploads(), screen)
                         .isEqualTo(now.result());
                 // Everybody was punctual on the first day. A teacher who types the late days needs no notice.
-                if (now.lateDays() > 0
-                        && !now.setByHand()
-                        && !givenTables.containsKey("late")
-                        && (!(site instanceof GitSite) || model.losesByLateWork(student))) {
+                if (isLateByTheKitsCount(now) && (!(site instanceof GitSite) || model.losesByLateWork(student))) {
                     assertThat(new Listings(screen, folder.resolve("out")).inTable())
                             .as(
                                     "seed %d, %s: late work replaces punctual work in %s%n%s",
@@ -144,6 +141,10 @@ class WholeTermTest {
                 }
             }
         }
+    }
+
+    private boolean isLateByTheKitsCount(Expected mark) {
+        return mark.lateDays() > 0 && !mark.setByHand() && !givenTables.containsKey("late");
     }
 
     private static Stream<Arguments> manyGitTerms() {
