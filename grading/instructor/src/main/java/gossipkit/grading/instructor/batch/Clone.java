@@ -183,10 +183,14 @@ record Clone(
                         commit -> (!atDeadline || !commit.time().isAfter(graded.time()))
                                 && handout.mayBeGraded(commit)
                                 && !isLateBeforeUpdate(commit));
-                notices()
-                        .precedesUpdate(
-                                history.originOf(graded),
-                                history.latestOf(without).get(0));
+                Commit late = history.originOf(graded);
+                notices().precedesUpdate(late, history.latestOf(without).get(0));
+                // An answer may also have replaced the learner's own late work.
+                for (Commit parent : git.parentsOf(late)) {
+                    if (isLateBeforeUpdate(parent)) {
+                        notices().precedesUpdate(late, parent);
+                    }
+                }
             } else if (!handout.isEmpty() && !graded.time().isBefore(end)) {
                 history.handInOf(history.codeOf(graded), end, handout::mayBeGraded)
                         .filter(first -> !first.time().isBefore(end))

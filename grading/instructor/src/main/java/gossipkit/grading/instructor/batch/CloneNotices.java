@@ -112,7 +112,8 @@ record CloneNotices(Clone repository, DueTime due, GitHistory git, CodeHistory h
     void precedesUpdate(Commit late, Commit without) throws IOException {
         String text = "the graded code is from " + due.text(late) + ", after the deadline and before an update."
                 + " Fewer than five clones have it, so the code counts as the learner's";
-        compare(without, new Notice(Notice.Kind.VERSION, text, "if that commit is yours, " + SET_MARK));
+        String remedy = "if the learner's work ends with " + due.text(history.originOf(without)) + ", " + SET_MARK;
+        compare(without, new Notice(Notice.Kind.VERSION, text, remedy));
     }
 
     void uncommitted() {

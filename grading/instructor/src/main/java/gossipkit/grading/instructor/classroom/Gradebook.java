@@ -218,10 +218,14 @@ public final class Gradebook {
         List<Notice> notices = new ArrayList<>(handIns.noticesOf(learner));
         Optional<Mark> given = markOf(learner);
         Optional<Mark> graded = gradedMarkOf(learner);
-        handIns.otherVersionsOf(learner).stream()
-                .filter(other -> other.countsIfBetter() || !scheme.isTooLate(other.termsFor(terms)))
-                .forEach(other -> other.noticeFor(other.countsIfBetter() ? graded : given, markOf(other, learner))
-                        .ifPresent(notices::add));
+        Optional<OtherVersion> counted = betterVersionOf(learner);
+        for (OtherVersion other : handIns.otherVersionsOf(learner)) {
+            if (counted.equals(Optional.of(other))) {
+                notices.add(other.noticeThatItReplaces(graded));
+            } else if (other.countsIfBetter() || !scheme.isTooLate(other.termsFor(terms))) {
+                other.noticeFor(given, markOf(other, learner)).ifPresent(notices::add);
+            }
+        }
         notices.addAll(new UnusedEntries(scheme, handIns, terms, own)
                 .notices(graded.or(() -> given), work -> scoreOf(learner, work)));
         attribution.spellingDoubt(learner).ifPresent(notices::add);
@@ -259,14 +263,20 @@ public final class Gradebook {
     }
 
     private Optional<Mark> markOf(Learner learner) {
-        Optional<Mark> graded = gradedMarkOf(learner);
+        return betterVersionOf(learner)
+                .flatMap(better -> markOf(better, learner))
+                .map(Mark::ofEarlierCode)
+                .or(() -> gradedMarkOf(learner));
+    }
+
+    private Optional<OtherVersion> betterVersionOf(Learner learner) {
         return handIns.otherVersionsOf(learner).stream()
                 .filter(OtherVersion::countsIfBetter)
-                .flatMap(other -> markOf(other, learner).stream())
-                .filter(other -> other.exceeds(graded))
-                .findFirst()
-                .map(Mark::ofEarlierCode)
-                .or(() -> graded);
+                .filter(other -> markOf(other, learner)
+                        .filter(mark -> mark.exceeds(gradedMarkOf(learner)))
+                        .isPresent())
+                .max(Comparator.comparing(
+                        other -> markOf(other, learner).orElseThrow().points()));
     }
 
     private Optional<Mark> markOf(OtherVersion other, Learner learner) {

@@ -74,7 +74,7 @@ final class BatchRun {
 
     /** Grades the tests as a part of the mark, and then runs the batch of the code. */
     ExitStatus gradeBefore(TestsReports tests, Function<Graders, ExitStatus> code, Graders graders) {
-        gradeOtherVersions(tests, graders);
+        boolean othersGraded = gradeOtherVersions(tests, graders);
         BatchResult result;
         try (ProgressLine line = terminal.progress("submissions' tests");
                 Pipeline pipeline = pipeline(tests, line)) {
@@ -83,7 +83,7 @@ final class BatchRun {
         terminal.println("tests graded now: " + result.gradedNow());
         ExitStatus status = code.apply(graders);
         if (result.faults() == 0) {
-            return status;
+            return othersGraded ? status : ExitStatus.FAULT;
         }
         terminal.notice(
                 "the grader itself failed on the tests of " + count(result.faults()) + ": run the command again");
@@ -92,7 +92,7 @@ final class BatchRun {
 
     /** Grades what has no grade yet, and writes all results. */
     ExitStatus grade(Pipeline.ScoredReports reports, Graders graders) {
-        gradeOtherVersions(reports, graders);
+        boolean othersGraded = gradeOtherVersions(reports, graders);
         BatchResult result;
         try (ProgressLine line = terminal.progress("submissions");
                 Pipeline pipeline = pipeline(reports, line)) {
@@ -104,17 +104,24 @@ final class BatchRun {
             terminal.notice("the grader itself failed on " + count(result.faults())
                     + ": see GRADER_ERROR in grades.csv, and run the command again");
         }
-        return result.faults() == 0 ? ExitStatus.OK : ExitStatus.FAULT;
+        return othersGraded && result.faults() == 0 ? ExitStatus.OK : ExitStatus.FAULT;
     }
 
-    private void gradeOtherVersions(Pipeline.ScoredReports reports, Graders graders) {
+    /** Returns false if the grader itself failed on one of them. */
+    private boolean gradeOtherVersions(Pipeline.ScoredReports reports, Graders graders) {
         List<Submission> others = gradebook.handIns().otherCode();
-        if (!others.isEmpty()) {
-            try (ProgressLine line = terminal.progress("other commits");
-                    Pipeline pipeline = pipeline(new OtherScores(reports, gradebook), line)) {
-                pipeline.run(others, graders);
-            }
+        if (others.isEmpty()) {
+            return true;
         }
+        BatchResult result;
+        try (ProgressLine line = terminal.progress("other commits");
+                Pipeline pipeline = pipeline(new OtherScores(reports, gradebook), line)) {
+            result = pipeline.run(others, graders);
+        }
+        if (result.faults() > 0) {
+            terminal.notice("the grader itself failed on a commit that a notice names: run the command again");
+        }
+        return result.faults() == 0;
     }
 
     private static String count(long submissions) {

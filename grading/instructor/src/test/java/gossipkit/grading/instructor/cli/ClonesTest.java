@@ -372,6 +372,17 @@ class ClonesTest {
     }
 
     @Test
+    void anAnswerInOneCloneDoesNotCostTheLateWorkBeforeIt() throws Exception {
+        commit("ann", 10, EARLY);
+        commit("ann", 100, LATE);
+        commit("ann", 98, LATER);
+        update("ann");
+
+        assertThat(mark(COURSE)).containsOnlyOnce("the better mark, which is given");
+        assertThat(marks()).startsWith("90.0");
+    }
+
+    @Test
     void replacedWorkIsListedWithBothMarksOnlyIfItIsBetter() throws Exception {
         for (String name : List.of("ann", "bob", "cy", "dag")) {
             commit(name, 60, IN_TIME);

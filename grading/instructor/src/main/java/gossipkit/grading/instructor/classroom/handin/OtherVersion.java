@@ -26,19 +26,25 @@ public record OtherVersion(Submission code, Optional<Long> lateDays, Notice noti
     public Optional<Notice> noticeFor(Optional<Mark> given, Optional<Mark> other) {
         if (other.isEmpty()) {
             return Optional.of(new Notice(
-                    notice.kind(), notice.text() + ". The kit cannot compute the other mark", notice.remedy()));
+                    notice.kind(),
+                    notice.text() + ". The kit cannot compute the other mark",
+                    "look at that commit, and set mark in --adjust"));
         }
         Mark mark = other.get();
-        if (countsIfBetter() && mark.exceeds(given)) {
-            return Optional.of(new Notice(
-                    notice.kind(),
-                    notice.text() + ". The code before it gets the better mark, which is given",
-                    "to confirm or change that, set mark in --adjust",
-                    given.map(Mark::points)));
-        }
-        boolean gains = given.map(own -> own.points().compareTo(mark.points()) < 0 || mark.passed() && !own.passed())
-                .orElse(true);
-        return Optional.of(new Notice(notice.kind(), notice.text(), notice.remedy(), Optional.of(mark.points())))
-                .filter(any -> gains || countsIfBetter());
+        boolean gainsPass = mark.passed() && given.filter(Mark::passed).isEmpty();
+        boolean gainsPoints =
+                given.map(own -> own.points().compareTo(mark.points()) < 0).orElse(true);
+        String text = notice.text() + (gainsPass && !gainsPoints ? ". Only the other code passes" : "");
+        return Optional.of(new Notice(notice.kind(), text, notice.remedy(), Optional.of(mark.points())))
+                .filter(any -> gainsPoints || gainsPass || countsIfBetter());
+    }
+
+    /** The notice that this version's mark is given in place of that one. */
+    public Notice noticeThatItReplaces(Optional<Mark> graded) {
+        return new Notice(
+                notice.kind(),
+                notice.text() + ". The code before it gets the better mark, which is given",
+                "to confirm or change that, set mark in --adjust",
+                graded.map(Mark::points));
     }
 }

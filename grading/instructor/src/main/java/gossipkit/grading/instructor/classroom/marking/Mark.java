@@ -26,9 +26,10 @@ public record Mark(Points score, Points points, boolean passed, String remark, L
         return !passed && !capped && points.compareTo(Points.of(passMark)) >= 0;
     }
 
-    /** A missing mark counts as 0. */
+    /** Whether this has more points, and loses no pass. A missing mark counts as 0. */
     public boolean exceeds(Optional<Mark> other) {
-        return points.compareTo(other.map(Mark::points).orElse(Points.ZERO)) > 0;
+        return points.compareTo(other.map(Mark::points).orElse(Points.ZERO)) > 0
+                && (passed || other.filter(Mark::passed).isEmpty());
     }
 
     /** This mark, for a report that shows the checks of later code. */
