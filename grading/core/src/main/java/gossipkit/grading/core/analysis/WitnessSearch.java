@@ -3,6 +3,7 @@ package gossipkit.grading.core.analysis;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Legible;
 import gossipkit.grading.core.diagram.Diagram;
+import gossipkit.grading.core.engine.Answer;
 import gossipkit.grading.core.engine.Minimisation;
 import gossipkit.grading.core.engine.RunRecorder;
 import gossipkit.grading.core.engine.Sample;
@@ -118,12 +119,12 @@ final class WitnessSearch {
     }
 
     private static Mismatch answers(Shadow.Difference difference) {
-        Shadow.Answer original = difference.original();
-        Shadow.Answer mutant = difference.mutant();
+        Answer original = difference.original();
+        Answer mutant = difference.mutant();
         return Mismatch.of(text(original, mutant), text(mutant, original)).within(ANSWER_CHARS_MAX, ANSWER_CHARS_MAX);
     }
 
-    private static String text(Shadow.Answer answer, Shadow.Answer other) {
+    private static String text(Answer answer, Answer other) {
         if (answer.thrown() != null) {
             return "throws " + Thrown.typeOf(answer.thrown());
         }

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 public final class Grader {
 
     private final CheckCatalogue catalogue;
+    private final boolean explains;
     private final Suite suite;
     private final GuaranteeRun guaranteeRun;
     private final BonusRun bonusRun;
@@ -43,6 +44,7 @@ public final class Grader {
      */
     public Grader(CheckCatalogue catalogue, SuiteSettings settings) {
         this.catalogue = catalogue;
+        this.explains = settings.explain();
         this.states = new ShownStates(catalogue, settings);
         this.suite = new Suite(catalogue, settings);
         this.guaranteeRun = new GuaranteeRun(catalogue, suite);
@@ -54,6 +56,11 @@ public final class Grader {
     /** What it grades answers to. */
     public Lab lab() {
         return catalogue.lab();
+    }
+
+    /** Whether its reports have failing runs and suspect lines, and not only outcomes. */
+    public boolean explains() {
+        return explains;
     }
 
     /** The checks that it runs. */
@@ -91,6 +98,14 @@ public final class Grader {
                 Optional.empty(),
                 Progress.NONE,
                 () -> suite.run(subject, seed, catalogue.base(), Progress.NONE));
+    }
+
+    /** As {@link #gradeTasks} with the seed of those tapes, and faster. Only for a trusted mutant of their class. */
+    public GradeReport gradeMutant(LoadedSubject mutant, Tapes tapes) {
+        Supplier<GradeReport> grade = () -> gradeTasks(mutant, tapes.seed());
+        GradeReport replayed = suite.intercepted(tapes.playbackOn(mutant).asInterceptor(), grade);
+        // The run with another order of sets takes its calls from the real checks.
+        return mutant.instances().observations().usedOrder() ? grade.get() : replayed;
     }
 
     /** Runs and explains some checks of one task. The points of this report mean nothing, since the other checks are missing. */

@@ -57,13 +57,17 @@ public final class RecordedMember {
         this.contract = contract;
         this.callsLeft = callsLeft;
         this.arguments = Stream.of(arguments).map(RecordedMember::repeatable).toArray();
-        this.clock = Stream.of(arguments)
+        this.clock = clockAmong(arguments);
+        this.born = clock.instant();
+        callsLeft.decrementAndGet();
+    }
+
+    static InstantSource clockAmong(Object[] arguments) {
+        return Stream.of(arguments)
                 .filter(InstantSource.class::isInstance)
                 .map(InstantSource.class::cast)
                 .findFirst()
                 .orElse(InstantSource.fixed(Instant.EPOCH));
-        this.born = clock.instant();
-        callsLeft.decrementAndGet();
     }
 
     public static Object repeatable(Object argument) {

@@ -4,6 +4,7 @@ import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.submission.LoadedSubject;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Repeats runs of checks on a subject, without generating them again. */
 public record SamplePlayer(LoadedSubject subject, long seed, KillSwitch killSwitch) {
@@ -20,12 +21,24 @@ public record SamplePlayer(LoadedSubject subject, long seed, KillSwitch killSwit
 
     /** Why the run does not pass; empty if it does. A run that hangs counts as a loss. */
     public Optional<Diagnosis> play(CheckInfo check, List<Object> arguments, RunRecorder recorder) {
+        return play(check, arguments, recorder, () -> false);
+    }
+
+    /** As {@link #play}, but the check does not run if the subject gives the recorded answers. */
+    public Optional<Diagnosis> playUnlessTaped(Sample sample, Tapes.Playback playback) {
+        return play(
+                sample.check(), sample.arguments(), null, () -> playback.passes(sample.check(), sample.arguments()));
+    }
+
+    private Optional<Diagnosis> play(
+            CheckInfo check, List<Object> arguments, RunRecorder recorder, BooleanSupplier isKnownToPass) {
         subject.prepareFor(check.hidden());
         subject.budget().cutShort(true);
         try {
             return check.isPlain()
                     ? new PlainRun(check, 0, recorder).on(subject, seed, killSwitch)
-                    : killSwitch.call(() -> Replay.invoke(check, arguments));
+                    : killSwitch.call(
+                            () -> isKnownToPass.getAsBoolean() ? Optional.empty() : Replay.invoke(check, arguments));
         } catch (TimedOut e) {
             subject.abandonRun();
             return Optional.of(Diagnosis.hung(e));

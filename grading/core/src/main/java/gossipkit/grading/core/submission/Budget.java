@@ -81,10 +81,15 @@ public final class Budget {
         return metLimit;
     }
 
-    /** A call took so many steps. */
-    public synchronized void spendSteps(long taken) {
+    /** Calls that each kept their own limit took so many steps in all. */
+    public synchronized void spendStepsOfManyCalls(long taken) {
         steps -= taken;
         stepsEver += taken;
+    }
+
+    /** A call took so many steps. */
+    public synchronized void spendSteps(long taken) {
+        spendStepsOfManyCalls(taken);
         interrupted |= taken >= Limits.STEPS_OF_CALL;
         stepsOfCallMax = Math.max(stepsOfCallMax, taken);
         if (called != null) {

@@ -13,8 +13,8 @@ import gossipkit.grading.core.submission.Ungradable;
 import java.util.Optional;
 
 /**
- * Loads the mutants of one lab for a few checks, which take less time than compiling the whole mutant would. Such a
- * subject has no origin, so a grade of it could not name suspicious lines.
+ * Loads the mutants of one lab without compiling their unchanged files again. Such a subject has no origin, so a grade
+ * of it could not name suspicious lines.
  */
 final class MutantLoader implements SubjectLoader {
 

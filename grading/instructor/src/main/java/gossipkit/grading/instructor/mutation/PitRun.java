@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.analysis.MutationAnalysis;
 import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.engine.Tapes;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.Bonus;
@@ -54,7 +55,12 @@ final class PitRun {
      * @throws gossipkit.grading.core.base.GraderFault if the unchanged class does not pass the checks
      */
     Stretch run(CheckCatalogue checks, int first, int end, Progress progress) throws Ungradable {
-        MutationAnalysis analysis = new MutationAnalysis(checks, load(original), load(mutants.probed()), SEED);
+        return run(checks, first, end, progress, Tapes.suit(checks.lab()));
+    }
+
+    /** @param taped changes only the speed */
+    Stretch run(CheckCatalogue checks, int first, int end, Progress progress, boolean taped) throws Ungradable {
+        MutationAnalysis analysis = new MutationAnalysis(checks, load(original), load(mutants.probed()), SEED, taped);
         List<PitMutation> untried = mutations();
         List<PitMutation> results = new ArrayList<>();
         for (int number = first; number < Math.min(end, untried.size()) && !analysis.hasHung(); number++) {

@@ -1,0 +1,121 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.lab.Part;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.remote.host.Footprint;
+import gossipkit.grading.remote.host.Limits;
+import gossipkit.grading.remote.host.Steps;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The calls of one try of a check, with their answers. A class that gives the same answers passes that try too. */
+final class Tape {
+
+    private final List<Call> calls = new ArrayList<>();
+    private final Set<Tape> premises = new LinkedHashSet<>();
+    private int members;
+    private boolean shared;
+    private boolean spoiled;
+    private Instant now;
+
+    /** @param method null for the constructor */
+    private record Call(Part part, int member, Method method, Object[] arguments, Instant at, Answer answer) {}
+
+    /** Returns the number of the new member. */
+    int addMember(Part part, Object[] arguments, Instant at) {
+        InstantSource clock = () -> now;
+        Object[] kept = Stream.of(arguments)
+                .map(argument -> argument instanceof InstantSource ? clock : argument)
+                .toArray();
+        calls.add(new Call(part, members, null, kept, at, new Answer(null, null)));
+        return members++;
+    }
+
+    void addCall(int member, Method method, Object[] arguments, Instant at, Answer answer) {
+        calls.add(new Call(null, member, method, arguments, at, new Answer(inOrder(answer.value()), answer.thrown())));
+    }
+
+    /** The try has judged a shared run, which those earlier tries may have played for it. */
+    void shareWith(Collection<Tape> earlier) {
+        shared = true;
+        earlier.stream().filter(other -> other != this && other.size() > 0).forEach(premises::add);
+    }
+
+    /** The try has seen more of the subject than its answers. */
+    void spoil() {
+        spoiled = true;
+    }
+
+    boolean isShared() {
+        return shared;
+    }
+
+    /** The tapes that must fit as well. */
+    Set<Tape> premises() {
+        return premises;
+    }
+
+    int size() {
+        return calls.size();
+    }
+
+    /** How many calls are of the lab's own methods. */
+    int methodCalls() {
+        int count = 0;
+        for (Call call : calls) {
+            count += call.method() == null || Footprint.isAskedBy(call.method()) ? 0 : 1;
+        }
+        return count;
+    }
+
+    /** Whether the mutant gives each answer within its limits. Only then does it pay for its steps. */
+    boolean fits(LoadedSubject mutant) {
+        if (spoiled || calls.isEmpty() && premises.isEmpty()) {
+            return false;
+        }
+        InvocationHandler[] objects = new InvocationHandler[members];
+        long stepsLeft = Limits.STEPS_OF_TASK - mutant.budget().stepsOfTask();
+        long steps = 0;
+        for (Call call : calls) {
+            now = call.at();
+            Steps.begin();
+            Answer answer = Answer.of(() -> repeat(call, mutant, objects));
+            WorkerThread.requireNotAbandoned();
+            steps += Steps.end();
+            if (Steps.spent() != null || steps > stepsLeft || !call.answer().isSameAs(answer)) {
+                return false;
+            }
+        }
+        mutant.budget().spendStepsOfManyCalls(steps);
+        GuardedObject.addCalls(calls.size());
+        return true;
+    }
+
+    private static Object repeat(Call call, LoadedSubject mutant, InvocationHandler[] objects) throws Throwable {
+        if (call.method() == null) {
+            objects[call.member()] = mutant.instancesOf(call.part()).make(call.arguments());
+            return null;
+        }
+        return inOrder(objects[call.member()].invoke(null, call.method(), call.arguments()));
+    }
+
+    /** A copy that keeps the order of a set or a map. A check may look at it, although {@code equals} does not. */
+    private static Object inOrder(Object value) {
+        if (value instanceof Collection<?> elements) {
+            return elements.toArray();
+        } else if (value instanceof Map<?, ?> map) {
+            return new Object[] {map.keySet().toArray(), map.values().toArray()};
+        }
+        return value instanceof Optional<?> optional ? new Object[] {inOrder(optional.orElse(null))} : value;
+    }
+}

@@ -1,0 +1,147 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Part;
+import gossipkit.grading.core.submission.Instances;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.tests.SharedRuns;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import net.jqwik.api.lifecycle.TryExecutionResult;
+import net.jqwik.api.lifecycle.TryExecutor;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/** Records a {@link Tape} of each try of one suite's run. It spoils those whose try depends on more than the answers. */
+final class TapeRecorder implements TryInterceptor {
+
+    private static final Set<String> READING = Set.of(
+            "size",
+            "isEmpty",
+            "get",
+            "getOrDefault",
+            "indexOf",
+            "contains",
+            "containsAll",
+            "containsKey",
+            "iterator",
+            "listIterator",
+            "stream",
+            "forEach",
+            "toArray",
+            "keySet",
+            "values",
+            "entrySet",
+            "equals",
+            "hashCode",
+            "toString");
+
+    private final Tapes tapes;
+    private final Map<Object, Set<Tape>> bySharedRun = new HashMap<>();
+    private Tape current = unusedTape();
+
+    TapeRecorder(Tapes tapes) {
+        this.tapes = tapes;
+    }
+
+    /** Takes the calls that are made between two tries. */
+    private static Tape unusedTape() {
+        Tape tape = new Tape();
+        tape.spoil();
+        return tape;
+    }
+
+    @Override
+    public TryExecutionResult execute(CheckInfo check, List<Object> sample, TryExecutor real) {
+        current = new Tape();
+        try {
+            TryExecutionResult result = real.execute(sample);
+            if (result.isSatisfied()) {
+                tapes.put(check, sample, current);
+            }
+            return result;
+        } finally {
+            current = unusedTape();
+        }
+    }
+
+    @Override
+    public Binding binding(LoadedSubject subject, CallSample sample) {
+        LoadedSubject recorded = subject.wrapped((own, part) -> arguments -> make(own, part, arguments));
+        return new Binding(recorded, null, sample, new SharedRuns(this::share));
+    }
+
+    private void share(Object run) {
+        Set<Tape> judges = bySharedRun.computeIfAbsent(run, first -> new LinkedHashSet<>());
+        current.shareWith(judges);
+        judges.add(current);
+    }
+
+    private InvocationHandler make(Instances instances, Part part, Object[] given) throws Throwable {
+        Tape tape = current;
+        Object[] arguments = Stream.of(given).map(RecordedMember::repeatable).toArray();
+        InstantSource clock = RecordedMember.clockAmong(arguments);
+        int member = tape.addMember(part, arguments, clock.instant());
+        Answer made = Answer.of(() -> instances.make(arguments));
+        if (made.thrown() != null || hasArray(arguments)) {
+            tape.spoil();
+        }
+        InvocationHandler object = (InvocationHandler) made.deliver();
+        return (proxy, method, values) -> {
+            Answer answer = Answer.of(() -> object.invoke(proxy, method, values));
+            if (tape != current || values != null && hasArray(values)) {
+                tape.spoil();
+                current.spoil();
+            }
+            tape.addCall(member, method, values, clock.instant(), answer);
+            return watched(answer.deliver(), tape);
+        };
+    }
+
+    /** A mutant could change an array, and the next one would then get other arguments. */
+    private static boolean hasArray(Object... values) {
+        for (Object value : values) {
+            if (value != null && value.getClass().isArray()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** A check that changes a result, or reads it after a later call, finds out whether the subject still uses it. */
+    private static Object watched(Object result, Tape tape) {
+        if (result instanceof Optional<?> optional) {
+            return optional.map(held -> watched(held, tape));
+        } else if (!mayChange(result)) {
+            return result;
+        }
+        Class<?> type = result instanceof List ? List.class : result instanceof Set ? Set.class : Map.class;
+        if (!type.isInstance(result) || elementsOf(result).stream().limit(1).anyMatch(TapeRecorder::mayChange)) {
+            tape.spoil();
+            return result;
+        }
+        int callsSoFar = tape.size();
+        return Proxy.newProxyInstance(Tape.class.getClassLoader(), new Class<?>[] {type}, (proxy, method, values) -> {
+            if (tape.size() != callsSoFar || !READING.contains(method.getName())) {
+                tape.spoil();
+            }
+            return ReflectionSupport.invokeMethod(method, result, values);
+        });
+    }
+
+    private static boolean mayChange(Object value) {
+        return value instanceof Collection || value instanceof Map || hasArray(value);
+    }
+
+    private static Collection<?> elementsOf(Object result) {
+        return result instanceof Map<?, ?> map ? map.values() : (Collection<?>) result;
+    }
+}

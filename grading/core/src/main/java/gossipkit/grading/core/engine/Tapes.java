@@ -1,0 +1,99 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.LoadedSubject;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import net.jqwik.api.lifecycle.TryExecutionResult;
+
+/**
+ * The tries that a correct class has passed with one seed. Replaying their calls on a mutant costs a fraction of the
+ * checks with their models. A tape only spares a try: each failure comes from the real check. This is for trusted
+ * mutants in this process, and never for a submission.
+ */
+public final class Tapes {
+
+    /** A smaller heap has no room for the tapes of swim beside a grade. */
+    private static final long HEAP_BYTES_MIN = 500L << 20;
+
+    private final long seed;
+    private final Map<Key, Tape> tapes = new HashMap<>();
+
+    private record Key(String check, List<Object> sample) {}
+
+    /** Without a recording, it spares no try. */
+    public Tapes(long seed) {
+        this.seed = seed;
+    }
+
+    public long seed() {
+        return seed;
+    }
+
+    /** Whether that lab's checks are known to keep nothing from one try to the next, and their tapes have room. */
+    public static boolean suit(Lab lab) {
+        return !ActiveCourse.owns(lab.id()) && Runtime.getRuntime().maxMemory() >= HEAP_BYTES_MIN;
+    }
+
+    /** Runs those checks, and keeps the calls of each try that passes. */
+    public SuiteResult record(Suite suite, LoadedSubject original, List<CheckInfo> checks) {
+        return suite.intercepted(new TapeRecorder(this), () -> suite.run(original, seed, checks, Progress.NONE));
+    }
+
+    void put(CheckInfo check, List<Object> sample, Tape tape) {
+        // A course's check may collect statistics over all its tries.
+        if (!ActiveCourse.has(check.type())) {
+            tapes.putIfAbsent(new Key(check.id(), sample), tape);
+        }
+    }
+
+    public Playback playbackOn(LoadedSubject mutant) {
+        return new Playback(mutant);
+    }
+
+    /** Replays tapes on one mutant. A run that several checks share is replayed once. */
+    public final class Playback {
+
+        private final LoadedSubject mutant;
+        private final Map<Tape, Boolean> fitting = new HashMap<>();
+        private long calls;
+
+        private Playback(LoadedSubject mutant) {
+            this.mutant = mutant;
+        }
+
+        /** Whether the mutant is known to pass that try. It may hang, so call this under a {@link KillSwitch}. */
+        public boolean passes(CheckInfo check, List<Object> sample) {
+            Tape tape = tapes.get(new Key(check.id(), sample));
+            // What a limit costs depends on the steps of each method, which only the real checks count.
+            return tape != null && mutant.budget().shareUsed() < 1 && fits(tape);
+        }
+
+        /** How many calls of methods the tapes have spared since this was last asked. */
+        public long takeCalls() {
+            long taken = calls;
+            calls = 0;
+            return taken;
+        }
+
+        TryInterceptor asInterceptor() {
+            return (check, sample, real) ->
+                    passes(check, sample) ? TryExecutionResult.satisfied() : real.execute(sample);
+        }
+
+        private boolean fits(Tape tape) {
+            if (fitting.containsKey(tape)) {
+                return fitting.get(tape);
+            }
+            boolean fits = tape.premises().stream().allMatch(this::fits) && tape.fits(mutant);
+            calls += fits ? tape.methodCalls() : 0;
+            if (tape.isShared()) {
+                fitting.put(tape, fits);
+            }
+            return fits;
+        }
+    }
+}

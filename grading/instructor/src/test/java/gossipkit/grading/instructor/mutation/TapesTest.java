@@ -1,0 +1,95 @@
+package gossipkit.grading.instructor.mutation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.engine.Sample;
+import gossipkit.grading.core.engine.Tapes;
+import gossipkit.grading.core.fixtures.Checkout;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.search.Subjects;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Ungradable;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Tapes change only the speed. The oracle is a run in which each check is real. */
+@Tag("exhaustive")
+class TapesTest {
+
+    private static final long SEED = FailureRecord.SEED;
+
+    private final Equipment kit = Equipment.ofKit();
+    private final Subjects subjects = kit.subjects();
+
+    static Stream<Lab> labs() {
+        return Checkout.chosenLabs();
+    }
+
+    @Test
+    void mostTriesOfTheReferenceNeedNoCheck() throws Ungradable {
+        Lab lab = Labs.of("rumour");
+        CheckCatalogue checks = CheckCatalogue.of(lab);
+        Tapes tapes = new Tapes(SEED);
+        try (LoadedSubject reference = subjects.load(subjects.reference(lab).sources())) {
+            List<Sample> tries =
+                    tapes.record(kit.suite(lab), reference, checks.base()).passed();
+            Tapes.Playback playback = tapes.playbackOn(reference);
+
+            assertThat(tries.stream().filter(one -> playback.passes(one.check(), one.arguments())))
+                    .hasSizeBetween(tries.size() / 2, tries.size() - 1);
+        }
+    }
+
+    @Test
+    void someWrittenMutantsHaveTheSameKillers() throws Ungradable {
+        Lab lab = Labs.of("rumour");
+        assertSameKillers(lab, KnownMutants.of(lab, kit.mutants().get()).subList(0, 6));
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    @Tag("weekly")
+    @Tag("by-lab")
+    void eachWrittenMutantHasTheSameKillers(Lab lab) throws Ungradable {
+        assertSameKillers(lab, KnownMutants.of(lab, kit.mutants().get()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    @Tag("weekly")
+    @Tag("by-lab")
+    void eachMutantOfPitHasTheSameFate(Lab lab) throws Ungradable {
+        PitRun run = new PitRun(subjects, PitTarget.reference(lab, kit.kit()).sources());
+        CheckCatalogue checks = CheckCatalogue.of(lab);
+        int count = run.mutations().size();
+
+        assertThat(run.run(checks, 0, count, Progress.NONE, true).mutations())
+                .hasSize(count)
+                .usingRecursiveComparison()
+                .isEqualTo(run.run(checks, 0, count, Progress.NONE, false).mutations());
+    }
+
+    private void assertSameKillers(Lab lab, List<KnownMutant> mutants) throws Ungradable {
+        Grader grader = kit.outcomes(lab);
+        MutantRun run = new MutantRun(subjects, grader, SEED, 1);
+        Tapes tapes = run.recordReference(SEED);
+        assertThat(mutants).isNotEmpty().allSatisfy(mutant -> {
+            try (LoadedSubject subject = subjects.load(subjects.mutant(mutant).sources())) {
+                assertThat(run.failures(grader.gradeMutant(subject, tapes), subject))
+                        .as(mutant.id())
+                        .isEqualTo(run.failures(grader.gradeTasks(subject, SEED), subject));
+            }
+        });
+    }
+}
