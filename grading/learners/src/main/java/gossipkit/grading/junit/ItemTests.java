@@ -7,6 +7,7 @@ import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.StepwiseGrader;
+import gossipkit.grading.core.engine.Suite;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
@@ -193,7 +194,7 @@ public final class ItemTests {
         boolean inFull = red.isEmpty()
                 || !result.isUnwritten()
                         && red.values().stream().allMatch(CheckReport::isUnwritten)
-                        && red.firstKey().item().compareTo(check.item()) >= 0;
+                        && !stopsBefore(subject, check.item());
         String next = red.isEmpty() && isNext(check.item()) ? "\n  Next: " + Result.nameOf(check.item()) : "";
         boolean skipped = !chosen && repeatsAFailure(check, result);
         red.put(check, result);
@@ -208,6 +209,14 @@ public final class ItemTests {
                 reason,
                 inFull ? "\n" + fullText(result).stripTrailing() + next : shortText(result, reason),
                 frame.stream().toArray(StackTraceElement[]::new));
+    }
+
+    /** As on the screen, a failure behind the end of the learner's work is folded. */
+    private boolean stopsBefore(LoadedSubject subject, Item task) {
+        return red.firstKey().item().compareTo(task) < 0
+                && new Suite(grader.catalogue(), SuiteSettings.outcomesOnly())
+                        .stageOf(subject, SEED, List.of())
+                        .stopsBefore(task);
     }
 
     /** An editor may run a later task alone, so this is known only if all earlier checks have passed in this run. */

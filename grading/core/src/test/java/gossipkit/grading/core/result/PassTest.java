@@ -117,7 +117,7 @@ class PassTest {
     }
 
     @Test
-    void theTaskInHandIsReadBeforeTheClassicMistakeOfATaskThatIsNotBegun() {
+    void theTaskInHandIsReadAndALaterTaskThatIsNotBegunIsFolded() {
         Failure noAck = Failure.ofRule("P3", "an Ack", "none", Optional.empty());
         Failure todo = Failure.thrown("it threw", Todo.in("TODO 9: leave"), Optional.empty());
         CheckInfo essential = check("fanout_limit.marks", Swim.item("fanout_limit"), true, "G3");
@@ -127,9 +127,7 @@ class PassTest {
                 CheckResult.of(essential, Outcome.FAILED, TOO_FEW.asSymptom()));
 
         assertThat(report.classicMistakes()).hasSize(1);
-        assertThat(report.diagnosis().mistakes())
-                .map(CheckReport::id)
-                .containsExactly("ping_ack.answers", "fanout_limit.marks");
+        assertThat(report.diagnosis().mistakes()).map(CheckReport::id).containsExactly("ping_ack.answers");
     }
 
     @Test

@@ -92,7 +92,9 @@ class KnownMutantsTest {
         Ungradable ungradable = catchThrowableOfType(Ungradable.class, () -> mutants.sources(mutants.known("broken")));
 
         assertThat(ungradable.verdict()).isEqualTo(Verdict.GRADER_ERROR);
-        assertThat(ungradable.reason()).isEqualTo("mutant:broken cannot be made: broken.diff: no longer fits");
+        assertThat(ungradable.reason())
+                .startsWith("broken.diff: no longer fits")
+                .endsWith("kit mutants --refresh --lab swim");
     }
 
     @Test
