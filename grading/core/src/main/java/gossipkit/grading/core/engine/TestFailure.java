@@ -34,7 +34,15 @@ public final class TestFailure {
             Pattern.compile("at [^\\s(]+\\(.*\\)|\\.\\.\\. ?\\(?\\d+ (more|remaining).*");
 
     private static final Pattern ADDRESS_OR_PACKAGE =
-            Pattern.compile("(\\$\\d+)?/0x[0-9a-f]+|(?<=[\\w;]|Loader )@([0-9a-f]{5,8}|1)\\b|gossipkit\\.([a-z]+\\.)+");
+            Pattern.compile("(\\$\\d+)?/0x[0-9a-f]+|gossipkit\\.([a-z]+\\.)+");
+
+    /** As {@link Object#toString} writes it. In the sandbox, each identity hash code is 1. */
+    private static final Pattern NAME_AND_HASH =
+            Pattern.compile("(?<![\\w$.\\[;])([\\w$.\\[;]++(?:(?<=Loader) )?)@([0-9a-f]{5,8}|1)\\b");
+
+    /** Parts of a name that only a class has: {@code deleted@1} and {@code ALIVE@1} are values. */
+    private static final Pattern CLASS_NAME =
+            Pattern.compile("([A-Z][a-z][^\\[]{0,200}|[.$][A-Z\\d]{1,200}|\\[[A-Z]|;)$");
 
     private TestFailure() {}
 
@@ -82,7 +90,13 @@ public final class TestFailure {
     }
 
     private static String repeatable(String text) {
-        return ADDRESS_OR_PACKAGE.matcher(text).replaceAll("");
+        return NAME_AND_HASH
+                .matcher(ADDRESS_OR_PACKAGE.matcher(text).replaceAll(""))
+                .replaceAll(found -> {
+                    boolean isValue = found.group(2).matches("\\d+")
+                            && !CLASS_NAME.matcher(found.group(1)).find();
+                    return isValue ? "$0" : "$1";
+                });
     }
 
     /**

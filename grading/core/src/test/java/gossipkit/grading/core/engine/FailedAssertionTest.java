@@ -50,6 +50,12 @@ class FailedAssertionTest {
                         },
                         "the value to be false",
                         "true"),
+                reads(() -> assertEquals("deleted@12345", "deleted@1"), "the value to be deleted@12345", "deleted@1"),
+                reads(() -> assertEquals("ALIVE@1", "DEAD@1"), "the value to be ALIVE@1", "DEAD@1"),
+                reads(
+                        () -> assertEquals("Node@1 a.LRU@1 [I@1", "Node$1@1 A$$Lambda$2/0x1f@1 LRU@5e0b7c"),
+                        "the value to be Node a.LRU [I",
+                        "Node$1 A$$Lambda LRU"),
                 reads(() -> assertEquals(1, 2), "the value to be 1", "2"),
                 reads(
                         () -> assertThat(1).withFailMessage("two\nPings").isZero(),
