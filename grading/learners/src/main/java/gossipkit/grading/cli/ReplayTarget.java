@@ -6,6 +6,7 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Replay;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.search.Subject;
 import java.util.List;
@@ -58,14 +59,21 @@ record ReplayTarget(
         if (given.isPresent()) {
             return new ReplayTarget(subject, List.of(given.get()), Optional.empty(), false);
         }
-        CheckInfo check = labs.check(subject.lab(), run)
-                .orElseThrow(() -> new UsageError("the lab " + subject.lab() + " has no check " + run
-                        + ": name a check as a report shows it, a token, or last"));
+        CheckInfo check = labs.check(subject.lab(), run).orElseThrow(() -> noSuchCheck(subject.lab(), run));
         return LastGrades.of(equipment.kit())
                 .failure(subject, run)
                 .filter(token -> !ownSeed)
                 .map(token -> new ReplayTarget(subject, List.of(token), Optional.empty(), true))
                 .orElseGet(() -> new ReplayTarget(subject, List.of(), Optional.of(check), false));
+    }
+
+    private static UsageError noSuchCheck(Lab lab, String run) {
+        return new UsageError(
+                LearnersView.isNameOfHiddenCheck(run)
+                        ? "this kit has no hidden check " + run
+                                + ": only the instructor can replay one, with the --course that the report was graded with"
+                        : "the lab " + lab + " has no check " + run
+                                + ": name a check as a report shows it, a token, or last");
     }
 
     private static void requireItem(Lab lab, String checkId, String run) {

@@ -104,6 +104,10 @@ class KitTest {
                 file.resolve("out").toString());
         assertMisuse("cannot write to " + file, "grade", "--out", file.toString());
         assertMisuse("the lab swim has no check nonsense", "replay", "nonsense");
+        assertMisuse(
+                "this kit has no hidden check leave.hidden-1: only the instructor can replay one, with the --course",
+                "replay",
+                "leave.hidden-1");
         assertMisuse("not a replay token", "replay", "leave.x~1");
         assertMisuse("--hint is 1, 2 or 3", "grade", "--hint", "4");
         assertMisuse("--hint is 1, 2 or 3", "grade", "--hint", "0");

@@ -77,6 +77,10 @@ public record LearnersView(boolean hiddenChecks, boolean seed) {
                 .findFirst();
     }
 
+    public static boolean isNameOfHiddenCheck(String name) {
+        return name.matches(".+\\.hidden-\\d+");
+    }
+
     private static String name(Item item, int number) {
         return item.id() + ".hidden-" + number;
     }
