@@ -24,8 +24,9 @@ import java.util.stream.Collectors;
 final class LabCompiler {
 
     /** The libraries of {@code tests/pom.xml}: a check that compiles here must compile with Maven too. */
-    private static final Pattern LIBRARY_OF_CHECKS = Pattern.compile(
-            "(jqwik-api|assertj-core|junit-jupiter-(api|params)|opentest4j|junit-platform-commons|apiguardian-api|asm)-.*");
+    static final Pattern LIBRARY_OF_CHECKS = Pattern.compile(
+            "(jqwik-api|assertj-core|byte-buddy|junit-jupiter(-api|-params)?|opentest4j|junit-platform-commons"
+                    + "|apiguardian-api|asm(-analysis|-commons|-tree)?)-\\d.*");
 
     private final ModuleSources vocabularies;
     private final ModuleSources checks;
