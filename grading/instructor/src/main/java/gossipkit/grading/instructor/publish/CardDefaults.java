@@ -27,7 +27,7 @@ final class CardDefaults {
                         Card.path(kit, kit.exercise(lab).resolve(lab.exercise().file())),
                         "the starter: the one file to hand in");
         HandoutForm.of(lab).apiFolder().ifPresent(folder -> files.put(folder, "the API types"));
-        files.put("tests/src/main/java/gossipkit/tests/" + lab, "the checks, a class for each task")
+        files.put("tests/src/main/java/gossipkit/tests/" + lab, "the checks of all tasks")
                 .put(Card.path(kit, kit.solution(lab)), "the reference")
                 .put(Card.path(kit, kit.variants(lab)), "correct implementations unlike the reference")
                 .put(KitCommand.SCRIPT, "the command line");

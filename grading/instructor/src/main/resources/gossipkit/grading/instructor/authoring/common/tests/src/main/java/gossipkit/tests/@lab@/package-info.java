@@ -1,2 +1,2 @@
-/** The checks of the lab "@lab@", a class for each task. The card says what they are worth. */
+/** The checks of the lab "@lab@". The card says what they are worth. */
 package gossipkit.tests.@lab@;
