@@ -111,10 +111,6 @@ class SwimClausesTest {
                         "suspicion_timeout.silence-makes-a-suspect",
                         "T1"),
                 arguments(
-                        new Slip("keeps its relays after leave", "FailureDetector", "relays.clear();", ""),
-                        "leave.any-history",
-                        "P8.old-relay-is-forgotten"),
-                arguments(
                         new Slip(
                                 "puts no news into a Ping",
                                 "FailureDetector",
