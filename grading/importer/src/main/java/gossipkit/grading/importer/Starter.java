@@ -120,8 +120,10 @@ record Starter(SortedMap<String, byte[]> files, Origin origin) {
 
     /** Where the reference has that class, so that the teacher's build file finds it. */
     static String pathOf(Source source, SourceRoles roles) {
+        // A private test may lie in a folder that learners do not have.
+        Role ofNeighbour = roles.with(Role.TESTS).isEmpty() ? Role.PRIVATE : Role.TESTS;
         Source neighbour = roles.exercise().folder().isOfTests(source)
-                ? roles.with(Role.TESTS, Role.PRIVATE).get(0)
+                ? roles.with(ofNeighbour).get(0)
                 : roles.mainClass();
         return roles.exercise().used().stream()
                 .filter(one -> one.qualifiedName().equals(source.qualifiedName()))

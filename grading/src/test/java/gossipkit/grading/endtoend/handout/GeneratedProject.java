@@ -45,7 +45,9 @@ final class GeneratedProject {
     enum Kind {
         STUB(project -> project.submission("return \"\"; // TODO")),
         MISSING_CLASS(project -> Map.of()),
-        NOT_COMPILING(project -> project.submission("// TODO"));
+        NOT_COMPILING(project -> project.submission("// TODO")),
+        /** Learners get {@code Sign} whole, with a method that only a private test calls. */
+        TESTS_ONLY(GeneratedProject::reference);
 
         private static final String PRINT =
                 "System.out.println(\"out \" + name); System.err.println(\"err \" + name);\n";
@@ -59,6 +61,15 @@ final class GeneratedProject {
 
         /** The files of three submissions, by name. The one named {@code correct} earns 100 points, and the others none. */
         Map<String, Map<String, String>> submissions(GeneratedProject project) {
+            if (this == TESTS_ONLY) {
+                return Map.of(
+                        "correct",
+                        project.testSource(project.layout.tests, "YourTest", TEST_OF_TWICE),
+                        "throws",
+                        project.testSource(project.layout.tests, "YourTest", "@Test void a() { throw new Error(); }"),
+                        "untouched",
+                        project.startersFiles());
+            }
             return Map.of(
                     "correct",
                     project.reference(),
@@ -90,6 +101,7 @@ final class GeneratedProject {
     static final String VISIBLE_TEST =
             "@Test void north() { assertEquals(Frame.LEFT + \"north]\", Sign.label(\"north\")); }";
 
+    private static final String TEST_OF_TWICE = "@Test void doubles() { assertEquals(6, Sign.twice(3)); }";
     private static final String FRAME = "public static final String LEFT = \"[\";\n";
     private static final String TESTS = VISIBLE_TEST + """
 
@@ -125,6 +137,12 @@ final class GeneratedProject {
                   <scope>test</scope>
                 </dependency>
               </dependencies>
+              <build>
+                <plugins>
+                  <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.15.0</version></plugin>
+                  <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version></plugin>
+                </plugins>
+              </build>
             </project>
             """;
     private static final String ECLIPSE_CLASS_PATH = """
@@ -163,6 +181,15 @@ final class GeneratedProject {
             currentMarker = secret.marker();
             secret.plantIn(this);
         }
+        if (kind == Kind.TESTS_ONLY) {
+            member("Sign", "public static int twice(int n) { return n * 2; }")
+                    .testClass("TwiceTest", TEST_OF_TWICE)
+                    .option("--tests-only");
+        }
+    }
+
+    boolean isTestsOnly() {
+        return kind == Kind.TESTS_ONLY;
     }
 
     Map<String, Map<String, String>> submissions() {
@@ -230,15 +257,6 @@ final class GeneratedProject {
     /** A submission with that body in {@code String label(String name)}. */
     Map<String, String> submission(String body) {
         return sign(body, "");
-    }
-
-    /** Hands out {@code Sign} whole, with a method that only a private test calls. Returns the files of a submission. */
-    Map<String, String> makeTestsOnly() {
-        String test = "@Test void doubles() { assertEquals(6, Sign.twice(3)); }";
-        member("Sign", "public static int twice(int n) { return n * 2; }")
-                .testClass("TwiceTest", test)
-                .option("--tests-only");
-        return testSource(layout.tests, "YourTest", test);
     }
 
     /** The number of the solution's test methods. */
@@ -326,7 +344,7 @@ final class GeneratedProject {
     }
 
     private Map<String, String> stub() {
-        return options.contains("--tests-only") ? reference() : kind.stub.apply(this);
+        return kind.stub.apply(this);
     }
 
     private Map<String, String> sign(String body, String otherMembers) {

@@ -88,8 +88,13 @@ class PlantedSecretsTest {
             for (Layout layout : Layout.values()) {
                 Packages packages = Packages.values()[projects.size() % Packages.values().length];
                 List<Secret> secrets = shuffled(Starter.NAMED, random);
-                projects.add(new GeneratedProject(
-                        kind, layout, packages, Starter.NAMED, secrets.subList(0, secrets.size() / 4)));
+                if (kind == Kind.TESTS_ONLY) {
+                    // The reference is public, so it can hold no secret.
+                    secrets.removeIf(secret -> secret.name().matches("REFERENCE_.*|.*_CODE|SOLUTIONS_JAVADOC"));
+                } else {
+                    secrets = secrets.subList(0, secrets.size() / 4);
+                }
+                projects.add(new GeneratedProject(kind, layout, packages, Starter.NAMED, secrets));
             }
         }
         return projects;
@@ -142,24 +147,6 @@ class PlantedSecretsTest {
     }
 
     @Test
-    @Tag("weekly")
-    void aTestsOnlyLabKeepsAllButItsClassSecret() throws Exception {
-        List<Secret> secrets = shuffled(Starter.NAMED, new Random(SEED));
-        secrets.removeIf(secret -> secret.name().matches("REFERENCE_.*|.*_CODE|SOLUTIONS_JAVADOC"));
-        GeneratedProject project = new GeneratedProject(Layout.MAVEN, Packages.ONE, Starter.NAMED, secrets);
-        write("submissions/correct", project.makeTestsOnly());
-        write("", project.files());
-        write("course", Map.of("course.yaml", ""));
-
-        kit(project, "lab import signs " + project.arguments());
-        kit(project, "handout handout --lab signs");
-        kit(project, "batch submissions --out results --jobs 1");
-
-        assertThat(searchHandoutAndReports().places()).isEmpty();
-        assertThat(folder.resolve("results/grades.csv")).content().contains("correct,100.0");
-    }
-
-    @Test
     void bothSetsOfProjectsUseEveryWayToHide() {
         assertThat(projectsWithAllSecrets()).flatMap(GeneratedProject::secrets).contains(Secret.values());
         assertThat(eachLayoutWithEachStarter())
@@ -193,7 +180,7 @@ class PlantedSecretsTest {
         }
         handOutAndGrade(project);
         for (String name : project.submissions().keySet()) {
-            double score = reportOf(name).required("score").asDouble();
+            double score = reportOf(name, project).required("score").asDouble();
             expect(score == (name.equals("correct") ? 100 : 0), name + " gets " + score);
         }
         kit(project, "verify --lab signs --seeds 1");
@@ -227,7 +214,10 @@ class PlantedSecretsTest {
         String summary = kit(project, "lab import signs " + project.arguments());
         expect(summary.contains("The handout compiles"), summary);
         kit(project, "handout handout --lab signs");
-        kit(project, "batch submissions --lab signs --out results --jobs 1 --no-mutants");
+        kit(
+                project,
+                "batch submissions --lab signs --out results --jobs 1"
+                        + (project.isTestsOnly() ? "" : " --no-mutants"));
         teacher.git("clone handout ada");
     }
 
@@ -238,7 +228,9 @@ class PlantedSecretsTest {
     private void assertNoFault(GeneratedProject project, MarkerSearch search) throws IOException {
         search.places()
                 .forEach((secret, places) -> faults.add(secret + " leaks into\n    " + String.join("\n    ", places)));
-        checkReport(project);
+        if (!project.isTestsOnly()) {
+            checkReport(project);
+        }
         checkPublicFiles(project);
         assertThat(faults)
                 .withFailMessage("%s:%n%s", project, String.join("\n", faults))
@@ -247,7 +239,7 @@ class PlantedSecretsTest {
 
     /** A kit that dropped the hidden tests, or showed no failure at all, would leak nothing either. */
     private void checkReport(GeneratedProject project) throws IOException {
-        int checks = reportOf("throws").path("items").findValues("checks").stream()
+        int checks = reportOf("throws", project).path("items").findValues("checks").stream()
                 .mapToInt(JsonNode::size)
                 .sum();
         expect(checks >= project.testCount(), "only " + checks + " of " + project.testCount() + " tests count");
@@ -256,9 +248,10 @@ class PlantedSecretsTest {
         expect(page.contains("out north"), "the report lacks what the submission printed in a visible test");
     }
 
-    private JsonNode reportOf(String name) throws IOException {
+    private JsonNode reportOf(String name, GeneratedProject project) throws IOException {
         return new ObjectMapper()
-                .readTree(folder.resolve("results/reports/" + name + "/report.json")
+                .readTree(folder.resolve(
+                                "results/reports/" + name + (project.isTestsOnly() ? "/tests.json" : "/report.json"))
                         .toFile());
     }
 
