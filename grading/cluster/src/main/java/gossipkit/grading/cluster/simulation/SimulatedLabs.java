@@ -21,8 +21,9 @@ public final class SimulatedLabs {
     /** @throws UsageError if the members of that lab form no clusters */
     public static SimulatedLab<?> of(Lab lab) {
         return make(lab.simulation()
-                .orElseThrow(() -> new UsageError("the lab " + lab + " has no clusters to simulate; choose from "
-                        + all().stream().map(Lab::id).collect(Collectors.joining(", ")))));
+                .orElseThrow(() -> new UsageError(
+                        "the lab " + lab + " has no clusters to simulate" + (all().isEmpty() ? "" : "; choose from ")
+                                + all().stream().map(Lab::id).collect(Collectors.joining(", ")))));
     }
 
     /**
