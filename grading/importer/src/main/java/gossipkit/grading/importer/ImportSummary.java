@@ -140,12 +140,12 @@ record ImportSummary(
         }
         return notes
                 + note("Mutants", trial.mutants().text())
-                + note("Graded tests", trial.mutants().forOwnTests())
                 + note(
-                        "Pass mark",
-                        draft.yaml().card().texts("passMark").get(0)
-                                + ". Mutants that throw in your tests, and so need no assertion: "
-                                + trial.mutants().throwing());
+                        "Graded tests",
+                        "mutants that your private tests kill and your visible ones do not: "
+                                + trial.mutants().onlyHidden()
+                                + ". They share the points, except any that a test of the starter kills")
+                + note("Pass mark", draft.yaml().card().texts("passMark").get(0));
     }
 
     private String points() {

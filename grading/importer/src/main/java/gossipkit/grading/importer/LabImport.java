@@ -156,8 +156,6 @@ public final class LabImport {
         if (tried.isTestsOnly()) {
             if (!earlier.exists()) {
                 trial.mutants().requireSomeForOwnTests();
-                yaml.card().put("passMark", trial.mutants().passMarkOfTests());
-                Files.writeString(folder.resolve("lab.yaml"), yaml.card().text());
             }
         } else if (Math.round(summary.starterScore()) == PointShares.ALL) {
             throw draft.roles()

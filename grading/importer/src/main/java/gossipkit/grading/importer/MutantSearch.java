@@ -40,7 +40,7 @@ public final class MutantSearch {
     private final Map<String, Integer> numbers = new HashMap<>();
     private final Map<CheckInfo, Integer> kills = new HashMap<>();
     private int onlyHidden;
-    private int throwing;
+
     private int survived;
     private int stopped;
 
@@ -49,17 +49,12 @@ public final class MutantSearch {
      *
      * @param diffs those that the tests kill, by id
      * @param onlyHidden how many of them no visible test kills
-     * @param throwing how many of those throw an exception in a test; counted only if learners write only tests
      * @param stopped how many took far more steps than the reference
      * @param withoutSource how many of PIT's mutations no edit of the source stands for
      */
     public record Result(
-            SortedMap<String, String> diffs,
-            int onlyHidden,
-            int throwing,
-            int survived,
-            int stopped,
-            int withoutSource) {
+            SortedMap<String, String> diffs, int onlyHidden, int survived, int stopped, int withoutSource) {
+
         /** Whether learners' own tests can be graded by these mutants. */
         String forOwnTests() {
             return onlyHidden == 0
@@ -72,11 +67,6 @@ public final class MutantSearch {
             if (onlyHidden == 0) {
                 throw new UsageError(forOwnTests() + ". Add a test, or keep one back with --hidden");
             }
-        }
-
-        /** Halfway between all points and those for the mutants that a test kills without an assertion. */
-        int passMarkOfTests() {
-            return (int) Math.ceil(PointShares.ALL * (onlyHidden + throwing) / (2.0 * onlyHidden));
         }
 
         String text() {
@@ -109,7 +99,7 @@ public final class MutantSearch {
                 compiling.add(all.get(i));
             }
         }
-        return new Result(diffs, onlyHidden, throwing, survived, stopped, (int) ofPit.stream()
+        return new Result(diffs, onlyHidden, survived, stopped, (int) ofPit.stream()
                 .filter(edits -> Collections.disjoint(compiling, edits))
                 .count());
     }
@@ -119,12 +109,8 @@ public final class MutantSearch {
         SortedMap<String, String> files = new TreeMap<>(reference.files());
         files.put(mutation.file(), mutation.text());
         try {
-            LinkedSubject mutant =
-                    bench.link(bench.subjects().compile(new SubjectSources("a mutant", reference.lab(), files)));
-            killerOf(mutant).ifPresent(killer -> {
-                keep(mutation, killer, files);
-                throwing += reference.lab().isTestsOnly() && killer.hidden() && throwsInATest(mutant) ? 1 : 0;
-            });
+            killerOf(bench.link(bench.subjects().compile(new SubjectSources("a mutant", reference.lab(), files))))
+                    .ifPresent(killer -> keep(mutation, killer, files));
             return true;
         } catch (Ungradable why) {
             why.requireSubjectAtFault();
@@ -141,7 +127,8 @@ public final class MutantSearch {
                 .thenComparing(check -> -kills.getOrDefault(check, 0))
                 .thenComparing(check -> Long.highestOneBit(checks.get(check).steps()));
         for (CheckInfo check : checks.keySet().stream().sorted(order).toList()) {
-            CallLimits limits = limitsOf(check);
+            CallLimits limits =
+                    new CallLimits(limit(check, Usage::stepsOfCallMax), limit(check, Usage::callsOfCaseMax));
             Optional<Kind> noKill = IntStream.rangeClosed(1, seeds)
                     .mapToObj(seed ->
                             bench.run(mutant, check, seed, limits).ending().kind())
@@ -156,16 +143,6 @@ public final class MutantSearch {
         }
         survived++;
         return Optional.empty();
-    }
-
-    private boolean throwsInATest(LinkedSubject mutant) {
-        return checks.keySet().stream()
-                .anyMatch(check ->
-                        bench.run(mutant, check, 1, limitsOf(check)).ending().kind() == Kind.CRASHED);
-    }
-
-    private CallLimits limitsOf(CheckInfo check) {
-        return new CallLimits(limit(check, Usage::stepsOfCallMax), limit(check, Usage::callsOfCaseMax));
     }
 
     /** The tests of a class run together, so the most demanding one sets their limit. */

@@ -45,9 +45,16 @@ final class SurvivorsCommand extends Subcommand {
     @Override
     protected ExitStatus execute() {
         List<Lab> asked = named == null ? Labs.all() : List.of(Labs.of(named));
-        if (asked.get(0).isTestsOnly()) {
-            return showGraded(asked.get(0));
-        } else if (asked.stream().allMatch(lab -> equipment.kit().project(lab).isPresent())) {
+        List<Lab> testsOnly = asked.stream().filter(Lab::isTestsOnly).toList();
+        boolean lacksPit = asked.stream()
+                .allMatch(
+                        lab -> lab.isTestsOnly() || equipment.kit().project(lab).isPresent());
+        if (lacksPit && testsOnly.size() == 1) {
+            return showGraded(testsOnly.get(0));
+        } else if (lacksPit && !testsOnly.isEmpty()) {
+            throw new UsageError(
+                    "name one of the labs " + testsOnly + ", as in " + KitCommand.of("survivors", testsOnly.get(0)));
+        } else if (lacksPit) {
             throw new UsageError(
                     "this command does not work in your instructor's own project. To check your tests, run "
                             + KitCommand.of("grade-tests", asked.get(0)));
@@ -82,7 +89,7 @@ final class SurvivorsCommand extends Subcommand {
         }
         terminal.print(tests.warnings(terminal.paint()));
         List<String> survivors =
-                all.stream().filter(mutant -> !tests.kills(mutant)).toList();
+                all.stream().filter(mutant -> !tests.results().kills(mutant)).toList();
         survivors.forEach(change -> terminal.println("  " + terminal.paint().bad("survives") + ": " + change));
         terminal.println(lab + ": your tests kill " + (all.size() - survivors.size()) + " of " + all.size()
                 + " mutants. The pass mark is " + lab.passMark() + " %");

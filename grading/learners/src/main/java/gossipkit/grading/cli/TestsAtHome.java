@@ -109,10 +109,6 @@ record TestsAtHome(Lab lab, TestResults results) {
         return lab.isTestsOnly() ? "the given code" : "your class";
     }
 
-    boolean kills(String mutant) {
-        return results.tests().stream().anyMatch(test -> test.kills().contains(mutant));
-    }
-
     private List<OwnTest> failed() {
         return results.tests().stream().filter(test -> !test.faults().isEmpty()).toList();
     }

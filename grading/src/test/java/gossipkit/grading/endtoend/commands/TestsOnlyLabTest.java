@@ -51,6 +51,42 @@ class TestsOnlyLabTest {
     }
 
     @Test
+    @Tag("weekly")
+    void neitherTheStartersTestsNorTestsWithoutAssertionsEarnPoints() throws Exception {
+        String table = FARE.replace("age < 12 ? 50 : 100", "new int[] {50, 100}[age / 12]");
+        write("in/Fare.java", table);
+        write("begun/Fare.java", table);
+        for (String place : List.of("begun", "all/ada", "all/cem")) {
+            writeTest(place, "ExampleTest", "assert Fare.cents(0) == 50;");
+        }
+        writeTest("all/cem", "MyTest", "Fare.cents(3);");
+
+        kit(0, "lab import fare in --tests-only --starter begun");
+        kit(0, "batch all --jobs 1");
+
+        assertThat(folder.resolve("all-grades/grades.csv")).content().contains("ada,0.0", "ben,100.0", "cem,0.0");
+        assertThat(folder.resolve("all-grades/reports/cem/tests.txt")).content().contains("has an assertion");
+    }
+
+    @Test
+    @Tag("weekly")
+    void aHandoutWithTwoSuchLabsAsksWhichOneIsMeant() throws Exception {
+        Programs.require("git");
+        kit(0, "lab import fare in --tests-only");
+        kit(0, "lab import toll in --tests-only");
+        kit(0, "handout handout --lab fare --lab toll");
+        WorkingFolder ben = new WorkingFolder(folder.resolve("handout"));
+        writeTest("handout/labs/toll/src/test/java/bus", "MyTest", WEAK);
+
+        assertThat(ben.run(2, List.of("bash", "grading/kit", "survivors"))).contains("[fare, toll]");
+        assertThat(ben.run(0, List.of("bash", "grading/kit", "survivors", "toll")))
+                .contains(SURVIVOR);
+        assertThat(ben.run(2, List.of("bash", "grading/kit", "simulate")))
+                .contains("no clusters")
+                .doesNotContain("choose");
+    }
+
+    @Test
     void aSolutionThatDiffersFromTheStarterIsNotHandedOut() throws Exception {
         write("begun/Fare.java", FARE.replace("50", "0"));
         assertThat(kit(2, "lab import fare in --tests-only --starter begun")).contains("differs from the starter");
@@ -81,7 +117,7 @@ class TestsOnlyLabTest {
         new WorkingFolder(folder).git("clone handout ben");
         WorkingFolder ben = new WorkingFolder(folder.resolve("ben"));
         writeTest("ben/src/test/java/bus", "MyTest", WEAK);
-        assertThat(ben.run(0, List.of("sh", "grading/kit", "survivors"))).contains(SURVIVOR, "2 of 3");
+        assertThat(ben.run(0, List.of("bash", "grading/kit", "survivors"))).contains(SURVIVOR, "2 of 3");
         assertThat(ben.run(0, List.of("mvn", "-B", "test"))).contains("Tests run: 1, Failures: 0");
     }
 

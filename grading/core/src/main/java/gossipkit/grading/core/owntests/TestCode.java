@@ -60,6 +60,19 @@ final class TestCode {
         return reachesStaticState;
     }
 
+    /** Whether one of the chosen tests, or any helper, may assert something. */
+    boolean hasAssertion(List<TestMethod> chosen, List<TestMethod> all) {
+        List<MethodNode> otherTests = new ArrayList<>(methodsOf(all));
+        otherTests.removeAll(methodsOf(chosen));
+        List<MethodNode> methods =
+                classes.values().stream().flatMap(type -> type.methods.stream()).toList();
+        return new AssertionSearch(methods, sources.lab().project().given()).findsOneOutside(otherTests);
+    }
+
+    private List<MethodNode> methodsOf(List<TestMethod> tests) {
+        return tests.stream().flatMap(test -> method(test).stream()).toList();
+    }
+
     /** The binary names of the learner's classes. */
     List<String> classNames() {
         return List.copyOf(classes.keySet());

@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param tests those that have run, by name
  * @param leftOut the others, and further code that is not graded, as they stand in the sources
- * @param remarks on the sources, in sentences; they cost no points
+ * @param remarks on the sources, in sentences
  */
 public record TestResults(List<OwnTest> tests, List<LeftOut> leftOut, List<String> remarks) {
 
@@ -20,6 +20,11 @@ public record TestResults(List<OwnTest> tests, List<LeftOut> leftOut, List<Strin
         tests = List.copyOf(tests);
         leftOut = List.copyOf(leftOut);
         remarks = remarks == null ? List.of() : List.copyOf(remarks);
+    }
+
+    /** Whether a test kills the mutant with that name. */
+    public boolean kills(String mutant) {
+        return tests.stream().anyMatch(test -> test.kills().contains(mutant));
     }
 
     /** How many tests are left out. */

@@ -15,6 +15,7 @@ import gossipkit.grading.core.submission.LeftOut;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.Limits;
+import gossipkit.grading.remote.testrunner.TestMethod;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -31,17 +32,21 @@ import java.util.stream.Collectors;
 public final class TestRunner {
 
     private static final int REASONS_SHOWN = 20;
+    private static final String NO_ASSERTION = "No kill counts, since no test that fails on a mutant has an assertion."
+            + " Check what the code does, for example with assertEquals.";
 
     private final SubjectSources sources;
     private final TestCode code;
     private final List<OwnTest> results = new ArrayList<>();
     private final List<LeftOut> leftOut;
+    private final List<String> remarks;
     private final Set<Implementation> earned = new HashSet<>();
 
     private TestRunner(SubjectSources sources, CompiledTests compiled) {
         this.sources = sources;
         this.code = new TestCode(sources, compiled);
         this.leftOut = new ArrayList<>(compiled.leftOut());
+        this.remarks = new ArrayList<>(LabKind.of(sources.lab()).remarksOnMove(sources.files()));
     }
 
     /**
@@ -104,6 +109,10 @@ public final class TestRunner {
             }
             progress.ended(tests.indexOf(test), tests.size());
         }
+        if (sources.lab().isTestsOnly() && killWithoutAssertion(tests, passed)) {
+            passed.values().forEach(Trial::forfeitKills);
+            remarks.add(NO_ASSERTION);
+        }
         // A slow test at the end must not use up the time that the kills of the others still need.
         runs.renewBudget();
         try {
@@ -115,6 +124,16 @@ public final class TestRunner {
         }
         progress.ended(tests.size(), tests.size());
         results.sort(Comparator.comparing(OwnTest::name));
+    }
+
+    /** In some classes every mutant throws an exception, so mere calls would earn all points. */
+    private boolean killWithoutAssertion(List<Test> tests, Map<Test, Trial> passed) {
+        List<TestMethod> killers = passed.keySet().stream()
+                .filter(test -> !passed.get(test).killed().isEmpty())
+                .map(Test::method)
+                .toList();
+        return !killers.isEmpty()
+                && !code.hasAssertion(killers, tests.stream().map(Test::method).toList());
     }
 
     /** A mutant that another test has earned gives no more points, so that kill is not confirmed. */
@@ -176,7 +195,7 @@ public final class TestRunner {
         if (results.isEmpty()) {
             throw nothingToGrade();
         }
-        return new TestResults(results, leftOut, LabKind.of(sources.lab()).remarksOnMove(sources.files()));
+        return new TestResults(results, leftOut, remarks);
     }
 
     private Ungradable nothingToGrade() {

@@ -181,6 +181,12 @@ final class Trial {
         return run.result().ignoring(wrongRows.keySet()).outcome();
     }
 
+    /** The mutants on which it fails then count only as reached. */
+    void forfeitKills() {
+        killed.keySet().forEach(mutant -> reached.add(mutant.name()));
+        killed.clear();
+    }
+
     Set<Implementation> killed() {
         return killed.keySet();
     }

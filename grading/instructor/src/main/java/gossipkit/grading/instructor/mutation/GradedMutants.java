@@ -1,18 +1,29 @@
 package gossipkit.grading.instructor.mutation;
 
+import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.imported.ProjectSources;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.owntests.PublicMutants;
+import gossipkit.grading.core.owntests.TestResults;
+import gossipkit.grading.core.owntests.TestRunner;
+import gossipkit.grading.core.sandbox.IsolatedTests;
+import gossipkit.grading.core.search.OwnTests;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -50,19 +61,55 @@ public record GradedMutants(KitFolder kit, Lab lab) {
                 new Subjects(kit), new Grader(catalogue, SuiteSettings.outcomesOnly()), FailureRecord.SEED, 1);
         FailureRecord record =
                 FailureRecord.kept(ResultStore.inCache(kit, lab, "graded mutants"), run, FailureRecord.SEED);
-        return all.filter(mutant -> record.failed(mutant, visible).isEmpty()
-                        && !record.failed(mutant, hidden).isEmpty())
-                .map(mutant -> lab.isTestsOnly()
-                        ? mutant.withTitle(ChangedLines.describe(reference(), filesOf(mutant)))
-                        : mutant);
+        Stream<KnownMutant> onlyHidden =
+                all.filter(mutant -> record.failed(mutant, visible).isEmpty()
+                        && !record.failed(mutant, hidden).isEmpty());
+        return lab.isTestsOnly()
+                ? missedByStarter(onlyHidden.map(this::titledByChange).toList())
+                : onlyHidden;
+    }
+
+    private KnownMutant titledByChange(KnownMutant mutant) {
+        return mutant.withTitle(ChangedLines.describe(reference(), filesOf(mutant)));
+    }
+
+    /** The starter may have tests that are no checks, such as the first rows of a private test. */
+    private Stream<KnownMutant> missedByStarter(List<KnownMutant> mutants) {
+        PublicMutants candidates = published(mutants.stream());
+        Sha256 inputs = new Sha256().addPart(candidates.toString());
+        CourseFolder.files(kit.exercise(lab)).stream()
+                .filter(file -> file.toString().endsWith(".java"))
+                .map(ProjectSources::text)
+                .forEach(inputs::addPart);
+        TestResults results = new ResultStore(ResultStore.inCache(kit, lab, "starter tests"), "", Fingerprint.of(lab))
+                .get("starter", inputs.hex(), TestResults.class, () -> runStarterOn(candidates));
+        return mutants.stream().filter(mutant -> !results.kills(mutant.title()));
+    }
+
+    private TestResults runStarterOn(PublicMutants mutants) {
+        if (Files.notExists(kit.exercise(lab))) {
+            return TestResults.NONE;
+        }
+        try {
+            SubjectSources tests = OwnTests.find(kit.exercise(lab).toString(), Optional.of(lab));
+            try (IsolatedTests sandbox = IsolatedTests.start()) {
+                return TestRunner.run(tests, () -> mutants.bench(lab), FailureRecord.SEED, sandbox, Progress.NONE);
+            }
+        } catch (Ungradable noTests) {
+            noTests.requireSubjectAtFault();
+            return TestResults.NONE;
+        }
     }
 
     /** For the handout of a lab in which learners write only tests. */
     public PublicMutants published() {
+        return published(stream());
+    }
+
+    private PublicMutants published(Stream<KnownMutant> mutants) {
         return new PublicMutants(
                 reference(),
-                stream()
-                        .map(mutant -> new PublicMutants.Mutant(mutant.title(), filesOf(mutant)))
+                mutants.map(mutant -> new PublicMutants.Mutant(mutant.title(), filesOf(mutant)))
                         .toList());
     }
 
