@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import gossipkit.grading.cli.Equipment;
-import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Programs;
@@ -16,6 +15,7 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.instructor.publish.Platform;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,12 +25,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.tukaani.xz.XZInputStream;
 
 /** The bundle, run as the runner of Classroom 50 runs it. */
 @Tag("exhaustive")
@@ -125,15 +128,7 @@ class Classroom50Test {
     @Test
     void theBundleHasNothingSecretAndFitsTheRunnersLimit() throws IOException {
         List<String> names = new ArrayList<>();
-        CodeSources.read(bundle.resolve("gossip-kit.zip"), root -> {
-            for (Path file : CodeSources.filesIn(root).values()) {
-                names.add(file.toString());
-                if (file.toString().endsWith(".jar")) {
-                    CodeSources.read(
-                            file, jar -> names.addAll(CodeSources.filesIn(jar).keySet()));
-                }
-            }
-        });
+        addNamesIn(Files.readAllBytes(bundle.resolve("gossip-kit.zip")), names);
 
         assertThat(names)
                 .contains("gossipkit/tests/rumour/lab.yaml")
@@ -141,6 +136,19 @@ class Classroom50Test {
                         name -> name.matches(".*hidden-seed|gossipkit/(solution|mutants|tests/\\w+/(hidden|viva))/.*"));
         assertThat(Platform.CLASSROOM50.keepsSecrets()).isFalse();
         assertThat(Files.size(bundle.resolve("gossip-kit.zip"))).isLessThan(10_000_000);
+    }
+
+    private static void addNamesIn(byte[] zip, List<String> names) throws IOException {
+        try (ZipInputStream entries = new ZipInputStream(new ByteArrayInputStream(zip))) {
+            for (ZipEntry entry = entries.getNextEntry(); entry != null; entry = entries.getNextEntry()) {
+                names.add(entry.getName());
+                if (entry.getName().endsWith(".xz")) {
+                    addNamesIn(new XZInputStream(entries).readAllBytes(), names);
+                } else if (entry.getName().endsWith(".jar")) {
+                    addNamesIn(entries.readAllBytes(), names);
+                }
+            }
+        }
     }
 
     private JsonNode result() throws Exception {

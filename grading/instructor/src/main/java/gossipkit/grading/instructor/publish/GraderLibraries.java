@@ -37,8 +37,8 @@ final class GraderLibraries {
         libraries = CodeSources.contents(kit.learnersLibraries(), path -> path.endsWith(".jar"));
         if (runsOwnTests || labs.stream().anyMatch(lab -> needsTestLibraries(lab, use.hasHiddenChecks()))) {
             testLibraries.putAll(CodeSources.contents(kit.learnersTestLibraries(), path -> path.endsWith(".jar")));
-        } else if (labs.stream().anyMatch(lab -> checksName(lab, "org/assertj/"))) {
-            // Plain assertions work without Byte Buddy, which is too large for some platforms.
+        } else {
+            // The harness of any lab may use AssertJ. Plain assertions work without Byte Buddy, which is large.
             testLibraries.putAll(
                     CodeSources.contents(kit.learnersTestLibraries(), path -> path.matches("org/assertj/.*\\.jar")));
         }
