@@ -71,6 +71,20 @@ class InstructorPageTest {
     }
 
     @Test
+    void eachRuleLeadsToItsChecksAndItsMutants() {
+        open(real, "report.html", 1_280, "light");
+
+        assertThat(browser.all("#rules tbody tr"))
+                .hasSameSizeAs(Swim.LAB.rules())
+                .map(row -> row.getDomProperty("textContent").strip())
+                .filteredOn(row -> row.contains("no-indirect-probe"))
+                .singleElement()
+                .asString()
+                .startsWith("P4")
+                .contains("ClassicMistakeChecks#");
+    }
+
+    @Test
     void aClassicMutantsSmallestRunIsOneClickAway() {
         open(real, "report.html", 1_280, "light");
         WebElement row = browser.find("#classic-no-indirect-probe > summary");
