@@ -3,7 +3,6 @@ package gossipkit.grading.core.analysis;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Legible;
 import gossipkit.grading.core.diagram.Diagram;
-import gossipkit.grading.core.engine.Answer;
 import gossipkit.grading.core.engine.Minimisation;
 import gossipkit.grading.core.engine.RunRecorder;
 import gossipkit.grading.core.engine.Sample;

@@ -100,12 +100,9 @@ public final class Grader {
                 () -> suite.run(subject, seed, catalogue.base(), Progress.NONE));
     }
 
-    /** As {@link #gradeTasks} with the seed of those tapes, and faster. Only for a trusted mutant of their class. */
-    public GradeReport gradeMutant(LoadedSubject mutant, Tapes tapes) {
-        Supplier<GradeReport> grade = () -> gradeTasks(mutant, tapes.seed());
-        GradeReport replayed = suite.intercepted(tapes.playbackOn(mutant).asInterceptor(), grade);
-        // The run with another order of sets takes its calls from the real checks.
-        return mutant.instances().observations().usedOrder() ? grade.get() : replayed;
+    /** As {@link #gradeTasks(LoadedSubject, long)}, with each try going through that interceptor. */
+    public GradeReport gradeTasks(LoadedSubject subject, long seed, Suite.Interceptor interceptor) {
+        return suite.intercepted(interceptor, () -> gradeTasks(subject, seed));
     }
 
     /** Runs and explains some checks of one task. The points of this report mean nothing, since the other checks are missing. */

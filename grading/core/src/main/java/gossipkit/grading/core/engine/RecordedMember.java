@@ -62,7 +62,7 @@ public final class RecordedMember {
         callsLeft.decrementAndGet();
     }
 
-    static InstantSource clockAmong(Object[] arguments) {
+    public static InstantSource clockAmong(Object[] arguments) {
         return Stream.of(arguments)
                 .filter(InstantSource.class::isInstance)
                 .map(InstantSource.class::cast)

@@ -24,10 +24,9 @@ public record SamplePlayer(LoadedSubject subject, long seed, KillSwitch killSwit
         return play(check, arguments, recorder, () -> false);
     }
 
-    /** As {@link #play}, but the check does not run if the subject gives the recorded answers. */
-    public Optional<Diagnosis> playUnlessTaped(Sample sample, Tapes.Playback playback) {
-        return play(
-                sample.check(), sample.arguments(), null, () -> playback.passes(sample.check(), sample.arguments()));
+    /** Plays that run, unless a cheaper test, which may call the subject too, shows that it passes. */
+    public Optional<Diagnosis> playUnless(BooleanSupplier isKnownToPass, Sample sample) {
+        return play(sample.check(), sample.arguments(), null, isKnownToPass);
     }
 
     private Optional<Diagnosis> play(

@@ -4,7 +4,7 @@ import gossipkit.grading.core.sandbox.SubjectThread;
 import gossipkit.grading.remote.host.AbandonableThread;
 
 /** A thread that runs the subject. */
-final class WorkerThread extends AbandonableThread implements SubjectThread {
+public final class WorkerThread extends AbandonableThread implements SubjectThread {
 
     WorkerThread(Runnable work) {
         super(work, "subject");
@@ -13,7 +13,7 @@ final class WorkerThread extends AbandonableThread implements SubjectThread {
     }
 
     /** Ends the current thread's work if it was abandoned: should it wake up, it must not meddle with later checks. */
-    static void requireNotAbandoned() {
+    public static void requireNotAbandoned() {
         if (isCurrentAbandoned()) {
             throw new Abandoned();
         }

@@ -1,12 +1,12 @@
 package gossipkit.grading.instructor.mutation;
 
+import gossipkit.grading.core.analysis.Tapes;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.engine.Suite;
 import gossipkit.grading.core.engine.SuiteSettings;
-import gossipkit.grading.core.engine.Tapes;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.CheckReport;
@@ -138,9 +138,7 @@ public final class MutantRun {
         if (grades++ == GRADES_WITHOUT_TAPES && Tapes.suit(grader.lab())) {
             tapes = Ungradable.orFault(() -> recordReference(one));
         }
-        return tapes != null && tapes.seed() == one
-                ? grader.gradeMutant(mutant, tapes)
-                : grader.gradeTasks(mutant, one);
+        return tapes != null && tapes.seed() == one ? tapes.grade(mutant, grader) : grader.gradeTasks(mutant, one);
     }
 
     Tapes recordReference(long one) throws Ungradable {

@@ -1,8 +1,8 @@
 package gossipkit.grading.instructor.mutation;
 
 import gossipkit.grading.core.analysis.MutationAnalysis;
+import gossipkit.grading.core.analysis.Tapes;
 import gossipkit.grading.core.engine.Progress;
-import gossipkit.grading.core.engine.Tapes;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.Bonus;

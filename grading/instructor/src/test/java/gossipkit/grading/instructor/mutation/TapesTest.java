@@ -3,10 +3,10 @@ package gossipkit.grading.instructor.mutation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.core.analysis.Tapes;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.engine.Sample;
-import gossipkit.grading.core.engine.Tapes;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
@@ -86,7 +86,7 @@ class TapesTest {
         Tapes tapes = run.recordReference(SEED);
         assertThat(mutants).isNotEmpty().allSatisfy(mutant -> {
             try (LoadedSubject subject = subjects.load(subjects.mutant(mutant).sources())) {
-                assertThat(run.failures(grader.gradeMutant(subject, tapes), subject))
+                assertThat(run.failures(tapes.grade(subject, grader), subject))
                         .as(mutant.id())
                         .isEqualTo(run.failures(grader.gradeTasks(subject, SEED), subject));
             }

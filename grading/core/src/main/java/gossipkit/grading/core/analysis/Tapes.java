@@ -1,8 +1,14 @@
-package gossipkit.grading.core.engine;
+package gossipkit.grading.core.analysis;
 
 import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.engine.Suite;
+import gossipkit.grading.core.engine.SuiteResult;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.submission.LoadedSubject;
 import java.util.HashMap;
 import java.util.List;
@@ -50,6 +56,25 @@ public final class Tapes {
         }
     }
 
+    /** Grades all tasks of a mutant, with the same result as without tapes. */
+    public GradeReport grade(LoadedSubject mutant, Grader grader) {
+        Playback playback = playbackOn(mutant);
+        GradeReport replayed = grader.gradeTasks(
+                mutant,
+                seed,
+                (check, sample, real) ->
+                        playback.passes(check, sample) ? TryExecutionResult.satisfied() : real.execute(sample));
+        // The run with another order of sets takes its calls from the real checks.
+        return usedOrder(mutant.instances())
+                        || mutant.bonus().usable().filter(Tapes::usedOrder).isPresent()
+                ? grader.gradeTasks(mutant, seed)
+                : replayed;
+    }
+
+    private static boolean usedOrder(Instances instances) {
+        return instances.observations().usedOrder();
+    }
+
     public Playback playbackOn(LoadedSubject mutant) {
         return new Playback(mutant);
     }
@@ -65,7 +90,7 @@ public final class Tapes {
             this.mutant = mutant;
         }
 
-        /** Whether the mutant is known to pass that try. It may hang, so call this under a {@link KillSwitch}. */
+        /** Whether the mutant is known to pass that try. It may hang, so call this under a kill switch. */
         public boolean passes(CheckInfo check, List<Object> sample) {
             Tape tape = tapes.get(new Key(check.id(), sample));
             // What a limit costs depends on the steps of each method, which only the real checks count.
@@ -73,15 +98,10 @@ public final class Tapes {
         }
 
         /** How many calls of methods the tapes have spared since this was last asked. */
-        public long takeCalls() {
+        long takeCalls() {
             long taken = calls;
             calls = 0;
             return taken;
-        }
-
-        TryInterceptor asInterceptor() {
-            return (check, sample, real) ->
-                    passes(check, sample) ? TryExecutionResult.satisfied() : real.execute(sample);
         }
 
         private boolean fits(Tape tape) {

@@ -1,11 +1,12 @@
-package gossipkit.grading.core.engine;
+package gossipkit.grading.core.analysis;
 
+import gossipkit.grading.core.engine.GuardedObject;
 import java.util.Objects;
 
 /** What a call returned, or threw. */
-public record Answer(Object value, Throwable thrown) {
+record Answer(Object value, Throwable thrown) {
 
-    public static Answer of(GuardedObject.Call<?> call) {
+    static Answer of(GuardedObject.Call<?> call) {
         try {
             return new Answer(call.make(), null);
         } catch (Throwable thrown) {
@@ -14,13 +15,13 @@ public record Answer(Object value, Throwable thrown) {
     }
 
     /** The messages of exceptions are free. */
-    public boolean isSameAs(Answer other) {
+    boolean isSameAs(Answer other) {
         return thrown == null || other.thrown == null
                 ? thrown == other.thrown && Objects.deepEquals(value, other.value)
                 : thrown.getClass().getName().equals(other.thrown.getClass().getName());
     }
 
-    public Object deliver() throws Throwable {
+    Object deliver() throws Throwable {
         if (thrown != null) {
             throw thrown;
         }

@@ -1,5 +1,7 @@
-package gossipkit.grading.core.engine;
+package gossipkit.grading.core.analysis;
 
+import gossipkit.grading.core.engine.RecordedMember;
+import gossipkit.grading.core.engine.Suite;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.submission.Instances;
@@ -21,7 +23,7 @@ import net.jqwik.api.lifecycle.TryExecutor;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Records a {@link Tape} of each try of one suite's run. It spoils those whose try depends on more than the answers. */
-final class TapeRecorder implements TryInterceptor {
+final class TapeRecorder implements Suite.Interceptor {
 
     private static final Set<String> READING = Set.of(
             "size",
@@ -74,9 +76,13 @@ final class TapeRecorder implements TryInterceptor {
     }
 
     @Override
-    public Binding binding(LoadedSubject subject, CallSample sample) {
-        LoadedSubject recorded = subject.wrapped((own, part) -> arguments -> make(own, part, arguments));
-        return new Binding(recorded, null, sample, new SharedRuns(this::share));
+    public LoadedSubject wrap(LoadedSubject subject) {
+        return subject.wrapped((own, part) -> arguments -> make(own, part, arguments));
+    }
+
+    @Override
+    public SharedRuns newSharedRuns() {
+        return new SharedRuns(this::share);
     }
 
     private void share(Object run) {
