@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,7 +35,7 @@ public final class TestFailure {
             Pattern.compile("at [^\\s(]+\\(.*\\)|\\.\\.\\. ?\\(?\\d+ (more|remaining).*");
 
     private static final Pattern ADDRESS_OR_PACKAGE =
-            Pattern.compile("(\\$\\d+)?/0x[0-9a-f]+|gossipkit\\.([a-z]+\\.)+");
+            Pattern.compile("(\\$\\d+)?/0x[0-9a-f]+|gossipkit\\.([a-z]+\\.){1,20}");
 
     /** As {@link Object#toString} writes it. In the sandbox, each identity hash code is 1. */
     private static final Pattern NAME_AND_HASH =
@@ -92,11 +93,15 @@ public final class TestFailure {
     private static String repeatable(String text) {
         return NAME_AND_HASH
                 .matcher(ADDRESS_OR_PACKAGE.matcher(text).replaceAll(""))
-                .replaceAll(found -> {
-                    boolean isValue = found.group(2).matches("\\d+")
-                            && !CLASS_NAME.matcher(found.group(1)).find();
-                    return isValue ? "$0" : "$1";
-                });
+                .replaceAll(TestFailure::withoutHash);
+    }
+
+    /** A name such as {@code BST} may be a class or a value. What looks like a hash then reads as in the sandbox. */
+    private static String withoutHash(MatchResult nameAndHash) {
+        if (CLASS_NAME.matcher(nameAndHash.group(1)).find()) {
+            return "$1";
+        }
+        return nameAndHash.group(2).matches("\\d{1,7}") ? "$0" : "$1@1";
     }
 
     /**

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -55,7 +56,7 @@ class FailedAssertionTest {
                 reads(
                         () -> assertEquals("Node@1 a.LRU@1 [I@1", "Node$1@1 A$$Lambda$2/0x1f@1 LRU@5e0b7c"),
                         "the value to be Node a.LRU [I",
-                        "Node$1 A$$Lambda LRU"),
+                        "Node$1 A$$Lambda LRU@1"),
                 reads(() -> assertEquals(1, 2), "the value to be 1", "2"),
                 reads(
                         () -> assertThat(1).withFailMessage("two\nPings").isZero(),
@@ -78,5 +79,10 @@ class FailedAssertionTest {
 
     private static Arguments reads(ThrowingCallable assertion, String expected, String found) {
         return Arguments.of(assertion, expected, found);
+    }
+
+    @Test
+    void aVeryLongPackageNameDoesNotOverflowTheStack() {
+        assertThat(TestFailure.text("gossipkit." + "a.".repeat(9_000), "")).startsWith("a.a.");
     }
 }
