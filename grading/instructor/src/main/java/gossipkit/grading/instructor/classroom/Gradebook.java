@@ -276,7 +276,8 @@ public final class Gradebook {
                         .filter(mark -> mark.exceeds(gradedMarkOf(learner)))
                         .isPresent())
                 .max(Comparator.comparing(
-                        other -> markOf(other, learner).orElseThrow().points()));
+                        other -> markOf(other, learner).orElseThrow(),
+                        Comparator.comparing(Mark::passed).thenComparing(Mark::points)));
     }
 
     private Optional<Mark> markOf(OtherVersion other, Learner learner) {
