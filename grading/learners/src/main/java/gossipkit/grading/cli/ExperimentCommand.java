@@ -48,6 +48,7 @@ final class ExperimentCommand extends Subcommand {
     protected ExitStatus execute() throws Ungradable {
         Subject subject = equipment.subjects().parse(argument);
         SubjectChoice choice = new SubjectChoice(equipment, isolation, Optional.of(subject), terminal.err());
+        subject.lab().requireCodeFor("experiment");
         // A path tells its lab only once it is read.
         Experiment experiment = experiment(new Debrief(subject.sources().lab()));
         List<String> lines = new CopyOnWriteArrayList<>();

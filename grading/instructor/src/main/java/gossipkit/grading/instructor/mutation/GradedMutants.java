@@ -38,7 +38,7 @@ public record GradedMutants(KitFolder kit, Lab lab) {
 
     /** Why an imported lab has none, and what its teacher can do. */
     public static final String NONE_LEFT = "learners' own tests cannot be graded: a mutant counts only if a hidden test"
-            + " kills it and the visible tests do not, and there is none. To grade them, hide or add tests with kit lab"
+            + " kills it and the tests that learners get do not, and there is none. To grade them, hide or add tests with kit lab"
             + " import --update";
 
     /** The mutants, in the order of their catalogue. It runs the checks on those that the cache does not know. */
