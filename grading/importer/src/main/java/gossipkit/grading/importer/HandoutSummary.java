@@ -43,7 +43,8 @@ final class HandoutSummary {
                     + update(Stream.of("--starter", "DIR"));
         }
         if (guessedClasses().findAny().isPresent() && !roles.exercise().isTestsOnly()) {
-            commands += "  To say what they write, run this, with --given for each class that they get whole:\n"
+            commands += "  To say what they write, run this, with --given for each class that they get whole,\n"
+                    + "  and --hidden for each that only your tests use:\n"
                     + update(roles.written().stream().flatMap(one -> Stream.of("--class", one.qualifiedName())));
         }
         return commands;

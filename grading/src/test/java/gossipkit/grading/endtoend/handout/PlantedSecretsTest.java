@@ -94,7 +94,12 @@ class PlantedSecretsTest {
                 } else {
                     secrets = secrets.subList(0, secrets.size() / 4);
                 }
-                projects.add(new GeneratedProject(kind, layout, packages, Starter.NAMED, secrets));
+                GeneratedProject project = new GeneratedProject(kind, layout, packages, Starter.NAMED, secrets);
+                if (kind == Kind.MISSING_CLASS && secrets.contains(Secret.MODEL)) {
+                    // The starter lacks both classes, so the import asks which of them learners write.
+                    project.option("--hidden ReferenceSign");
+                }
+                projects.add(project);
             }
         }
         return projects;
