@@ -92,6 +92,20 @@ class ProjectHandoutTest {
 
     @Test
     @Tag("weekly")
+    void mavenRunsPropertiesBesideJupitersTests() throws Exception {
+        edit(
+                LAB + "project/tests/ferry/Fares.java",
+                "void child()",
+                "void child() { assert Fare.of(3) == 5; } @net.jqwik.api.Example void olderChild()");
+        edit(LAB + "lab.yaml", "weights: {", "weights: {older-child: 1, ");
+        handOut("ferry");
+        solve("");
+
+        assertThat(learner.run(0, List.of("mvn", "-B", "test"))).contains("Tests run: 4, Failures: 0");
+    }
+
+    @Test
+    @Tag("weekly")
     void learnersCheckTheirOwnTestsAndAWorkflowGradesTheLabOnceItIsBegun() throws Exception {
         handOut("ferry");
         assertThat(kit(0, "labs --begun")).isBlank();

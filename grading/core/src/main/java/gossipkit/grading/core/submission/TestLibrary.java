@@ -63,10 +63,15 @@ public enum TestLibrary {
     private static final Pattern BUNDLED = Pattern.compile(
             "(" + OF_KIT + "|junit|org/(assertj/core|opentest4j|apiguardian)|net/jqwik/(api|engine))/.*");
 
-    /** The groups of the jars that a pom names, by artifact. Maven finds the other jars through these. */
+    /**
+     * The groups of the jars that a pom names, by artifact. Maven finds the other jars through these. The platform's are
+     * named because jqwik would bring older ones, with which Jupiter does not start.
+     */
     public static final Map<String, String> MAVEN_GROUPS = Map.of(
             "junit-jupiter-params", "org.junit.jupiter",
             "junit-jupiter-engine", "org.junit.jupiter",
+            "junit-platform-commons", "org.junit.platform",
+            "junit-platform-engine", "org.junit.platform",
             "junit-vintage-engine", "org.junit.vintage",
             "jqwik-api", "net.jqwik",
             "jqwik-engine", "net.jqwik",
