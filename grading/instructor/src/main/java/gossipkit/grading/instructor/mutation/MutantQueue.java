@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 
 /**
  * Runs checks on mutants with all cores: in this process, and in a {@link MutantWorker} for each further core, since
- * jqwik cannot run two suites in one JVM. The run's grader must explain failures, as the workers' graders do.
+ * jqwik cannot run two suites in one JVM.
  */
 final class MutantQueue {
 
@@ -57,7 +57,8 @@ final class MutantQueue {
         Lab lab = run.catalogue().lab();
         int workers = workerCount(lab);
         try (WorkerPool pool = new WorkerPool(
-                (number, folder) -> WorkerProgram.of(MutantWorker.class, folder, run.kit(), lab.id()),
+                (number, folder) -> WorkerProgram.of(
+                        MutantWorker.class, folder, run.kit(), lab.id(), Boolean.toString(run.explains())),
                 workers,
                 () -> {})) {
             List<Runnable> threads = new ArrayList<>(Collections.nCopies(workers, () -> feedWorker(pool)));

@@ -21,16 +21,19 @@ import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Grades mutants, after the reference or without it, all in this JVM, each in a class loader of its own. Mistakes in
+ * Grades mutants, after the reference or without it, each in a class loader of its own. Mistakes in
  * the exercise itself come without a bonus, and so are held against its own checks only.
  */
 public final class MutantRun {
@@ -68,6 +71,10 @@ public final class MutantRun {
         return grader.catalogue();
     }
 
+    boolean explains() {
+        return grader.explains();
+    }
+
     KitFolder kit() {
         return subjects.kit();
     }
@@ -77,14 +84,28 @@ public final class MutantRun {
     }
 
     /**
-     * The reference first.
+     * The reference and the mutants, on all cores.
      *
      * @param mutants which ones
      * @param progress told about each mutant that is done
      * @throws GraderFault if a check crashed, or a mutant's diff does not fit
      */
     public KillMatrix run(List<KnownMutant> mutants, Progress progress) {
-        return matrix(reference(), results(mutants, progress));
+        MutantQueue queue = new MutantQueue(this, progress);
+        Map<KnownMutant, MutantFailures[]> bySeed = new HashMap<>();
+        for (KnownMutant mutant : mutants) {
+            MutantFailures[] found = new MutantFailures[seeds];
+            bySeed.put(mutant, found);
+            IntStream.range(0, seeds)
+                    .forEach(i -> queue.add(MutantJob.Kind.GRADE, mutant, seed + i, List.of(), one -> found[i] = one));
+        }
+        AtomicReference<GradeReport> reference = new AtomicReference<>();
+        queue.drainAfter(() -> reference.set(reference()));
+        return matrix(
+                reference.get(),
+                mutants.stream()
+                        .map(mutant -> MutantResult.of(mutant, List.of(bySeed.get(mutant)), catalogue()))
+                        .toList());
     }
 
     public KillMatrix matrix(GradeReport reference, List<MutantResult> results) {
@@ -92,7 +113,7 @@ public final class MutantRun {
     }
 
     /**
-     * The mutants alone.
+     * The mutants alone, in this process.
      *
      * @param mutants which ones
      * @param progress told about each that is done

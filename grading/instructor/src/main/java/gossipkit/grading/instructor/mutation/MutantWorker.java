@@ -14,12 +14,14 @@ final class MutantWorker {
 
     private MutantWorker() {}
 
-    /** The arguments are a folder for temporary files, and the lab. */
+    /** The arguments are a folder for temporary files, the lab, and whether failures are explained. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         WorkerPipe pipe = new WorkerPipe(Path.of(arguments[0]));
         try {
             Subjects subjects = new Subjects();
-            Grader grader = new Grader(CheckCatalogue.of(Labs.of(arguments[1])), SuiteSettings.explaining());
+            SuiteSettings settings =
+                    Boolean.parseBoolean(arguments[2]) ? SuiteSettings.explaining() : SuiteSettings.outcomesOnly();
+            Grader grader = new Grader(CheckCatalogue.of(Labs.of(arguments[1])), settings);
             MutantRun run = new MutantRun(subjects, grader, FailureRecord.SEED, 1);
             pipe.serve(
                     MutantJob.class, job -> job.runWith(run, subjects.mutants().known(job.mutant())));
