@@ -1,5 +1,7 @@
 package gossipkit.grading.core.analysis;
 
+import gossipkit.grading.core.base.Resource;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.engine.RecordedMember;
 import gossipkit.grading.core.engine.Suite;
 import gossipkit.grading.core.lab.CheckInfo;
@@ -12,8 +14,10 @@ import java.lang.reflect.Proxy;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.ListIterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +40,8 @@ final class TapeRecorder implements Suite.Interceptor {
             "containsKey",
             "iterator",
             "listIterator",
+            "hasNext",
+            "next",
             "stream",
             "forEach",
             "toArray",
@@ -46,7 +52,10 @@ final class TapeRecorder implements Suite.Interceptor {
             "hashCode",
             "toString");
 
+    private static final Set<Class<?>> VIEWS = Set.of(Iterator.class, ListIterator.class, Set.class, Collection.class);
+
     private final Tapes tapes;
+    private final Map<Class<?>, Boolean> independent = new HashMap<>();
     private final Map<Object, Set<Tape>> bySharedRun = new HashMap<>();
     private Tape current = unusedTape();
 
@@ -66,13 +75,22 @@ final class TapeRecorder implements Suite.Interceptor {
         current = new Tape();
         try {
             TryExecutionResult result = real.execute(sample);
-            if (result.isSatisfied()) {
+            if (result.isSatisfied() && independent.computeIfAbsent(check.type(), TapeRecorder::hasIndependentTries)) {
                 tapes.put(check, sample, current);
             }
             return result;
         } finally {
             current = unusedTape();
         }
+    }
+
+    /** With jqwik's statistics and hooks, a check can judge all its tries together. A course's may do so in any way. */
+    private static boolean hasIndependentTries(Class<?> checks) {
+        if (ActiveCourse.has(checks)) {
+            return false;
+        }
+        String code = Resource.text(checks, "/" + checks.getName().replace('.', '/') + ".class");
+        return !code.contains("net/jqwik/api/statistics/") && !code.contains("net/jqwik/api/lifecycle/");
     }
 
     @Override
@@ -134,12 +152,18 @@ final class TapeRecorder implements Suite.Interceptor {
             tape.spoil();
             return result;
         }
-        int callsSoFar = tape.size();
+        return watched(result, type, tape, tape.size());
+    }
+
+    private static Object watched(Object result, Class<?> type, Tape tape, int callsSoFar) {
         return Proxy.newProxyInstance(Tape.class.getClassLoader(), new Class<?>[] {type}, (proxy, method, values) -> {
             if (tape.size() != callsSoFar || !READING.contains(method.getName())) {
                 tape.spoil();
             }
-            return ReflectionSupport.invokeMethod(method, result, values);
+            Object read = ReflectionSupport.invokeMethod(method, result, values);
+            return VIEWS.contains(method.getReturnType())
+                    ? watched(read, method.getReturnType(), tape, callsSoFar)
+                    : read;
         });
     }
 

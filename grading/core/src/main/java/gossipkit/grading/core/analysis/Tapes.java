@@ -39,7 +39,7 @@ public final class Tapes {
         return seed;
     }
 
-    /** Whether that lab's checks are known to keep nothing from one try to the next, and their tapes have room. */
+    /** Whether that lab is not a course's own, and its tapes have room. */
     public static boolean suit(Lab lab) {
         return !ActiveCourse.owns(lab.id()) && Runtime.getRuntime().maxMemory() >= HEAP_BYTES_MIN;
     }
@@ -50,10 +50,7 @@ public final class Tapes {
     }
 
     void put(CheckInfo check, List<Object> sample, Tape tape) {
-        // A course's check may collect statistics over all its tries.
-        if (!ActiveCourse.has(check.type())) {
-            tapes.putIfAbsent(new Key(check.id(), sample), tape);
-        }
+        tapes.putIfAbsent(new Key(check.id(), sample), tape);
     }
 
     /** Grades all tasks of a mutant, with the same result as without tapes. */

@@ -1,12 +1,16 @@
 package gossipkit.grading.instructor.mutation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.analysis.Tapes;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.engine.Sample;
+import gossipkit.grading.core.engine.Suite;
+import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
@@ -15,12 +19,23 @@ import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.sets.SetReplica;
+import gossipkit.tests.Check;
+import gossipkit.tests.Checks;
+import gossipkit.tests.Subject;
+import java.util.Iterator;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import net.jqwik.api.Example;
+import net.jqwik.api.statistics.Statistics;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tapes change only the speed. The oracle is a run in which each check is real. */
@@ -31,6 +46,74 @@ class TapesTest {
 
     private final Equipment kit = Equipment.ofKit();
     private final Subjects subjects = kit.subjects();
+
+    /** Checks that see more than the values that calls return. */
+    @Checks("one_replica")
+    static class Observant {
+
+        private static SetReplica replicaWithX() {
+            SetReplica replica = Subject.make(SetReplica.class, "a");
+            replica.add("x");
+            return replica;
+        }
+
+        @Example
+        @Check(rules = "R1")
+        void message() {
+            assertThatNullPointerException()
+                    .isThrownBy(() -> replicaWithX().add(null))
+                    .withMessage("element");
+        }
+
+        @Example
+        @Check(rules = "R1")
+        void lookup() {
+            assertThat(replicaWithX().elements().contains("X")).isFalse();
+        }
+
+        @Example
+        @Check(rules = "R1")
+        void removal() {
+            Iterator<String> elements = replicaWithX().elements().iterator();
+            elements.next();
+            assertThatNoException().isThrownBy(elements::remove);
+        }
+    }
+
+    @Checks("one_replica")
+    static class Counting {
+        @Example
+        @Check(rules = "R1")
+        void statistics() {
+            Statistics.collect(Observant.replicaWithX().counter());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            "id" | "name" | lookup message
+            "element" | "other" | lookup
+            return new TreeSet<>(alive.values()) | return Set.copyOf(alive.values()) | message
+            return new TreeSet<>(alive.values()) | var all = new TreeSet<>(String.CASE_INSENSITIVE_ORDER); all.addAll(alive.values()); return all | message
+            """)
+    void aTryIsSparedOnlyIfItsCheckCannotSeeTheChange(String code, String changed, String spared) throws Ungradable {
+        Lab lab = Labs.of("sets");
+        CheckCatalogue checks = new CheckCatalogue(lab, List.of(Observant.class, Counting.class), List.of());
+        SubjectSources sources = subjects.reference(lab).sources();
+        SortedMap<String, String> files = new TreeMap<>(sources.files());
+        files.replaceAll((name, text) -> text.replace(code, changed));
+        Tapes tapes = new Tapes(SEED);
+        try (LoadedSubject reference = subjects.load(sources);
+                LoadedSubject mutant = subjects.load(new SubjectSources("mutant", lab, files))) {
+            Suite suite = new Suite(checks, SuiteSettings.explaining());
+
+            assertThat(tapes.record(suite, reference, checks.base()).passed())
+                    .hasSize(4)
+                    .filteredOn(one -> tapes.playbackOn(mutant).passes(one.check(), one.arguments()))
+                    .extracting(one -> one.check().method().getName())
+                    .containsExactlyInAnyOrder(spared.split(" "));
+        }
+    }
 
     static Stream<Lab> labs() {
         return Checkout.chosenLabs();
