@@ -101,7 +101,7 @@ public final class TestFailure {
         if (CLASS_NAME.matcher(nameAndHash.group(1)).find()) {
             return "$1";
         }
-        return nameAndHash.group(2).matches("\\d{1,7}") ? "$0" : "$1@1";
+        return nameAndHash.group().matches(".*@\\d{1,7}|[^A-Z]*@\\d+") ? "$0" : "$1@1";
     }
 
     /**

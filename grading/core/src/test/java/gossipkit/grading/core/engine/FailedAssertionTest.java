@@ -52,6 +52,7 @@ class FailedAssertionTest {
                         "the value to be false",
                         "true"),
                 reads(() -> assertEquals("deleted@12345", "deleted@1"), "the value to be deleted@12345", "deleted@1"),
+                reads(() -> assertEquals("v@20240101", "v@20240102"), "the value to be v@20240101", "v@20240102"),
                 reads(() -> assertEquals("ALIVE@1", "DEAD@1"), "the value to be ALIVE@1", "DEAD@1"),
                 reads(
                         () -> assertEquals("Node@1 a.LRU@1 [I@1", "Node$1@1 A$$Lambda$2/0x1f@1 LRU@5e0b7c"),
