@@ -1,6 +1,6 @@
 package gossipkit.grading.core.analysis;
 
-import gossipkit.grading.core.base.Resource;
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.engine.RecordedMember;
 import gossipkit.grading.core.engine.Suite;
@@ -86,11 +86,7 @@ final class TapeRecorder implements Suite.Interceptor {
 
     /** With jqwik's statistics and hooks, a check can judge all its tries together. A course's may do so in any way. */
     private static boolean hasIndependentTries(Class<?> checks) {
-        if (ActiveCourse.has(checks)) {
-            return false;
-        }
-        String code = Resource.text(checks, "/" + checks.getName().replace('.', '/') + ".class");
-        return !code.contains("net/jqwik/api/statistics/") && !code.contains("net/jqwik/api/lifecycle/");
+        return !ActiveCourse.has(checks) && !ClassFiles.refersTo(checks, "net/jqwik/api/(statistics|lifecycle)/");
     }
 
     @Override

@@ -2,11 +2,13 @@ package gossipkit.grading.core.base;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
@@ -29,6 +31,13 @@ public final class ClassFiles {
         } catch (IOException e) {
             throw new GraderFault("the class " + name + " cannot be read: " + e.getMessage(), e);
         }
+    }
+
+    /** Whether a class file has a match for that regular expression, in which packages are written as {@code a/b/}. */
+    public static boolean refersTo(Class<?> type, String classes) {
+        return Pattern.compile(classes)
+                .matcher(new String(read(type.getClassLoader(), type.getName()), StandardCharsets.ISO_8859_1))
+                .find();
     }
 
     /** A class file with other names for the top-level classes in it. The function gets and returns binary names. */

@@ -9,7 +9,6 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.TestLibrary;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -18,7 +17,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.zip.Deflater;
 
 /** The libraries of a built grader, by their paths in its Maven repository. */
@@ -89,10 +87,7 @@ final class GraderLibraries {
     }
 
     private static boolean checksName(Lab lab, String classes) {
-        return CheckCatalogue.shownClasses(lab).stream()
-                .map(type ->
-                        new String(ClassFiles.read(type.getClassLoader(), type.getName()), StandardCharsets.ISO_8859_1))
-                .anyMatch(Pattern.compile(classes).asPredicate());
+        return CheckCatalogue.shownClasses(lab).stream().anyMatch(type -> ClassFiles.refersTo(type, classes));
     }
 
     static byte[] repacked(byte[] jar, int level) throws IOException {
