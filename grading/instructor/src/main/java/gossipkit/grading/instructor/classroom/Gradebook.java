@@ -275,9 +275,7 @@ public final class Gradebook {
                 .filter(other -> markOf(other, learner)
                         .filter(mark -> mark.exceeds(gradedMarkOf(learner)))
                         .isPresent())
-                .max(Comparator.comparing(
-                        other -> markOf(other, learner).orElseThrow(),
-                        Comparator.comparing(Mark::passed).thenComparing(Mark::points)));
+                .max(Comparator.comparing(other -> markOf(other, learner).orElseThrow(), Mark.WORST_FIRST));
     }
 
     private Optional<Mark> markOf(OtherVersion other, Learner learner) {

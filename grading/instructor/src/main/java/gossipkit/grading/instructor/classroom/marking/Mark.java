@@ -2,6 +2,7 @@ package gossipkit.grading.instructor.classroom.marking;
 
 import gossipkit.grading.core.result.Points;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,6 +17,10 @@ import java.util.Optional;
  * @param capped whether the course's limit for marks without a pass has lowered it
  */
 public record Mark(Points score, Points points, boolean passed, String remark, List<String> account, boolean capped) {
+
+    /** A pass outranks any number of points. */
+    public static final Comparator<Mark> WORST_FIRST =
+            Comparator.comparing(Mark::passed).thenComparing(Mark::points);
 
     /** Makes one line of the remark. */
     public Mark {
