@@ -87,11 +87,11 @@ public final class MutantRun {
      * The reference and the mutants, on all cores.
      *
      * @param mutants which ones
-     * @param progress told about each mutant that is done
+     * @param progress counted in mutants, whatever the number of seeds
      * @throws GraderFault if a check crashed, or a mutant's diff does not fit
      */
     public KillMatrix run(List<KnownMutant> mutants, Progress progress) {
-        MutantQueue queue = new MutantQueue(this, progress);
+        MutantQueue queue = new MutantQueue(this, (jobs, all) -> progress.ended(jobs / seeds, mutants.size()));
         Map<KnownMutant, MutantFailures[]> bySeed = new HashMap<>();
         for (KnownMutant mutant : mutants) {
             MutantFailures[] found = new MutantFailures[seeds];
