@@ -97,7 +97,8 @@ class CourseRegradeTest {
 
         write(
                 "course/course.yaml",
-                "labs: {versions: {dropChecks: [" + check + ", " + ESSENTIAL + ", guarantee.no-write-is-lost]}}");
+                "labs: {versions: {dropChecks: [" + check + ", " + ESSENTIAL
+                        + ", delete.any-history-with-deletes, guarantee.no-write-is-lost]}}");
         assertThat(kit(batch)).contains(NOTHING, check, "the course's settings changed");
         assertThat(results("class-grades").get("reports/ada/report.txt")).contains("does not grade: " + check);
         kit(batch + " --out fresh");
