@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** The hostile submissions that {@link HostileSampleTest} leaves out. */
 @Tag("exhaustive")
+@Tag("weekly")
 class HostileCorpusTest extends HostileCorpus {
 
     @Override

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Each {@code grading/kit} command on each page of a handout works there. */
 @Tag("exhaustive")
+@Tag("weekly")
 class HandoutCommandsTest {
 
     private static final String CHECK = "hear.news-is-delivered-once";

@@ -46,6 +46,7 @@ class PageCommandsTest {
 
     @Test
     @Tag("exhaustive")
+    @Tag("weekly")
     void theCommandsOfTheReadmeWorkInTheirOrder(@TempDir Path output) {
         Programs.requireSandbox();
         for (List<String> words : Pages.commands(README)) {

@@ -28,8 +28,14 @@ class BatchFolderTest {
     @TempDir
     private Path folder;
 
+    @Test
+    void aFolderOfTheLatestReleaseIsRegraded() throws IOException {
+        aRegradedFolderHasEveryFieldAndNothingStale(Release.latest());
+    }
+
     @ParameterizedTest
     @MethodSource(Release.EACH)
+    @Tag("weekly")
     void aRegradedFolderHasEveryFieldAndNothingStale(Release release) throws IOException {
         Path out = release.unpack("batch.zip", "", folder.resolve("out"));
         Path old = release.unpack("batch.zip", "", folder.resolve("old"));

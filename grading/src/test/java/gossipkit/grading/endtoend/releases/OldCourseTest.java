@@ -43,8 +43,19 @@ class OldCourseTest {
         instructor = new WorkingFolder(folder);
     }
 
+    @Test
+    void anImportedLabOfTheLatestReleaseKeepsItsScores() throws Exception {
+        aRegradeGivesTheSameScoresOutcomesHintsAndMatchingMutants(Release.latest());
+    }
+
+    @Test
+    void clonesOfTheLatestReleaseKeepTheirMarks() throws Exception {
+        clonesGetTheSameMarksByTheLatePolicy(Release.latest());
+    }
+
     @ParameterizedTest
     @MethodSource(Release.EACH_WITH_COURSE)
+    @Tag("weekly")
     void aRegradeGivesTheSameScoresOutcomesHintsAndMatchingMutants(Release release) throws Exception {
         unpack(release, "imported.zip");
 
@@ -163,6 +174,7 @@ class OldCourseTest {
     /** The learners are on time, within the grace, two days late, too late, and within an extension. */
     @ParameterizedTest
     @MethodSource(Release.EACH_WITH_COURSE)
+    @Tag("weekly")
     void clonesGetTheSameMarksByTheLatePolicy(Release release) throws Exception {
         unpack(release, "clones.zip");
 

@@ -5,8 +5,10 @@ import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.fixtures.Checkout;
 import java.io.File;
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -40,6 +42,13 @@ public record Release(String name) {
 
     static Stream<Release> withCourse() {
         return all().filter(release -> Files.exists(release.file("handout.bundle")));
+    }
+
+    /** A slow test runs with this one for each change, and with each release once a week. */
+    static Release latest() {
+        return withCourse()
+                .max(Comparator.comparing(release -> Version.parse(release.name())))
+                .orElseThrow();
     }
 
     /** Unpacks the files of one of its zips whose names begin with that prefix. */
