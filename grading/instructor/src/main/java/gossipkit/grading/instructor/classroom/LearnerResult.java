@@ -83,11 +83,14 @@ record LearnerResult(
 
     /** How the mark comes about, why it is not written, and what else to know. */
     String remark() {
-        return mark.map(given -> given.remark()
-                                + problem.map(why -> "; not written: " + why.text())
-                                        .orElse(""))
-                        .orElseGet(() -> problem.orElseThrow().text())
-                + notices.stream().map(notice -> "; check: " + notice.line()).collect(Collectors.joining());
+        return remarkParts().collect(Collectors.joining("; "));
+    }
+
+    private Stream<String> remarkParts() {
+        Stream<String> whyNot = problem.map(why -> (mark.isPresent() ? "not written: " : "") + why.text()).stream();
+        return Stream.concat(
+                Stream.concat(mark.map(Mark::remark).stream(), whyNot),
+                notices.stream().map(notice -> "check: " + notice.line()));
     }
 
     /** What the learner's report says of the final mark. */
@@ -102,15 +105,14 @@ record LearnerResult(
 
     /** The learner's line in {@link Gradebook#MARKS}. The cohort gets no line, since scripts expect a name in each. */
     String csvLine(List<Notice> ofCohort) {
-        String forAll = ofCohort.stream()
-                .map(notice -> "; for the whole cohort: " + notice.line())
-                .collect(Collectors.joining());
+        Stream<String> forAll = ofCohort.stream().map(notice -> "for the whole cohort: " + notice.line());
         return CsvLine.of(
                 CsvLine.text(learner.name()),
                 CsvLine.text(submissionNames()),
                 mark.<Object>map(Mark::score).orElse(""),
                 mark.<Object>map(Mark::points).orElse(""),
                 mark.<Object>map(Mark::passed).orElse(""),
-                CsvLine.text(remark() + forAll));
+                // Each part has its own length limit, so that a long one hides no other.
+                CsvLine.texts(Stream.concat(remarkParts(), forAll).toList()));
     }
 }

@@ -180,6 +180,16 @@ class WholeTermTest {
 
     @Test
     @Tag("slow")
+    void longNoticesPushNoOtherOutOfTheRemark() throws IOException {
+        Outcome outcome = new GitTerm(1, false, Story.ALL, folder)
+                .batch(List.of(new Cell("adjust", "days", 0), new Cell("late", "days", 2)))
+                .get(Story.BRANCH_CONTINUED_LATE);
+
+        assertThat(outcome.remark()).contains("other mark: 80.0", "other mark: 70.0", "in --late does not count");
+    }
+
+    @Test
+    @Tag("slow")
     void allOutputsListTheSameLearners() throws IOException {
         List<Story> stories = List.of(Story.ON_MAIN, Story.FORCED_PUSH, Story.LATE_SQUASH, Story.WITHIN_GRACE);
         // The points answer the notice that everybody would get for a score of 0.
