@@ -1,6 +1,9 @@
 package gossipkit.tests.rumour;
 
+import static gossipkit.tests.Demands.demand;
+
 import gossipkit.net.Address;
+import gossipkit.rumour.RumourMessage;
 import gossipkit.rumour.RumourMessage.Pull;
 import gossipkit.rumour.RumourMessage.Push;
 import gossipkit.rumour.RumourSettings;
@@ -9,10 +12,13 @@ import gossipkit.tests.Checks;
 import gossipkit.tests.protocol.Draws;
 import gossipkit.tests.protocol.Draws.Draw;
 import gossipkit.tests.protocol.Nodes;
+import gossipkit.tests.rumour.harness.Actions;
 import gossipkit.tests.rumour.harness.Member;
 import gossipkit.tests.rumour.harness.Values;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -23,6 +29,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public class RandomChoiceChecks {
 
+    private static final int SILENT_TICKS_MAX = 20;
     private static final List<Address> PEERS =
             IntStream.rangeClosed(1, Draws.PEERS).mapToObj(Nodes::address).toList();
 
@@ -32,7 +39,7 @@ public class RandomChoiceChecks {
         Draws.assertRandom("push ticks", 2, seed, stream -> {
             Member ann = Member.start(Values.PUSH_ONLY.withFanout(2), stream);
             ann.isGiven(Values.CAKE);
-            return () -> new Draw(ann.pushTick(PEERS).receivers(Push.class));
+            return drawsOf(Push.class, () -> ann.pushTick(PEERS), "P1.hot-rumours-are-pushed");
         });
     }
 
@@ -41,7 +48,22 @@ public class RandomChoiceChecks {
     void theNextPeerCannotBeGuessed(@ForAll @IntRange(max = 1000) int seed) {
         Draws.assertRandom("pull ticks", 1, seed, stream -> {
             Member ann = Member.start(RumourSettings.defaults().withPullEvery(1), stream);
-            return () -> new Draw(ann.tick(PEERS).receivers(Pull.class));
+            return drawsOf(Pull.class, () -> ann.tick(PEERS), "Q1.a-pull-is-due");
         });
+    }
+
+    /** A member that never sends shows no pattern, but must not pass for that. */
+    private static Supplier<Draw> drawsOf(
+            Class<? extends RumourMessage> kind, Supplier<Actions> tick, String clauseIfSilent) {
+        Supplier<Draw> next = () -> new Draw(tick.get().receivers(kind));
+        boolean sends = Stream.generate(next)
+                .limit(SILENT_TICKS_MAX)
+                .anyMatch(draw -> !draw.chosen().isEmpty());
+        demand(
+                clauseIfSilent,
+                sends,
+                "a " + kind.getSimpleName() + " in one of " + SILENT_TICKS_MAX + " ticks",
+                "none");
+        return next;
     }
 }

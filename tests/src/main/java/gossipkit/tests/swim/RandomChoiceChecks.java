@@ -55,8 +55,7 @@ public class RandomChoiceChecks {
     @Check(task = "probe_cycle", rules = "P1.shuffled-again", falseAlarm = Draws.FALSE_ALARM)
     void theNextTargetCannotBeGuessed(@ForAll @IntRange(max = 1000) int seed) {
         Draws.assertRandom("ticks", 1, seed, stream -> {
-            SoloMember member =
-                    SoloMember.start(PATIENT, stream).forTask(PROBE_CYCLE).among(OTHERS);
+            SoloMember member = start(PATIENT, stream).forTask(PROBE_CYCLE).among(OTHERS);
             // The order of the first pass is unspecified.
             pingedIn(member, OTHERS.size());
             return () -> new Draw(pingedIn(member, 1));
@@ -67,7 +66,7 @@ public class RandomChoiceChecks {
     @Property(tries = 1)
     @Check(task = "probe_cycle", rules = "P1.shuffled-again", falseAlarm = 1e-15)
     void threeMembersAreProbedInEveryOrder(@ForAll @IntRange(max = 1000) int seed) {
-        SoloMember member = SoloMember.start(PATIENT, seed).forTask(PROBE_CYCLE).among(Peer.numbers(2, 4));
+        SoloMember member = start(PATIENT, seed).forTask(PROBE_CYCLE).among(Peer.numbers(2, 4));
 
         List<List<String>> orders = Stream.generate(() -> pingedIn(member, 3))
                 .limit(200)
@@ -87,7 +86,7 @@ public class RandomChoiceChecks {
     @Check(task = "indirect_probe", rules = "P4.random-relays", falseAlarm = Draws.FALSE_ALARM)
     void theNextRelaysCannotBeGuessed(@ForAll @IntRange(max = 1000) int seed) {
         Draws.assertRandom("probes", 2, seed, stream -> {
-            SoloMember member = SoloMember.start(PATIENT.withIndirectProbes(2), stream)
+            SoloMember member = start(PATIENT.withIndirectProbes(2), stream)
                     .forTask(INDIRECT_PROBE)
                     .among(OTHERS);
             return () -> {
@@ -103,7 +102,7 @@ public class RandomChoiceChecks {
     @Check(task = "fanout_limit", rules = "G3.random-receivers", falseAlarm = Draws.FALSE_ALARM)
     void theNextReceiversOfGossipCannotBeGuessed(@ForAll @IntRange(max = 1000) int seed) {
         Draws.assertRandom("ticks", 2, seed, stream -> {
-            SoloMember member = SoloMember.start(PATIENT.withFanout(3), stream).among(OTHERS);
+            SoloMember member = start(PATIENT.withFanout(3), stream).among(OTHERS);
             AtomicLong incarnation = new AtomicLong();
             return () -> {
                 member.receive(STRANGER, Peer.gossip(OTHERS.get(0).alive(incarnation.incrementAndGet())));
@@ -117,7 +116,7 @@ public class RandomChoiceChecks {
     @Check(task = "fanout_limit", rules = "G4.random-receivers", falseAlarm = Draws.FALSE_ALARM)
     void theNextReceiversOfMetadataCannotBeGuessed(@ForAll @IntRange(max = 1000) int seed) {
         Draws.assertRandom("calls of updateMetadata", 2, seed, stream -> {
-            SoloMember member = SoloMember.start(PATIENT.withFanout(2), stream).among(OTHERS);
+            SoloMember member = start(PATIENT.withFanout(2), stream).among(OTHERS);
             return () -> {
                 member.answeredTick();
                 return new Draw(
@@ -130,7 +129,7 @@ public class RandomChoiceChecks {
     @Check(task = "fanout_limit", rules = "G4.random-receivers", falseAlarm = Draws.FALSE_ALARM)
     void theNextReceiversOfARefutationCannotBeGuessed(@ForAll @IntRange(max = 1000) int seed) {
         Draws.assertRandom("refutations", 2, seed, stream -> {
-            SoloMember member = SoloMember.start(PATIENT.withFanout(3), stream).among(OTHERS);
+            SoloMember member = start(PATIENT.withFanout(3), stream).among(OTHERS);
             AtomicLong incarnation = new AtomicLong();
             return () -> {
                 member.answeredTick();
@@ -175,7 +174,7 @@ public class RandomChoiceChecks {
     private static void assertSuspectIsTold(String clause, String calls, Function<SoloMember, Actions> call) {
         List<Peer> suspects = Peer.numbers(6, 8);
         boolean isTold = IntStream.range(0, 50).anyMatch(stream -> {
-            SoloMember member = SoloMember.start(PATIENT, stream).among(Peer.numbers(2, 8));
+            SoloMember member = start(PATIENT, stream).among(Peer.numbers(2, 8));
             member.receive(STRANGER, Peer.sync(Peer.claims(suspects, MemberState.SUSPECT, 0)));
             List<String> told = call.apply(member).receivers(Gossip.class);
             boolean hasAnotherBug =
@@ -187,6 +186,12 @@ public class RandomChoiceChecks {
                 isTold,
                 "Gossip to a SUSPECT member in one of 50 " + calls + " with different random numbers",
                 "only to ALIVE members");
+    }
+
+    private static SoloMember start(GossipConfig config, long stream) {
+        SoloMember member = SoloMember.start(config, stream);
+        member.demandSomeMember();
+        return member;
     }
 
     /** Nobody answers, since Acks belong to a later task. */

@@ -29,6 +29,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apiguardian.api.API;
 
 /**
  * One member of the subject, alone with peers that the check plays. Time is virtual: it passes when the check says so,
@@ -333,6 +334,13 @@ public final class SoloMember {
     /** In which state it holds a peer. */
     public Optional<MemberState> state(Peer peer) {
         return belief(peer).map(Member::state);
+    }
+
+    /** Fails a class that does nothing. For a new member, in a check that would otherwise find no fault with it. */
+    @API(status = API.Status.INTERNAL)
+    public void demandSomeMember() {
+        Demands.demand(
+                "V2.knows-only-itself", !allMembers().isEmpty(), "node1 ALIVE@0 in allMembers()", "an empty list");
     }
 
     /** Demands that it holds a peer in that state; {@code what} is put before both values. */

@@ -5,9 +5,7 @@ import gossipkit.tests.Draw;
 import gossipkit.tests.Referee;
 import gossipkit.tests.Scripts;
 import gossipkit.tests.SharedRuns;
-import gossipkit.tests.swim.harness.Demands;
 import gossipkit.tests.swim.harness.SoloMember;
-import gossipkit.tests.swim.model.Clause;
 import gossipkit.tests.swim.model.Symptom;
 import java.util.List;
 import java.util.Set;
@@ -101,11 +99,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
         Setup setup = new Setup(history);
         SoloMember member = SoloMember.start(setup.config(), setup.randomStream());
         // Without this, a class that does nothing would pass: the model stops at its first mistake, which is of task 1.
-        Demands.demand(
-                Clause.V2_KNOWS_ONLY_ITSELF.id(),
-                !member.allMembers().isEmpty(),
-                "node1 ALIVE@0 in allMembers()",
-                "an empty list");
+        member.demandSomeMember();
         return Referee.watchTask(task, referee -> {
             referee.begins(CRASHES);
             new Player(setup, member, referee).play(history);

@@ -164,7 +164,7 @@ public final class Verification {
         return whyStarterHasNoGrade().isEmpty() ? starter : reference;
     }
 
-    private Finding trivialSubjects() {
+    Finding trivialSubjects() {
         List<GradeReport> reports = Samples.trivial(lab, subjects.kit(), subjects).stream()
                 .map(sources -> outcomes.grade(load(sources), SEED, Optional.empty()))
                 .toList();

@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The promises of each lab, as {@code kit verify} examines them. */
 @Tag("slow")
@@ -43,6 +45,15 @@ class VerificationTest {
         List<Finding> findings = new ArrayList<>();
         verification.run(findings::add, what -> {});
         assertThat(findings).hasSizeGreaterThan(5).allMatch(Finding::kept);
+    }
+
+    @ParameterizedTest
+    @MethodSource("gossipkit.grading.core.lab.Labs#all")
+    @Tag("exhaustive")
+    void doingNothingPassesNoCheck(Lab lab) {
+        Verification verification = new Verification(new Subjects(), List.of(), CheckCatalogue.of(lab), 1);
+
+        assertThat(verification.trivialSubjects()).matches(Finding::kept);
     }
 
     @Test
