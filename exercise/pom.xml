@@ -67,7 +67,7 @@
             <executions>
               <execution>
                 <id>what-was-tested</id>
-                <phase>${whole.build}test</phase>
+                <phase>${optional.phase}</phase>
                 <goals>
                   <goal>bsh-property</goal>
                 </goals>

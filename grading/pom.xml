@@ -6,8 +6,9 @@
 
   <parent>
     <groupId>gossipkit</groupId>
-    <artifactId>gossipkit</artifactId>
+    <artifactId>gossipkit-parent</artifactId>
     <version>1.7.0</version>
+    <relativePath>parent/pom.xml</relativePath>
   </parent>
 
   <artifactId>gossipkit-grading</artifactId>
@@ -70,6 +71,18 @@
     </dependency>
     <dependency>
       <groupId>gossipkit</groupId>
+      <artifactId>gossipkit-mutation</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>gossipkit</groupId>
+      <artifactId>gossipkit-gradebook</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>gossipkit</groupId>
       <artifactId>gossipkit-instructor</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
@@ -112,17 +125,6 @@
       <groupId>com.deque.html.axe-core</groupId>
       <artifactId>selenium</artifactId>
       <scope>test</scope>
-      <exclusions>
-        <!-- Drivers are not downloaded, and of the browsers there is one. -->
-        <exclusion>
-          <groupId>io.github.bonigarcia</groupId>
-          <artifactId>webdrivermanager</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>org.seleniumhq.selenium</groupId>
-          <artifactId>selenium-java</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.maven.surefire</groupId>
@@ -147,45 +149,6 @@
   <build>
     <finalName>gossipkit-grading</finalName>
     <plugins>
-      <!-- What an earlier release leaves in a checkout: classes of other modules, and its own jars. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-clean-plugin</artifactId>
-        <executions>
-          <execution>
-            <?m2e ignore?>
-            <id>foreign-classes</id>
-            <phase>initialize</phase>
-            <goals>
-              <goal>clean</goal>
-            </goals>
-            <configuration>
-              <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets>
-                <fileset>
-                  <directory>${project.build.outputDirectory}</directory>
-                  <includes>
-                    <include>*/**</include>
-                  </includes>
-                  <excludes>
-                    <exclude>gossipkit/grading/start/**</exclude>
-                  </excludes>
-                </fileset>
-                <fileset>
-                  <directory>${project.build.directory}</directory>
-                  <includes>
-                    <include>lib/gossipkit-*.jar</include>
-                    <include>gossip-kit-*.zip</include>
-                  </includes>
-                  <excludes>
-                    <exclude>**/*-${project.version}.*</exclude>
-                  </excludes>
-                </fileset>
-              </filesets>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- Many tests wait for processes that they have started, so more classes run at a time than there are cores. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -213,6 +176,15 @@
             </manifestEntries>
           </archive>
         </configuration>
+        <executions>
+          <!-- No module comes after this one. -->
+          <execution>
+            <id>fixtures</id>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

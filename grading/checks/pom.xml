@@ -6,9 +6,9 @@
 
   <parent>
     <groupId>gossipkit</groupId>
-    <artifactId>gossipkit</artifactId>
+    <artifactId>gossipkit-parent</artifactId>
     <version>1.7.0</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../parent/pom.xml</relativePath>
   </parent>
 
   <artifactId>gossipkit-checks</artifactId>
@@ -17,6 +17,7 @@
 
   <properties>
     <!-- No other module runs tests in such a build. -->
+    <maven.test.skip>false</maven.test.skip>
     <match.required>true</match.required>
   </properties>
 
@@ -48,12 +49,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <phase>test</phase>
-          </execution>
-        </executions>
         <configuration>
           <dependenciesToScan>
             <dependency>gossipkit:gossipkit-tests</dependency>

@@ -6,9 +6,9 @@
 
   <parent>
     <groupId>gossipkit</groupId>
-    <artifactId>gossipkit</artifactId>
+    <artifactId>gossipkit-parent</artifactId>
     <version>1.7.0</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../parent/pom.xml</relativePath>
   </parent>
 
   <artifactId>gossipkit-core</artifactId>
@@ -104,7 +104,7 @@
           <execution>
             <?m2e ignore?>
             <id>source-hashes</id>
-            <phase>${whole.build}process-classes</phase>
+            <phase>${optional.phase}</phase>
             <goals>
               <goal>java</goal>
             </goals>
@@ -114,32 +114,6 @@
                 <argument>${project.basedir}/../..</argument>
                 <argument>${project.build.outputDirectory}</argument>
               </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- The tests of this module and of those after it note there which programs they miss. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-clean-plugin</artifactId>
-        <executions>
-          <execution>
-            <?m2e ignore?>
-            <id>missing-programs</id>
-            <phase>${whole.build}initialize</phase>
-            <goals>
-              <goal>clean</goal>
-            </goals>
-            <configuration>
-              <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets>
-                <fileset>
-                  <directory>${project.basedir}/../target</directory>
-                  <includes>
-                    <include>missing-programs.txt</include>
-                  </includes>
-                </fileset>
-              </filesets>
             </configuration>
           </execution>
         </executions>

@@ -6,9 +6,9 @@
 
   <parent>
     <groupId>gossipkit</groupId>
-    <artifactId>gossipkit</artifactId>
+    <artifactId>gossipkit-parent</artifactId>
     <version>1.7.0</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../parent/pom.xml</relativePath>
   </parent>
 
   <artifactId>gossipkit-importer</artifactId>

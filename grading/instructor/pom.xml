@@ -6,13 +6,13 @@
 
   <parent>
     <groupId>gossipkit</groupId>
-    <artifactId>gossipkit</artifactId>
+    <artifactId>gossipkit-parent</artifactId>
     <version>1.7.0</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../parent/pom.xml</relativePath>
   </parent>
 
   <artifactId>gossipkit-instructor</artifactId>
-  <description>The commands that instructors run: batches, gradebooks, exams, mutation reports, handouts, new labs.</description>
+  <description>The commands that instructors run: batches, exams, handouts, new labs.</description>
 
   <properties>
     <postgres.platform>linux-amd64</postgres.platform>
@@ -25,7 +25,11 @@
     </dependency>
     <dependency>
       <groupId>gossipkit</groupId>
-      <artifactId>gossipkit-importer</artifactId>
+      <artifactId>gossipkit-mutation</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>gossipkit</groupId>
+      <artifactId>gossipkit-gradebook</artifactId>
     </dependency>
     <!-- Learners' own tests are compiled and run with these. -->
     <dependency>
@@ -39,16 +43,6 @@
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
-    </dependency>
-    <!-- Named here too, so that its own libraries have one version in the whole kit. -->
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-    </dependency>
-    <!-- Reads rosters and other tables from .xlsx. -->
-    <dependency>
-      <groupId>org.dhatim</groupId>
-      <artifactId>fastexcel-reader</artifactId>
     </dependency>
     <!-- For the tests of imported labs. -->
     <dependency>
@@ -79,20 +73,6 @@
     <dependency>
       <groupId>io.github.java-diff-utils</groupId>
       <artifactId>java-diff-utils</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.stryker-mutator</groupId>
-      <artifactId>mutation-testing-elements</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <!-- For report with PIT: it makes the mutants, and the kit runs them. -->
-    <dependency>
-      <groupId>org.pitest</groupId>
-      <artifactId>pitest</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.pitest</groupId>
-      <artifactId>pitest-entry</artifactId>
     </dependency>
     <!-- For batch with a queue; nothing else touches a database. -->
     <!-- Before db-scheduler, which brings an older slf4j-api: that one would print that it finds no logger. -->
@@ -145,6 +125,18 @@
     </dependency>
     <dependency>
       <groupId>gossipkit</groupId>
+      <artifactId>gossipkit-mutation</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>gossipkit</groupId>
+      <artifactId>gossipkit-gradebook</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>gossipkit</groupId>
       <artifactId>gossipkit-mutants</artifactId>
       <scope>test</scope>
     </dependency>
@@ -185,17 +177,6 @@
       <groupId>com.deque.html.axe-core</groupId>
       <artifactId>selenium</artifactId>
       <scope>test</scope>
-      <exclusions>
-        <!-- Drivers are not downloaded, and of the browsers there is one. -->
-        <exclusion>
-          <groupId>io.github.bonigarcia</groupId>
-          <artifactId>webdrivermanager</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>org.seleniumhq.selenium</groupId>
-          <artifactId>selenium-java</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
   </dependencies>
 

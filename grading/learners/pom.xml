@@ -6,9 +6,9 @@
 
   <parent>
     <groupId>gossipkit</groupId>
-    <artifactId>gossipkit</artifactId>
+    <artifactId>gossipkit-parent</artifactId>
     <version>1.7.0</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../parent/pom.xml</relativePath>
   </parent>
 
   <artifactId>gossipkit-learners</artifactId>
@@ -63,31 +63,21 @@
 
   <build>
     <plugins>
-      <!-- A checkout that release 1.0.0 was built in has the classes of the other modules here. -->
+      <!-- The libraries are copied again below: another version must not get into a handout or the zip. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
             <?m2e ignore?>
-            <id>foreign-classes</id>
-            <phase>${whole.build}initialize</phase>
+            <id>libraries</id>
+            <phase>${optional.phase}</phase>
             <goals>
               <goal>clean</goal>
             </goals>
             <configuration>
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
               <filesets>
-                <fileset>
-                  <directory>${project.build.outputDirectory}</directory>
-                  <excludes>
-                    <exclude>gossipkit/grading/cli/**</exclude>
-                    <exclude>gossipkit/grading/junit/**</exclude>
-                    <exclude>gossipkit/grading/quiz/**</exclude>
-                    <exclude>gossipkit/grading/watch/**</exclude>
-                  </excludes>
-                </fileset>
-                <!-- Copied again below: another version of a library must not get into a handout or the zip. -->
                 <fileset>
                   <directory>${project.build.directory}/libraries</directory>
                 </fileset>
@@ -107,7 +97,7 @@
           <execution>
             <?m2e ignore?>
             <id>libraries</id>
-            <phase>${whole.build}process-classes</phase>
+            <phase>${optional.phase}</phase>
             <goals>
               <goal>copy-dependencies</goal>
             </goals>
@@ -122,7 +112,7 @@
           <execution>
             <?m2e ignore?>
             <id>test-libraries</id>
-            <phase>${whole.build}process-classes</phase>
+            <phase>${optional.phase}</phase>
             <goals>
               <goal>copy-dependencies</goal>
             </goals>

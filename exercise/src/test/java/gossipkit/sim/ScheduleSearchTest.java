@@ -46,6 +46,8 @@ class ScheduleSearchTest {
         });
     }
 
+    @SafeVarargs
+    @SuppressWarnings("varargs")
     private static Simulation by(Schedule schedule, int members, Invariant<MembershipProtocol>... invariants) {
         return Simulation.by(schedule, StubProtocol::new, withoutTicks(members), List.of(invariants));
     }

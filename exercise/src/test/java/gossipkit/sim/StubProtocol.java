@@ -38,6 +38,8 @@ class StubProtocol implements MembershipProtocol {
         this.clock = clock;
     }
 
+    @SafeVarargs
+    @SuppressWarnings("varargs")
     static Simulation cluster(SimulationSettings settings, Invariant<MembershipProtocol>... invariants) {
         return new Simulation(StubProtocol::new, settings, List.of(invariants));
     }

@@ -1,4 +1,4 @@
-@import gossipkit.grading.instructor.classroom.MarkSheet.Upload
+@import gossipkit.grading.gradebook.MarkSheet.Upload
 
 @param Upload upload
 @param boolean ofCode

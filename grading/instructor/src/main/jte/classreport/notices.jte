@@ -1,4 +1,4 @@
-@import gossipkit.grading.instructor.classroom.MarkSheet
+@import gossipkit.grading.gradebook.MarkSheet
 
 @param MarkSheet marks
 

@@ -1,7 +1,7 @@
 package gossipkit.grading.bench;
 
 import gossipkit.grading.cluster.simulation.Recordings;
-import gossipkit.grading.instructor.fixtures.Browser;
+import gossipkit.grading.mutation.fixtures.Browser;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

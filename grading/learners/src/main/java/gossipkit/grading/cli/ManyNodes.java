@@ -38,6 +38,7 @@ final class ManyNodes {
     }
 
     /** Starts so many, and stays until it is ended; or until all that should go wrong has. */
+    @SuppressWarnings("try")
     ExitStatus start(Optional<Integer> size, Optional<Stranger> stranger)
             throws IOException, InterruptedException, Ungradable {
         int least = chaos ? ChaosTrial.MEMBERS_MIN : 1;

@@ -54,6 +54,7 @@ final class OneNode implements Node.Listener {
     }
 
     /** Lets it join, and stays until it leaves or fails. */
+    @SuppressWarnings("try")
     ExitStatus run(LoadedSubject loaded) throws InterruptedException {
         try (Node node = node()) {
             server = pages.map(address -> server(node, address));

@@ -87,6 +87,7 @@ final class WatchCommand extends Subcommand {
     }
 
     /** Closes the display whatever happens: a fault that is printed on the full screen is gone with it. */
+    @SuppressWarnings("try")
     static ExitStatus run(Watch watch, Display opened) {
         try (Display display = opened;
                 ShutdownHook end = new ShutdownHook(display::close)) {

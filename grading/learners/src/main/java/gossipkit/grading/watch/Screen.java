@@ -228,6 +228,7 @@ record Screen(String subject, Paint paint) {
     }
 
     @SafeVarargs
+    @SuppressWarnings("varargs")
     private static List<String> joined(List<String>... parts) {
         return Stream.of(parts).flatMap(List::stream).toList();
     }

@@ -33,8 +33,8 @@ class ModuleRulesTest {
 
     private static final String SHARED = "gossipkit.net";
     /** The modules of the grader. Each uses only those before it. */
-    private static final List<String> GRADER =
-            List.of("remote", "core", "report", "cluster", "learners", "importer", "instructor");
+    private static final List<String> GRADER = List.of(
+            "remote", "core", "report", "cluster", "learners", "importer", "mutation", "gradebook", "instructor");
 
     private static final String[] OF_IMPORTED_LABS = {"..importer..", "..imported..", "..compat.."};
     private static final Pattern KIND_OF_LAB = Pattern.compile(
@@ -221,10 +221,10 @@ class ModuleRulesTest {
     }
 
     @ArchTest
-    static void theImporterNeedsNoCommands(JavaClasses kit) {
+    static void importerMutationAndGradebookNeedNoCommands(JavaClasses kit) {
         noClasses()
                 .that()
-                .resideInAPackage("gossipkit.grading.importer..")
+                .resideInAnyPackage("..grading.importer..", "..grading.mutation..", "..grading.gradebook..")
                 .should()
                 .dependOnClassesThat(
                         describe("are in cluster or learners", type -> isIn("cluster", type) || isIn("learners", type)))
@@ -249,9 +249,9 @@ class ModuleRulesTest {
                 .collect(Collectors.joining());
         Stream<String> artifacts = kit.stream()
                 .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                .flatMap(used -> used.getTargetClass().getSource().stream())
-                .map(source -> source.getUri().toString())
+                .map(used -> used.getTargetClass().getName().replace('.', '/') + ".class")
                 .distinct()
+                .map(file -> String.valueOf(ClassLoader.getSystemResource(file)))
                 .flatMap(uri -> ARTIFACT.matcher(uri).results())
                 .map(jar -> jar.group(1))
                 .distinct();

@@ -37,6 +37,7 @@ class CommandsTest {
     }
 
     @Test
+    @Tag("long")
     void mutantsGradesAKnownMistake() {
         String id = KnownMutants.of(Labs.of("versions"), new KnownMutants(kit).list())
                 .get(0)
@@ -58,6 +59,7 @@ class CommandsTest {
     }
 
     @Test
+    @Tag("long")
     void gradeTestsGivesNothingForATestThatTheReferenceFails() throws IOException {
         Files.writeString(folder.resolve("ATest.java"), """
                 package gossipkit.exercise.versions;
@@ -89,6 +91,7 @@ class CommandsTest {
     }
 
     @Test
+    @Tag("long")
     void watchGradesAndThenWaitsForASave() throws Exception {
         Process watch = start(kit.root(), "watch", "versions", "--isolation", "none");
         try (BufferedReader screen = watch.inputReader()) {
@@ -101,6 +104,7 @@ class CommandsTest {
     }
 
     @Test
+    @Tag("long")
     void aNodeListsItselfAndLeaves() throws Exception {
         String address = LocalCluster.freeAddress().toString();
         Process node = start(kit.root(), "node", "solution", "--name", "web-1", "--bind", address);

@@ -16,8 +16,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /**
@@ -45,14 +43,15 @@ class DocumentedOutputTest {
         assertShown(Path.of("../README.md"), List.of(failure));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"README.md", "README.fr.md"})
-    void theReportsInTheInstructionsAreReal(String document) throws IOException {
+    @Test
+    void theReportsInTheInstructionsAreReal() throws IOException {
         String failing = kit("grade", "mutant:no-indirect-probe", "--item", "indirect_probe");
-        assertShown(
-                Path.of("../exercise/swim").resolve(document),
-                // Learners have no mutants: there, it is what their own class would get.
-                List.of(kit("grade", "exercise"), failing.replace("mutant:no-indirect-probe", "exercise")));
+        // Learners have no mutants: there, it is what their own class would get.
+        List<String> reports =
+                List.of(kit("grade", "exercise"), failing.replace("mutant:no-indirect-probe", "exercise"));
+
+        assertShown(Path.of("../exercise/swim/README.md"), reports);
+        assertShown(Path.of("../exercise/swim/README.fr.md"), reports);
     }
 
     private static void assertShown(Path document, List<String> reports) throws IOException {
@@ -64,7 +63,9 @@ class DocumentedOutputTest {
         if (Boolean.getBoolean("guide.refresh")) {
             Files.writeString(document, renewed);
         } else {
-            assertThat(text).isEqualTo(renewed);
+            assertThat(text)
+                    .as("if the change is meant, run mvn test -Dtest=DocumentedOutputTest -Dguide.refresh=true")
+                    .isEqualTo(renewed);
         }
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cluster.simulation.Recordings;
 import gossipkit.grading.core.fixtures.SwimTrace;
-import gossipkit.grading.instructor.fixtures.Browser;
+import gossipkit.grading.mutation.fixtures.Browser;
 import gossipkit.net.Address;
 import gossipkit.sim.TraceEvent;
 import gossipkit.swim.GossipMessage;
@@ -379,7 +379,7 @@ class AnimationPageTest {
     }
 
     private static String text(String css) {
-        return (String) browser.run("return document.querySelector(arguments[0]).innerText", css)
+        return browser.run("return document.querySelector(arguments[0]).innerText", css)
                 .toString()
                 .replaceAll("\\s+", " ")
                 .strip();

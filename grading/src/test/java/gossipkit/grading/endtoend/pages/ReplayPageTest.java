@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
-import gossipkit.grading.instructor.fixtures.Browser;
+import gossipkit.grading.mutation.fixtures.Browser;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.cli.Kit;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.GradeReport;
-import gossipkit.grading.instructor.fixtures.Browser;
+import gossipkit.grading.mutation.fixtures.Browser;
 import gossipkit.grading.report.html.ReportPage;
 import gossipkit.grading.report.platform.Reports;
 import gossipkit.grading.report.text.Feedback;

@@ -3,7 +3,7 @@ package gossipkit.grading.endtoend.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.KitRun;
-import gossipkit.grading.instructor.fixtures.Browser;
+import gossipkit.grading.mutation.fixtures.Browser;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;

@@ -43,7 +43,7 @@ final class PrometheusText {
                     .labels(Labels.of("state", state.name()))
                     .build());
         }
-        new PrometheusTextFormatWriter(false)
+        PrometheusTextFormatWriter.create()
                 .write(
                         to,
                         MetricSnapshots.of(

@@ -49,6 +49,7 @@ class NodeTest {
     }
 
     @Test
+    @SuppressWarnings("try")
     void aMemberThatIsGoneIsSuspectedAndThenDead() throws Exception {
         try (TestNode a = new TestNode("a")) {
             try (TestNode b = new TestNode("b", a.address())) {

@@ -218,6 +218,7 @@ public final class Grader {
     }
 
     /** What it prints then it has printed before, and must not reach the screen. */
+    @SuppressWarnings("try")
     private static Optional<String> findNondeterminism(Instances instances) {
         try (PrintedOutput dropped = new PrintedOutput()) {
             return instances.findNondeterminism();

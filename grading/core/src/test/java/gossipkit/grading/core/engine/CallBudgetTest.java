@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The time of a grade grows with its calls, so a check that needs more of them must take them from another. */
 @Tag("slow")
+@Tag("long")
 class CallBudgetTest {
 
     /** For the reference with seed 1, guarantees and bonus included. */

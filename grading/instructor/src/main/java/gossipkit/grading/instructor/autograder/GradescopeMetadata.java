@@ -6,7 +6,7 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.CourseTerms;
 import gossipkit.grading.core.lab.Deadline;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.instructor.classroom.handin.HandIns;
+import gossipkit.grading.gradebook.handin.HandIns;
 import gossipkit.grading.report.platform.MarkCoverage;
 import java.io.IOException;
 import java.math.BigDecimal;

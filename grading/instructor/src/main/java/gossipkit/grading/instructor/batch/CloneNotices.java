@@ -2,11 +2,11 @@ package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.search.GradedCode;
 import gossipkit.grading.core.search.Submission;
+import gossipkit.grading.gradebook.handin.HandIns;
+import gossipkit.grading.gradebook.handin.Notice;
+import gossipkit.grading.gradebook.handin.OtherVersion;
+import gossipkit.grading.gradebook.platform.PlatformDate;
 import gossipkit.grading.instructor.batch.GitHistory.UnusableException;
-import gossipkit.grading.instructor.classroom.handin.HandIns;
-import gossipkit.grading.instructor.classroom.handin.Notice;
-import gossipkit.grading.instructor.classroom.handin.OtherVersion;
-import gossipkit.grading.instructor.classroom.platform.PlatformDate;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.submission.SubjectSources;
-import gossipkit.grading.instructor.classroom.Gradebook;
+import gossipkit.grading.gradebook.Gradebook;
 import gossipkit.grading.instructor.cohort.Comments;
 import java.util.List;
 

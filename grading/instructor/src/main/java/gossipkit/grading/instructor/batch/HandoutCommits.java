@@ -12,7 +12,6 @@ final class HandoutCommits {
     /** Fewer clones with the same commit may be those of partners. */
     private static final int CLONES_MIN = 5;
 
-    private final GitHistory git;
     private final CodeHistory history;
     private final SharedCommits shared;
     private final Set<Commit> commits;
@@ -22,7 +21,6 @@ final class HandoutCommits {
 
     HandoutCommits(GitHistory git, CodeHistory history, Collection<Commit> tips, SharedCommits shared)
             throws IOException {
-        this.git = git;
         this.history = history;
         this.shared = shared;
         commits = git.ancestorsOf(git.lastWhere(tips, Commit::isByKit));

@@ -41,6 +41,7 @@ public final class QueuedGraders implements Graders {
      * @throws gossipkit.grading.core.base.GraderFault if the queue stays away: workers go on, and another call collects
      */
     @Override
+    @SuppressWarnings("try")
     public void grade(List<Job> wanted, Pipeline answers) {
         Map<GradeKey, Job> open = new LinkedHashMap<>();
         wanted.forEach(job -> open.put(job.key(), job));

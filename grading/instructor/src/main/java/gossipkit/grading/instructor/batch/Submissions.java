@@ -3,12 +3,10 @@ package gossipkit.grading.instructor.batch;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.search.SubjectFinder;
 import gossipkit.grading.core.search.Submission;
-import gossipkit.grading.instructor.classroom.handin.Download;
-import gossipkit.grading.instructor.classroom.platform.DownloadName;
-import gossipkit.grading.instructor.classroom.platform.Roster;
+import gossipkit.grading.gradebook.handin.Download;
+import gossipkit.grading.gradebook.platform.Roster;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -71,17 +69,11 @@ public record Submissions(List<Submission> all, Download download) {
     }
 
     private static List<Submission> named(Download download) {
-        FolderNames folders = new FolderNames(List.of());
-        List<Submission> all = new ArrayList<>();
-        download.uploads().forEach((name, uploads) -> {
-            Optional<String> id = download.latestOf(name).flatMap(DownloadName::id);
-            Submission one = new Submission(name, id, folders.add(name), uploads);
-            all.add(
-                    CloneFolder.isBare(one)
-                            ? one.withDefect("the repository has no working tree: clone it with git's default options")
-                            : one);
-        });
-        return all;
+        return download.submissions().stream()
+                .map(one -> CloneFolder.isBare(one)
+                        ? one.withDefect("the repository has no working tree: clone it with git's default options")
+                        : one)
+                .toList();
     }
 
     /** The entries that are no submissions. */

@@ -4,7 +4,7 @@ import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.instructor.batch.QueueAddress;
-import gossipkit.grading.instructor.mutation.MutantRun;
+import gossipkit.grading.mutation.MutantRun;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 

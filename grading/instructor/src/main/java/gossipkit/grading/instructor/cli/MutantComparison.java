@@ -13,7 +13,7 @@ import gossipkit.grading.instructor.batch.BatchOrder;
 import gossipkit.grading.instructor.batch.MistakeSearch;
 import gossipkit.grading.instructor.cohort.KnownMistakes;
 import gossipkit.grading.instructor.cohort.KnownMistakes.KnownMistake;
-import gossipkit.grading.instructor.mutation.MutantRun;
+import gossipkit.grading.mutation.MutantRun;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -4,13 +4,13 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.search.Submission;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.gradebook.Gradebook;
+import gossipkit.grading.gradebook.marking.MarkingScheme.Work;
+import gossipkit.grading.gradebook.marking.Score;
 import gossipkit.grading.instructor.batch.Grade;
 import gossipkit.grading.instructor.batch.JobKind;
 import gossipkit.grading.instructor.batch.JobResult;
 import gossipkit.grading.instructor.batch.Pipeline;
-import gossipkit.grading.instructor.classroom.Gradebook;
-import gossipkit.grading.instructor.classroom.marking.MarkingScheme.Work;
-import gossipkit.grading.instructor.classroom.marking.Score;
 import java.util.Optional;
 
 /** Enters the scores of versions that only notices show. They get no report, and are no part of the cohort. */

@@ -11,17 +11,18 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.importer.suggest.Cohort;
-import gossipkit.grading.instructor.mutation.ExclusionProblem;
-import gossipkit.grading.instructor.mutation.PitLookup;
-import gossipkit.grading.instructor.mutation.PitTarget;
-import gossipkit.grading.instructor.mutation.SuggestedTests;
-import gossipkit.grading.instructor.mutation.VerdictText;
-import gossipkit.grading.instructor.mutation.report.InstructorFolder;
-import gossipkit.grading.instructor.mutation.report.InstructorReport;
-import gossipkit.grading.instructor.mutation.report.LabAnalysis;
-import gossipkit.grading.instructor.mutation.report.MinimumScore;
-import gossipkit.grading.instructor.mutation.report.Reruns;
-import gossipkit.grading.instructor.mutation.report.WrittenScore;
+import gossipkit.grading.instructor.review.LabStandard;
+import gossipkit.grading.mutation.ExclusionProblem;
+import gossipkit.grading.mutation.PitLookup;
+import gossipkit.grading.mutation.PitTarget;
+import gossipkit.grading.mutation.SuggestedTests;
+import gossipkit.grading.mutation.VerdictText;
+import gossipkit.grading.mutation.report.InstructorFolder;
+import gossipkit.grading.mutation.report.InstructorReport;
+import gossipkit.grading.mutation.report.LabAnalysis;
+import gossipkit.grading.mutation.report.MinimumScore;
+import gossipkit.grading.mutation.report.Reruns;
+import gossipkit.grading.mutation.report.WrittenScore;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -94,7 +95,9 @@ final class ReportCommand extends Subcommand {
         }
         out = out == null ? Path.of(OUT_OF_SUGGEST) : out;
         seeds.requireOne();
-        Optional<MinimumScore> minimum = Optional.ofNullable(minScore).map(MinimumScore::new);
+        Optional<MinimumScore> minimum = Optional.ofNullable(minScore)
+                .map(percent -> new MinimumScore(
+                        percent, lab -> LabStandard.of(lab).unlessOptional(lab).isPresent()));
         List<Lab> labs = labs();
         suggest.requireFit(labs, out);
         KitFolder kit = equipment.kit();

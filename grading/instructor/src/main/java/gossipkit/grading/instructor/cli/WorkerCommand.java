@@ -49,6 +49,7 @@ final class WorkerCommand extends Subcommand {
     private boolean adopt;
 
     @Override
+    @SuppressWarnings("try")
     protected ExitStatus execute() throws InterruptedException {
         QueueAddress address = workers.queue().orElseThrow(() -> new UsageError("--queue JDBC-URL is missing"));
         Optional<Seed> hidden = hiddenSeed.seed();

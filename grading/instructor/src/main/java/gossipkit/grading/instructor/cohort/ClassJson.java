@@ -7,7 +7,7 @@ import gossipkit.grading.core.base.JsonText;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.instructor.classroom.ListedNotice;
+import gossipkit.grading.gradebook.ListedNotice;
 import gossipkit.grading.instructor.cohort.ClassReport.Row;
 
 /** {@code class.json}: its keys and their order are a contract. No times: the same grades give the same bytes. */

@@ -1,7 +1,7 @@
 package gossipkit.grading.instructor.cohort;
 
 import gossipkit.grading.core.engine.Fingerprint;
-import gossipkit.grading.instructor.classroom.ListedNotice;
+import gossipkit.grading.gradebook.ListedNotice;
 import gossipkit.grading.instructor.cohort.Likeness.Near;
 import gossipkit.grading.report.text.MarkdownText;
 import java.util.List;

@@ -2,8 +2,8 @@ package gossipkit.grading.instructor.cohort;
 
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.instructor.classroom.Gradebook;
-import gossipkit.grading.instructor.classroom.MarkSheet;
+import gossipkit.grading.gradebook.Gradebook;
+import gossipkit.grading.gradebook.MarkSheet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -2,11 +2,11 @@ package gossipkit.grading.instructor.cohort;
 
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.result.GradeReport;
-import gossipkit.grading.instructor.classroom.handin.Notice;
-import gossipkit.grading.instructor.classroom.table.Column;
-import gossipkit.grading.instructor.classroom.table.Layout;
-import gossipkit.grading.instructor.classroom.table.Row;
-import gossipkit.grading.instructor.classroom.table.Table;
+import gossipkit.grading.gradebook.handin.Notice;
+import gossipkit.grading.gradebook.table.Column;
+import gossipkit.grading.gradebook.table.Layout;
+import gossipkit.grading.gradebook.table.Row;
+import gossipkit.grading.gradebook.table.Table;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;

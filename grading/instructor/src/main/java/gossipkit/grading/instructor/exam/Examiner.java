@@ -82,6 +82,7 @@ public final class Examiner {
      *
      * @throws Ungradable if the submission cannot be run, or does too little to ask about
      */
+    @SuppressWarnings("try")
     public Viva examine(SubjectSources sources, long seed) throws Ungradable {
         Conditions conditions = new Conditions(sources, isolated.compile(sources.base()));
         Random random =

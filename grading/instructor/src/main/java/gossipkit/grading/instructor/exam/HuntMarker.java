@@ -16,7 +16,7 @@ import gossipkit.grading.core.submission.LeftOut;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.instructor.classroom.marking.Score;
+import gossipkit.grading.gradebook.marking.Score;
 import gossipkit.grading.instructor.cohort.AlikeSources;
 import gossipkit.grading.instructor.cohort.Fingerprinting;
 import java.util.List;

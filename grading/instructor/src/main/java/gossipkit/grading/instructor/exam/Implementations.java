@@ -12,7 +12,7 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.instructor.mutation.Samples;
+import gossipkit.grading.mutation.Samples;
 import java.util.List;
 import java.util.stream.Stream;
 

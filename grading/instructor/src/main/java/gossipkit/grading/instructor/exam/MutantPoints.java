@@ -4,7 +4,7 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
-import gossipkit.grading.instructor.mutation.KillsTable;
+import gossipkit.grading.mutation.KillsTable;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

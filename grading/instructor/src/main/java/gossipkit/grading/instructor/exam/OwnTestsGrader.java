@@ -19,7 +19,7 @@ import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.batch.TestsGrade;
 import gossipkit.grading.instructor.exam.OwnTestsReport.MutantScore;
-import gossipkit.grading.instructor.mutation.GradedMutants;
+import gossipkit.grading.mutation.GradedMutants;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import gossipkit.grading.core.owntests.Fault;
 import gossipkit.grading.core.owntests.OwnTest;
 import gossipkit.grading.instructor.exam.OwnTestsReport.MutantScore;
 import gossipkit.grading.instructor.exam.OwnTestsReport.RuleScore;
-import gossipkit.grading.instructor.mutation.GradedMutants;
+import gossipkit.grading.mutation.GradedMutants;
 import gossipkit.grading.report.text.LeftOutText;
 import gossipkit.grading.report.text.Paint;
 import java.util.ArrayList;

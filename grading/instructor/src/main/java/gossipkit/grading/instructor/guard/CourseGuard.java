@@ -3,9 +3,9 @@ package gossipkit.grading.instructor.guard;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
-import gossipkit.grading.instructor.classroom.marking.Adjustments;
+import gossipkit.grading.gradebook.marking.Adjustments;
 import gossipkit.grading.instructor.exam.OwnTestsGrader;
-import gossipkit.grading.instructor.mutation.GradedMutants;
+import gossipkit.grading.mutation.GradedMutants;
 
 /** Refuses a course under which a lab cannot be marked. Batches, packages and their graders all ask it first. */
 public final class CourseGuard {

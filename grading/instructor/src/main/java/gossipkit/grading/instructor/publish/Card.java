@@ -19,7 +19,7 @@ import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
-import gossipkit.grading.instructor.mutation.Samples;
+import gossipkit.grading.mutation.Samples;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

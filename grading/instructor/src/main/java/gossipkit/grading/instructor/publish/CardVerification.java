@@ -16,7 +16,7 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.compat.EarlierCard;
-import gossipkit.grading.instructor.mutation.MutantRun;
+import gossipkit.grading.mutation.MutantRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -26,7 +26,7 @@ record HandoutModules(KitFolder kit, HandoutFiles files) {
         files.ofKit().keySet().removeIf(Contents::isHidden);
         // In the kit's own build, its modules have its own version; here, that of the jars.
         files.replace("pom.xml", "${project.version}", version);
-        files.replace("pom.xml", "<module>grading/modules</module>", "<module>grading</module>");
+        files.replace("pom.xml", "<module>grading/parent</module>", "<module>grading</module>");
         if (files.ofTeachers().containsKey("pom.xml")) {
             makeRoomForProject();
         }

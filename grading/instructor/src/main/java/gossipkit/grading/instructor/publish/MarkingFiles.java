@@ -9,11 +9,14 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.gradebook.Gradebook;
 import gossipkit.grading.instructor.autograder.MarkCommand;
 import gossipkit.grading.instructor.exam.OwnTestsGrader;
+import gossipkit.grading.mutation.MutantRun;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -22,12 +25,14 @@ import java.util.regex.Pattern;
 /** What a package needs beside the learners' grader to compute a mark. */
 record MarkingFiles(KitFolder kit, Lab lab) {
 
-    /** The jar with {@link MarkCommand}. Platforms limit a package's size, so only tests bring the whole module. */
+    /** The jar with {@link MarkCommand}. Platforms limit a package's size, so only tests bring whole modules. */
     static byte[] commandJar(boolean withTests) throws IOException {
         Pattern wanted = Pattern.compile(
-                withTests ? "gossipkit/.*\\.class" : ".*/(autograder/.*|guard/.*|classroom/.*|OwnTestsReport)\\.class");
-        SortedMap<String, byte[]> entries =
-                CodeSources.contents(CodeSources.of(MarkCommand.class), wanted.asMatchPredicate());
+                withTests ? "gossipkit/.*\\.class" : ".*/(autograder/.*|guard/.*|gradebook/.*|OwnTestsReport)\\.class");
+        SortedMap<String, byte[]> entries = new TreeMap<>();
+        for (Class<?> ofModule : List.of(MarkCommand.class, Gradebook.class, MutantRun.class)) {
+            entries.putAll(CodeSources.contents(CodeSources.of(ofModule), wanted.asMatchPredicate()));
+        }
         entries.put(
                 "META-INF/services/" + MoreCommands.class.getName(),
                 MarkCommand.class.getName().getBytes(StandardCharsets.UTF_8));

@@ -14,7 +14,7 @@ import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.ProjectPlace;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.instructor.mutation.GradedMutants;
+import gossipkit.grading.mutation.GradedMutants;
 import gossipkit.grading.report.text.MarkdownText;
 import java.io.IOException;
 import java.nio.file.Path;

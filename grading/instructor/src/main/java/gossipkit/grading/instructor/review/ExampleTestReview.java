@@ -12,7 +12,7 @@ import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
 import gossipkit.grading.instructor.exam.Implementations;
-import gossipkit.grading.instructor.mutation.Samples;
+import gossipkit.grading.mutation.Samples;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

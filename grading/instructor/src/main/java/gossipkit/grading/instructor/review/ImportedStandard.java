@@ -17,7 +17,7 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.Flaw;
-import gossipkit.grading.instructor.mutation.GradedMutants;
+import gossipkit.grading.mutation.GradedMutants;
 import gossipkit.grading.quiz.Quiz;
 import java.nio.file.Files;
 import java.nio.file.Path;

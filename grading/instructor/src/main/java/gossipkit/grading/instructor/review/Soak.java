@@ -19,7 +19,7 @@ import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.authoring.KitProcess;
-import gossipkit.grading.instructor.mutation.Samples;
+import gossipkit.grading.mutation.Samples;
 import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -23,7 +23,7 @@ import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.instructor.authoring.Finding;
-import gossipkit.grading.instructor.mutation.Samples;
+import gossipkit.grading.mutation.Samples;
 import gossipkit.grading.report.platform.ReportFiles;
 import gossipkit.grading.report.text.JsonReport;
 import java.util.ArrayList;

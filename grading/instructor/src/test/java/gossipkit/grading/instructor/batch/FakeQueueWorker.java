@@ -10,6 +10,7 @@ final class FakeQueueWorker {
     private FakeQueueWorker() {}
 
     /** {@code URL DESK}; says so when it is at work, and works until it is killed. */
+    @SuppressWarnings("try")
     public static void main(String[] arguments) throws InterruptedException {
         Path desk = Path.of(arguments[1]);
         try (GradeQueue queue = GradeQueue.open(new QueueAddress(arguments[0]), 4);

@@ -48,6 +48,7 @@ class QueueKitTest {
     }
 
     @Test
+    @Tag("long")
     void aWorkerElsewhereGradesAsTheBatchItselfDoes() throws Exception {
         try (EmbeddedPostgres server = EmbeddedPostgres.start()) {
             String url = server.getJdbcUrl("postgres", "postgres");

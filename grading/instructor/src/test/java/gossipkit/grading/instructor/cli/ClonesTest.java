@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.lab.CourseLabs;
-import gossipkit.grading.instructor.classroom.table.Table;
+import gossipkit.grading.gradebook.table.Table;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;

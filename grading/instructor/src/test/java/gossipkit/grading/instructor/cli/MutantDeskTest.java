@@ -11,7 +11,7 @@ import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
-import gossipkit.grading.instructor.mutation.MutantRun;
+import gossipkit.grading.mutation.MutantRun;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

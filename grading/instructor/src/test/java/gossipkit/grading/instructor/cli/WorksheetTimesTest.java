@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.instructor.classroom.table.Table;
+import gossipkit.grading.gradebook.table.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

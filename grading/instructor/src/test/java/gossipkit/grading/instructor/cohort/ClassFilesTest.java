@@ -64,7 +64,7 @@ class ClassFilesTest {
             assertThat(cell("histogram.csv", from, 2)).isEqualTo(count);
             assertThat(files.get("class.md")).contains("| " + cell("histogram.csv", from, 1) + " | " + count + " |");
         });
-        json.path("verdicts").fields().forEachRemaining(verdict -> {
+        json.path("verdicts").properties().forEach(verdict -> {
             String count = verdict.getValue().asText();
             assertThat(cell("verdicts.csv", verdict.getKey(), 1)).isEqualTo(count);
             assertThat(files.get("class.md")).contains("| " + verdict.getKey() + " | " + count + " |");

@@ -16,7 +16,7 @@ import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.instructor.cohort.ClassReport.Row;
-import gossipkit.grading.instructor.mutation.Samples;
+import gossipkit.grading.mutation.Samples;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

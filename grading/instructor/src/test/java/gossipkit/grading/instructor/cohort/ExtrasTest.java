@@ -2,11 +2,11 @@ package gossipkit.grading.instructor.cohort;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.gradebook.Gradebook;
+import gossipkit.grading.gradebook.marking.MarkingScheme;
+import gossipkit.grading.gradebook.marking.Schemes;
+import gossipkit.grading.gradebook.platform.Roster;
 import gossipkit.grading.instructor.batch.Submissions;
-import gossipkit.grading.instructor.classroom.Gradebook;
-import gossipkit.grading.instructor.classroom.marking.MarkingScheme;
-import gossipkit.grading.instructor.classroom.marking.Schemes;
-import gossipkit.grading.instructor.classroom.platform.Roster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -37,8 +37,8 @@ public final class Reports {
               bootstrap  Basic   [##########]   77.7 /  5
               score 100.0 of 100, pass mark 70: passed
             [hostile](https://hostile.example) ![hostile](https://hostile.example/x.png) https://hostile.example @all
-            ]]>&hostile;</error></testcase> \u0000 \b \uFFFE \uFFFF \uD800 \u202E \u2028::debug::hostile
-            """ + "`".repeat(300) + "\n~~~\n"
+            ]]>&hostile;</error></testcase> \u0000 \b \uFFFE \uFFFF \uD800 \u202E \
+            """ + "\u2028::debug::hostile\n" + "`".repeat(300) + "\n~~~\n"
             // Where lines are wrapped and texts are cut.
             + "y".repeat(86) + "::debug::hostile\n"
             + "y".repeat(80) + " ::debug::hostile\n"

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.instructor.classroom.table.Table;
+import gossipkit.grading.gradebook.table.Table;
 import gossipkit.grading.instructor.cli.StoredScores;
 import gossipkit.grading.instructor.cli.term.GitTerm.Outcome;
 import gossipkit.grading.instructor.cli.term.MarkModel.Expected;
@@ -67,7 +67,7 @@ class WholeTermTest {
     private Lab lab;
 
     private static Stream<Arguments> fewTerms() {
-        return LongStream.range(0, QUICK_TERMS).boxed().flatMap(WholeTermTest::onEachSite);
+        return LongStream.range(1, QUICK_TERMS).boxed().flatMap(WholeTermTest::onEachSite);
     }
 
     private static Stream<Arguments> manyTerms() {
@@ -96,6 +96,14 @@ class WholeTermTest {
 
     @ParameterizedTest
     @MethodSource("fewTerms")
+    @Tag("slow")
+    @Tag("long")
+    void moreTermsFollowTheModel(long seed, Site site) throws IOException {
+        marksFollowTheModelAndEachChangeIsListedWithItsCause(seed, site);
+    }
+
+    @ParameterizedTest
+    @MethodSource("oneTerm")
     @Tag("slow")
     void marksFollowTheModelAndEachChangeIsListedWithItsCause(long seed, Site site) throws IOException {
         Term term = new Term(seed);
@@ -166,6 +174,7 @@ class WholeTermTest {
     @ParameterizedTest
     @CsvSource({"0, true", "1, false"})
     @Tag("slow")
+    @Tag("long")
     void theLatestPunctualWorkOnAnyBranchIsGradedOrListed(long seed, boolean atDeadline) throws IOException {
         playCells(new GitTerm(seed, atDeadline, Story.ALL, folder), List.of());
     }
@@ -173,6 +182,7 @@ class WholeTermTest {
     @ParameterizedTest
     @CsvSource({"0, false", "1, true"})
     @Tag("slow")
+    @Tag("long")
     void eachCellOfAPairHasAnEffectOrGetsAWord(long seed, boolean atDeadline) throws IOException {
         List<Story> stories = List.of(Story.ON_MAIN, Story.FORCED_PUSH, Story.LATE_AFTER_PUNCTUAL);
         playCells(new GitTerm(seed, atDeadline, stories, folder), Cell.ALL);
@@ -180,6 +190,7 @@ class WholeTermTest {
 
     @Test
     @Tag("slow")
+    @Tag("long")
     void longNoticesPushNoOtherOutOfTheRemark() throws IOException {
         Outcome outcome = new GitTerm(1, false, Story.ALL, folder)
                 .batch(List.of(new Cell("adjust", "days", 0), new Cell("late", "days", 2)))
@@ -190,6 +201,7 @@ class WholeTermTest {
 
     @Test
     @Tag("slow")
+    @Tag("long")
     void allOutputsListTheSameLearners() throws IOException {
         List<Story> stories = List.of(Story.ON_MAIN, Story.FORCED_PUSH, Story.LATE_SQUASH, Story.WITHIN_GRACE);
         // The points answer the notice that everybody would get for a score of 0.
@@ -202,6 +214,7 @@ class WholeTermTest {
 
     @Test
     @Tag("slow")
+    @Tag("long")
     void aZeroForTheUntouchedStarterSaysSo() throws IOException {
         Listings listings = new GitTerm(2, true, List.of(Story.ON_MAIN, Story.ONLY_LATE), folder).command(List.of());
 
@@ -213,6 +226,7 @@ class WholeTermTest {
 
     @Test
     @Tag("slow")
+    @Tag("long")
     void gitNamesChangeNoMark() throws IOException {
         List<List<String>> draws = new ArrayList<>();
         for (int draw = 0; draw < 3; draw++) {

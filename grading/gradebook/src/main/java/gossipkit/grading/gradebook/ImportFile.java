@@ -1,0 +1,236 @@
+package gossipkit.grading.gradebook;
+
+import gossipkit.grading.core.base.CsvLine;
+import gossipkit.grading.gradebook.ExportRecord.Export;
+import gossipkit.grading.gradebook.handin.Notice;
+import gossipkit.grading.gradebook.marking.Mark;
+import gossipkit.grading.gradebook.platform.Learner;
+import gossipkit.grading.gradebook.platform.MarkColumn;
+import gossipkit.grading.gradebook.platform.PlainRoster;
+import gossipkit.grading.gradebook.platform.Platform;
+import gossipkit.grading.gradebook.platform.Roster;
+import gossipkit.grading.gradebook.platform.RosterFormat;
+import gossipkit.grading.gradebook.table.Column;
+import gossipkit.grading.gradebook.table.Row;
+import gossipkit.grading.gradebook.table.Table;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The roster with marks in it, as its platform takes it back. Who has no mark keeps what the roster says. */
+public final class ImportFile {
+
+    private static final Column COMMENTS = Column.text(
+            "Feedback comments",
+            "Feedback als Kommentar",
+            "Feedback par commentaires",
+            "Commentaires de feedback",
+            "Comentarios de retroalimentación");
+
+    /** These begin like a formula and are none. Moodle writes a dash where there is no date. */
+    private static final Pattern NO_FORMULA = Pattern.compile("-|[-+]\\d+([.,]\\d+)?");
+
+    private final RosterFormat format;
+    private final MarkColumn column;
+    private final int comments;
+    private final String kind;
+    private final ExportRecord exported;
+    private final boolean overwrite;
+
+    /**
+     * @param assignment the name of the column for the marks, or some whole words of it
+     * @param kind what is graded; the kit's marks of another kind are kept like the instructor's
+     * @param overwrite whether marks that somebody else has entered are replaced
+     * @throws UsageError if the roster has no place for these marks
+     */
+    public ImportFile(Table roster, String assignment, String kind, ExportRecord exported, boolean overwrite) {
+        this.format = Platform.formatOf(roster);
+        this.column = format.column(assignment);
+        this.comments = roster.indexOf(COMMENTS);
+        this.kind = kind;
+        this.exported = exported;
+        this.overwrite = overwrite;
+    }
+
+    MarkColumn column() {
+        return column;
+    }
+
+    RosterFormat format() {
+        return format;
+    }
+
+    RosterCell cellOf(Learner learner) {
+        Row row = format.rowOf(learner);
+        String comment = hasComments() ? format.comment(row.cell(comments)) : "";
+        return new RosterCell(column, format.markIn(row.cell(column.index())), comment, exported.to(column, learner));
+    }
+
+    /** Why that mark is not written. */
+    Optional<Omission> conflict(Learner learner, Mark mark) {
+        RosterCell cell = cellOf(learner);
+        Optional<String> locked = format.whyLocked(learner);
+        if (locked.isEmpty() && cell.isExemption()) {
+            locked = Optional.of("the roster already has " + cell.text() + ", which the kit never replaces: "
+                    + format.howToClear(cell.text()) + " to give " + written(mark));
+        }
+        return locked.map(why -> new Omission(Omission.Kind.LOCKED, why))
+                .or(() -> whyKept(cell, mark).map(why -> new Omission(Omission.Kind.OTHER_MARK, why)));
+    }
+
+    /** A warning if the roster may have been downloaded before the last export was uploaded. */
+    public Optional<String> whyOutdated(Roster roster) {
+        boolean isListOfNames = format instanceof PlainRoster
+                && column.index() >= format.table().width();
+        long missing = roster.learners().stream()
+                .map(this::cellOf)
+                .filter(RosterCell::precedesLastExport)
+                .count();
+        if (isListOfNames || missing == 0) {
+            return Optional.empty();
+        }
+        return Optional.of(format.table().source() + " lacks " + MarksSummary.counted(missing, "mark", "marks")
+                + " of the last export. If you have uploaded that, download the roster again:"
+                + " with an outdated one, the next upload can replace marks that you have entered since");
+    }
+
+    private Optional<String> whyKept(RosterCell cell, Mark mark) {
+        String has = "the roster already has " + cell.text();
+        if (overwrite || cell.isEmpty()) {
+            return Optional.empty();
+        }
+        String advice = "add --overwrite to replace it with " + written(mark);
+        if (cell.source().isEmpty()) {
+            return cell.shows(mark) ? Optional.empty() : Optional.of(has + ": " + advice);
+        }
+        Export source = cell.source().orElseThrow();
+        if (!source.kind().equals(kind)) {
+            return Optional.of(has + ", the mark for " + source.kind()
+                    + ": check that this is the right column, and then " + advice);
+        }
+        return cell.droppedBy(mark)
+                .filter(any -> source.migrated() && mark.account().isEmpty())
+                .map(lost -> has + ", with \"" + lost + "\": give --adjust or --late again, or " + advice);
+    }
+
+    /** Whether writing that mark changes the learner's mark or comment. */
+    boolean changes(Learner learner, Mark mark) {
+        RosterCell cell = cellOf(learner);
+        boolean hiddenByRounding = cell.source()
+                .filter(export -> !export.mark().equals(written(mark)))
+                .isPresent();
+        return !cell.shows(mark) || hiddenByRounding || hasComments() && cell.lacks(remarkOf(mark));
+    }
+
+    /** What the instructor should know of a row that changes. */
+    List<Notice> notices(Learner learner, Mark mark) {
+        RosterCell cell = cellOf(learner);
+        List<Notice> notices = new ArrayList<>();
+        boolean replaces = !cell.isEmpty() && !cell.shows(mark);
+        if (replaces) {
+            notices.add(new Notice(
+                    Notice.Kind.CHANGE,
+                    cell.text() + " -> " + written(mark)
+                            + cell.droppedBy(mark)
+                                    .map(lost -> ", now without \"" + lost + "\"")
+                                    .orElse("")));
+        }
+        if (cell.hasInstructorsText() && replaces && cell.sourceOfComment().isEmpty()) {
+            notices.add(new Notice(Notice.Kind.COMMENT, "the comment stays, and may speak of the old mark"));
+        }
+        if (cell.hasInstructorsText() && format.isOfOneAssignment()) {
+            notices.add(Notice.FLATTENED_COMMENT);
+        }
+        return notices;
+    }
+
+    /** The record after those marks are exported. */
+    ExportRecord recordWith(Map<Learner, Mark> marks) {
+        List<Export> exports = new ArrayList<>();
+        marks.forEach((learner, mark) -> {
+            RosterCell cell = cellOf(learner);
+            // The instructor's mark stays the instructor's, even while the kit agrees with it.
+            boolean isInstructors =
+                    !overwrite && !cell.isEmpty() && cell.source().isEmpty();
+            Export now = new Export(
+                    column.key(), learner.key(), kind, isInstructors ? "" : written(mark), remarkOf(mark), false);
+            cell.current().stream()
+                    .filter(earlier -> !earlier.mark().equals(now.mark())
+                            || !earlier.remark().equals(now.remark()))
+                    .forEach(exports::add);
+            exports.add(now);
+        });
+        return exported.with(exports);
+    }
+
+    String written(Mark mark) {
+        return column.cell(mark.points(), mark.passed());
+    }
+
+    private static String remarkOf(Mark mark) {
+        return CsvLine.text(mark.remark());
+    }
+
+    private boolean hasComments() {
+        return comments >= 0 && comments != column.index();
+    }
+
+    /** The whole roster, with those marks in it. */
+    String text(Map<Learner, Mark> marks) {
+        return text(marks, row -> true);
+    }
+
+    /** The header, any row with the maximum, and only the rows with those marks. */
+    String rowsOnly(Map<Learner, Mark> marks) {
+        Set<Integer> rows = marks.keySet().stream().map(Learner::row).collect(Collectors.toCollection(HashSet::new));
+        format.pointsPossible().map(format.table().rows()::indexOf).ifPresent(rows::add);
+        return text(marks, rows::contains);
+    }
+
+    private String text(Map<Learner, Mark> marks, IntPredicate isWritten) {
+        int width = Math.max(column.index() + 1, format.table().width());
+        List<List<String>> rows =
+                format.table().lines().map(cells -> padded(cells, width)).toList();
+        rows.get(0).set(column.index(), column.name());
+        if (hasComments()) {
+            rows.stream().skip(1).forEach(row -> row.set(comments, format.comment(row.get(comments))));
+        }
+        marks.forEach((learner, mark) -> fill(rows.get(learner.row() + 1), learner, mark));
+        List<Integer> written = format.writtenColumns(column);
+        return format.text(IntStream.range(0, rows.size())
+                .filter(line -> line == 0 || isWritten.test(line - 1))
+                .mapToObj(rows::get)
+                .map(row -> written.stream()
+                        .map(index -> guarded(row.get(index), index))
+                        .toList()));
+    }
+
+    private static List<String> padded(List<String> cells, int width) {
+        return IntStream.range(0, width)
+                .mapToObj(index -> index < cells.size() ? cells.get(index) : "")
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    private void fill(List<String> row, Learner learner, Mark mark) {
+        row.set(column.index(), written(mark));
+        if (hasComments()) {
+            row.set(comments, cellOf(learner).commentWith(remarkOf(mark)));
+        }
+    }
+
+    /** A cell that no spreadsheet takes for a formula. Platforms find a learner by a number, so a name may change. */
+    private String guarded(String text, int index) {
+        String cell = format.escape(text, index == comments);
+        // A platform finds the item of a scale by its exact text.
+        boolean isItem = index == column.index()
+                && column.scale().filter(scale -> scale.has(cell)).isPresent();
+        return isItem || !CsvLine.isFormula(cell) || NO_FORMULA.matcher(cell).matches() ? cell : "'" + cell;
+    }
+}

@@ -1,0 +1,114 @@
+package gossipkit.grading.gradebook;
+
+import gossipkit.grading.core.base.CsvLine;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.search.Submission;
+import gossipkit.grading.gradebook.handin.Notice;
+import gossipkit.grading.gradebook.marking.LearnerTerms;
+import gossipkit.grading.gradebook.marking.Mark;
+import gossipkit.grading.gradebook.platform.Learner;
+import gossipkit.grading.gradebook.platform.Roster;
+import gossipkit.grading.report.text.Feedback;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What the gradebook has for one learner.
+ *
+ * @param submissions those that are clearly this learner's
+ * @param problem why no mark goes to the platform; there may be a mark all the same, if the roster has another one
+ * @param changesRow whether a mark is written that the roster does not have yet, or has with another comment
+ * @param keepsOtherMark whether the roster keeps a mark that this batch does not give
+ * @param notices the doubts beside what the mark and the problem say
+ */
+record LearnerResult(
+        Learner learner,
+        List<Submission> submissions,
+        Optional<Mark> mark,
+        Optional<Omission> problem,
+        boolean changesRow,
+        boolean keepsOtherMark,
+        List<Notice> notices) {
+
+    boolean isWritten() {
+        return problem.isEmpty();
+    }
+
+    boolean is(Omission.Kind kind) {
+        return problem.filter(omission -> omission.kind() == kind).isPresent();
+    }
+
+    String submissionNames() {
+        return submissions.stream().map(Submission::name).collect(Collectors.joining("; "));
+    }
+
+    Optional<Mark> writtenMark() {
+        return mark.filter(given -> isWritten());
+    }
+
+    /** Why the mark is not written. Call it only for such a result. */
+    Gradebook.Problem problemIn(Roster roster) {
+        return new Gradebook.Problem(
+                roster.labelOf(learner), problem.orElseThrow().text());
+    }
+
+    /** All notices of this learner, with those for a missing, unwritten or surprising mark. */
+    List<ListedNotice> listed(Roster roster, int passMark, LearnerTerms terms) {
+        Optional<Notice> outcome = problem.map(this::noticeOf)
+                .or(() -> surprise(mark.orElseThrow(), passMark))
+                .filter(notice -> !notice.kind().isAnsweredBy(terms));
+        List<String> names = submissions.stream().map(Submission::name).toList();
+        return Stream.concat(outcome.stream(), notices.stream())
+                .map(one -> new ListedNotice(Optional.of(roster.labelOf(learner)), names, mark.map(Mark::points), one))
+                .toList();
+    }
+
+    private Notice noticeOf(Omission why) {
+        if (why.kind() == Omission.Kind.NO_SUBMISSION) {
+            return new Notice(Notice.Kind.NO_SUBMISSION, why.text(), "to give 0, enter 0 points in --adjust");
+        }
+        return new Notice(mark.isPresent() ? Notice.Kind.NOT_WRITTEN : Notice.Kind.NO_MARK, why.text());
+    }
+
+    private static Optional<Notice> surprise(Mark given, int passMark) {
+        if (given.points().equals(Points.ZERO)) {
+            return Optional.of(new Notice(Notice.Kind.ZERO, given.remark()));
+        }
+        return given.failsDespite(passMark)
+                ? Optional.of(new Notice(Notice.Kind.NOT_PASSED, given.remark()))
+                : Optional.empty();
+    }
+
+    /** How the mark comes about, why it is not written, and what else to know. */
+    private Stream<String> remarkParts() {
+        Stream<String> whyNot = problem.map(why -> (mark.isPresent() ? "not written: " : "") + why.text()).stream();
+        return Stream.concat(
+                Stream.concat(mark.map(Mark::remark).stream(), whyNot),
+                notices.stream().map(notice -> "check: " + notice.line()));
+    }
+
+    /** What the learner's report says of the final mark. */
+    Feedback account() {
+        if (keepsOtherMark) {
+            return new Feedback(List.of("your mark is in the gradebook: it does not come from this report"));
+        }
+        return mark.map(given -> new Feedback(given.account(), !given.account().isEmpty()))
+                .orElseGet(() -> new Feedback(
+                        List.of("no final mark: " + problem.orElseThrow().text())));
+    }
+
+    /** The learner's line in {@link Gradebook#MARKS}. The cohort gets no line, since scripts expect a name in each. */
+    String csvLine(List<Notice> ofCohort) {
+        Stream<String> forAll = ofCohort.stream().map(notice -> "for the whole cohort: " + notice.line());
+        return CsvLine.of(
+                CsvLine.text(learner.name()),
+                CsvLine.text(submissionNames()),
+                mark.<Object>map(Mark::score).orElse(""),
+                mark.<Object>map(Mark::points).orElse(""),
+                mark.<Object>map(Mark::passed).orElse(""),
+                // Each part has its own length limit, so that a long one hides no other.
+                CsvLine.texts(Stream.concat(remarkParts(), forAll).toList()));
+    }
+}

@@ -1,0 +1,71 @@
+package gossipkit.grading.gradebook;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.gradebook.handin.Notice;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A notice as all outputs list it. All text in it is safe to print.
+ *
+ * @param who a learner, or a submission that fits nobody; empty for the whole cohort
+ * @param submissions their names, which an anonymous report turns into numbers
+ * @param mark the final mark that was given, if there is one
+ */
+public record ListedNotice(Optional<String> who, List<String> submissions, Optional<Points> mark, Notice notice) {
+
+    /** A compiler's messages can fill pages. The learner's report has them all. */
+    private static final int TEXT_CHARS_MAX = 500;
+
+    /** Makes the text safe to print. */
+    public ListedNotice {
+        who = who.map(Harmless::name);
+        submissions = submissions.stream().map(Harmless::name).toList();
+        notice = new Notice(
+                notice.kind(),
+                Harmless.line(notice.text(), TEXT_CHARS_MAX),
+                Harmless.line(notice.remedy(), TEXT_CHARS_MAX),
+                notice.otherMark());
+    }
+
+    static ListedNotice ofCohort(Notice notice) {
+        return new ListedNotice(Optional.empty(), List.of(), Optional.empty(), notice);
+    }
+
+    static ListedNotice ofStranger(Gradebook.Problem stranger) {
+        Notice notice = new Notice(Notice.Kind.UNMATCHED, stranger.reason());
+        return new ListedNotice(Optional.of(stranger.name()), List.of(stranger.name()), Optional.empty(), notice);
+    }
+
+    public Notice.Kind kind() {
+        return notice.kind();
+    }
+
+    public String whoText() {
+        return who.orElse("the whole cohort");
+    }
+
+    public String markText() {
+        return mark.map(Points::toString).orElse("");
+    }
+
+    public String otherMarkText() {
+        return notice.otherMark().map(Points::toString).orElse("");
+    }
+
+    /** Keeps only the kind and the marks: no mask finds every name in a branch, a group or a file. */
+    ListedNotice anonymous(Map<String, String> numbers) {
+        List<String> numbered = submissions.stream()
+                .filter(numbers::containsKey)
+                .map(numbers::get)
+                .sorted()
+                .toList();
+        return new ListedNotice(
+                who.map(name -> numbered.isEmpty() ? "a learner" : String.join(", ", numbered)),
+                numbered,
+                mark,
+                new Notice(kind(), kind().title(), "see " + Gradebook.MARKS, notice.otherMark()));
+    }
+}

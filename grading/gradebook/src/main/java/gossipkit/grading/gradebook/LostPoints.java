@@ -1,0 +1,102 @@
+package gossipkit.grading.gradebook;
+
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.engine.Rubric;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.result.Suspects;
+import gossipkit.grading.gradebook.handin.Notice;
+import gossipkit.grading.gradebook.marking.Score;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Points that a submission may have lost for another reason than a wrong answer.
+ *
+ * @param otherScore the score of the code without that loss, if it is known
+ */
+public record LostPoints(Notice.Kind kind, String text, Optional<Score> otherScore) {
+
+    private static final String REMEDY = "read the report, and enter points (0 to agree) or a mark in --adjust";
+
+    public LostPoints(Notice.Kind kind, String text) {
+        this(kind, text, Optional.empty());
+    }
+
+    /**
+     * @param report with its hidden checks in full
+     * @param changedGiven the submission's files that declare a given type with other code
+     */
+    public static List<LostPoints> in(GradeReport report, List<String> changedGiven) {
+        if (report.verdict() == Verdict.FORBIDDEN) {
+            return List.of(new LostPoints(Notice.Kind.FORBIDDEN, "the code scores 0, since it uses what is forbidden"));
+        }
+        List<LostPoints> losses = new ArrayList<>();
+        if (report.verdict() == Verdict.GRADED) {
+            toUnfinishedChecks(report).ifPresent(losses::add);
+        }
+        if (!changedGiven.isEmpty() && !report.score().equals(Points.of(report.maxScore()))) {
+            losses.add(new LostPoints(
+                    Notice.Kind.GIVEN_FILE,
+                    "the grader ignored changes to given code in " + String.join(", ", changedGiven)
+                            + ", which may have cost points"));
+        }
+        return losses;
+    }
+
+    /** A limit often keeps later checks from running, so both share one notice and one other score. */
+    private static Optional<LostPoints> toUnfinishedChecks(GradeReport report) {
+        List<CheckReport> unfinished = Stream.concat(report.failures().stream(), report.unmetGuarantees().stream())
+                .filter(check -> check.hitLimit() || check.didNotRun())
+                .toList();
+        if (unfinished.isEmpty()) {
+            return Optional.empty();
+        }
+        GradeReport best = Rubric.scoredAnew(report.withEachCheck(one -> unfinished.contains(one) ? passed(one) : one));
+        if (best.score().equals(report.score()) && best.passed() == report.passed()) {
+            return Optional.empty();
+        }
+        long stopped = unfinished.stream().filter(CheckReport::hitLimit).count();
+        List<String> causes = new ArrayList<>();
+        if (stopped > 0) {
+            causes.add("a limit stopped " + MarksSummary.counted(stopped, "check", "checks"));
+        }
+        if (stopped < unfinished.size()) {
+            causes.add(MarksSummary.counted(unfinished.size() - stopped, "check", "checks") + " did not run");
+        }
+        Points lost = best.score().minus(report.score());
+        String cost = lost.equals(Points.ZERO) ? "may have cost the pass" : "cost up to " + lost + " points";
+        return Optional.of(new LostPoints(
+                stopped > 0 ? Notice.Kind.LIMIT : Notice.Kind.NOT_RUN,
+                String.join(" and ", causes) + ", which " + cost,
+                Optional.of(Score.of(best))));
+    }
+
+    private static CheckReport passed(CheckReport check) {
+        return new CheckReport(
+                check.id(),
+                check.essential(),
+                check.hidden(),
+                check.rules(),
+                Outcome.PASSED,
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                check.alone(),
+                check.history(),
+                Suspects.NONE,
+                check.worth());
+    }
+
+    /** @param finalMark what one learner would get with another score of the code */
+    Notice notice(Function<Score, Points> finalMark) {
+        return new Notice(kind, text, REMEDY, otherScore.map(finalMark));
+    }
+}

@@ -1,0 +1,129 @@
+package gossipkit.grading.gradebook;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.gradebook.ScoreInputs.Input;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Says whose mark or pass differs between two runs, and why. */
+public record MarkChanges(MarkRecord before, MarkRecord after) {
+
+    /** A line for each learner, safe to print. */
+    public List<String> lines() {
+        Map<RecordedMark, RecordedMark> earlier = new IdentityHashMap<>();
+        Set<RecordedMark> gone = new LinkedHashSet<>(before.marks());
+        identities().forEach(identity -> pair(identity, earlier, gone));
+        List<String> lines = new ArrayList<>();
+        for (RecordedMark now : after.marks()) {
+            RecordedMark old = earlier.get(now);
+            if (old == null && now.hasMark()) {
+                lines.add(label(now, after) + ": no mark -> " + now.result() + "; new in this run");
+            } else if (old != null && !old.result().equals(now.result())) {
+                lines.add(label(now, after) + ": " + change(old, now));
+            }
+        }
+        gone.stream()
+                .filter(RecordedMark::hasMark)
+                .forEach(old -> lines.add(label(old, before) + ": " + old.result() + " -> no mark; not in this run"));
+        return lines.stream()
+                .map(line -> Harmless.line(line, Harmless.CHARS_MAX))
+                .toList();
+    }
+
+    /** The ways to recognise a learner, the surest first. */
+    private List<Function<RecordedMark, String>> identities() {
+        boolean bothHaveRosters = Stream.concat(before.marks().stream(), after.marks().stream())
+                .noneMatch(mark -> mark.key().isEmpty());
+        Function<RecordedMark, String> nameAndSubmission = mark -> mark.name() + "\n" + mark.submission();
+        return bothHaveRosters
+                ? List.of(RecordedMark::key, nameAndSubmission, RecordedMark::name)
+                : List.of(nameAndSubmission, RecordedMark::submission, RecordedMark::name);
+    }
+
+    /** Several learners can share one earlier mark: without a roster, a team has only one. */
+    private void pair(
+            Function<RecordedMark, String> identity,
+            Map<RecordedMark, RecordedMark> earlier,
+            Set<RecordedMark> unpaired) {
+        Map<String, List<RecordedMark>> candidates = unpaired.stream()
+                .filter(old -> !identity.apply(old).isEmpty())
+                .collect(Collectors.groupingBy(identity));
+        for (RecordedMark now : after.marks()) {
+            List<RecordedMark> found = candidates.getOrDefault(identity.apply(now), List.of());
+            if (!earlier.containsKey(now)
+                    && found.stream().map(RecordedMark::result).distinct().count() == 1) {
+                earlier.put(now, found.get(0));
+                found.forEach(unpaired::remove);
+            }
+        }
+    }
+
+    private static String label(RecordedMark mark, MarkRecord run) {
+        long namesakes = run.marks().stream()
+                .filter(other -> other.name().equals(mark.name()))
+                .count();
+        return mark.name()
+                + (namesakes == 1 ? "" : " (" + (mark.key().isEmpty() ? mark.submission() : mark.key()) + ")");
+    }
+
+    private String change(RecordedMark old, RecordedMark now) {
+        List<String> parts = new ArrayList<>(List.of(old.result() + " -> " + now.result()));
+        List<String> causes = before.migrated() ? guessedCauses(old, now) : causes(old, now);
+        parts.addAll(causes);
+        if (!now.hasMark()) {
+            parts.add("now: " + now.remark());
+        } else if ((before.migrated() || causes.isEmpty()) && !old.remark().isEmpty()) {
+            parts.add("before: \"" + old.remark() + "\"");
+        }
+        return String.join("; ", parts);
+    }
+
+    private static List<String> causes(RecordedMark old, RecordedMark now) {
+        List<MarkFactor> factors = Stream.of(MarkFactor.values())
+                .filter(factor -> factor.explains(old, now))
+                .toList();
+        List<String> causes = new ArrayList<>();
+        if (old.submission().isEmpty() && !now.submission().isEmpty()) {
+            causes.add("a new submission");
+        } else if (factors.isEmpty() || factors.stream().anyMatch(MarkFactor::comesFromGrading)) {
+            changedInputs(old, now).ifPresent(causes::add);
+        }
+        factors.forEach(factor -> causes.add(factor.words + ": " + factor.in(old) + " -> " + factor.in(now)));
+        return causes;
+    }
+
+    private static List<String> guessedCauses(RecordedMark old, RecordedMark now) {
+        if (old.adjustment().isEmpty() || now.adjustment().isEmpty()) {
+            return List.of();
+        }
+        List<String> causes = new ArrayList<>();
+        boolean adjusted = !old.adjustment().equals(now.adjustment());
+        if (!adjusted || !MarkFactor.SCORE.in(old).equals(MarkFactor.SCORE.in(now))) {
+            String known =
+                    changedInputs(old, now).map(inputs -> inputs + ", and ").orElse("");
+            causes.add("cause unknown: " + known + "the last run did not record the code or the course");
+        }
+        if (adjusted) {
+            causes.add("lateness, --adjust and the course's rules add: "
+                    + old.adjustment().orElseThrow() + " -> " + now.adjustment().orElseThrow());
+        }
+        return causes;
+    }
+
+    private static Optional<String> changedInputs(RecordedMark old, RecordedMark now) {
+        return Stream.of(Input.values())
+                .filter(input -> old.inputs().containsKey(input) && now.inputs().containsKey(input))
+                .filter(input -> !old.inputs().get(input).equals(now.inputs().get(input)))
+                .map(input -> input.words)
+                .reduce((some, next) -> some + " and " + next)
+                .map(inputs -> inputs + " changed");
+    }
+}

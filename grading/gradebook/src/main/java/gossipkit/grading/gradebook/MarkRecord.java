@@ -1,0 +1,48 @@
+package gossipkit.grading.gradebook;
+
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import gossipkit.grading.core.base.JsonText;
+import gossipkit.grading.core.base.OutputFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The marks of a results folder's last run.
+ *
+ * @param migrated whether they come from the tables of an earlier release, which tell no factor but the score
+ */
+public record MarkRecord(String lab, boolean migrated, List<RecordedMark> marks) {
+
+    /** Its name in a results folder. */
+    public static final String FILE = "marks.json";
+
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+            .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
+            .build();
+
+    /** Empty if the folder has none, or a damaged one. */
+    public static Optional<MarkRecord> read(Path out, Consumer<String> warnings) {
+        Path file = out.resolve(FILE);
+        try {
+            return Files.exists(file)
+                    ? Optional.ofNullable(JSON.readValue(file.toFile(), MarkRecord.class))
+                    : Optional.empty();
+        } catch (IOException e) {
+            warnings.accept(file + " cannot be read, so this run compares its marks with " + Gradebook.MARKS);
+            return Optional.empty();
+        }
+    }
+
+    /** Replaces the file in one step. */
+    public void write(OutputFolder out) {
+        out.write(FILE, JsonText.of(JSON.valueToTree(this)));
+    }
+}

@@ -1,0 +1,127 @@
+package gossipkit.grading.gradebook;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.search.Submission;
+import gossipkit.grading.gradebook.Gradebook.Problem;
+import gossipkit.grading.gradebook.handin.Notice;
+import gossipkit.grading.gradebook.marking.Mark;
+import gossipkit.grading.gradebook.platform.Roster;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * What the screen and the class report show of a gradebook. All text in it is safe to print.
+ *
+ * @param problems the submissions that fit nobody, and then the learners whose mark is not written
+ * @param notices sorted by kind
+ * @param authors the learners, by the name of their submission
+ * @param total how many pass by their final marks, in words that count every learner
+ */
+public record MarkSheet(
+        List<Problem> problems,
+        List<ListedNotice> notices,
+        Map<String, List<Author>> authors,
+        String total,
+        Upload upload) {
+
+    /** Which files go to the platform. */
+    public enum Upload {
+        NONE,
+        GRADEBOOK,
+        CANVAS,
+        MOODLE
+    }
+
+    /**
+     * One author of a submission.
+     *
+     * @param name as on the roster, or else the submission's
+     * @param mark empty if there is none
+     * @param written whether the mark goes to the platform
+     */
+    public record Author(String name, Optional<Mark> mark, boolean written) {}
+
+    static MarkSheet of(
+            Roster roster,
+            List<LearnerResult> results,
+            List<Problem> problems,
+            List<ListedNotice> notices,
+            Upload upload) {
+        Map<String, List<Author>> authors = new HashMap<>();
+        for (LearnerResult result : results) {
+            String name = Harmless.name(roster.labelOf(result.learner()));
+            for (Submission submission : result.submissions()) {
+                String own = Harmless.name(submission.name());
+                authors.computeIfAbsent(own, first -> new ArrayList<>())
+                        .add(new Author(roster.format().isPresent() ? name : own, result.mark(), result.isWritten()));
+            }
+        }
+        return new MarkSheet(problems, notices, authors, total(results, notices), upload);
+    }
+
+    private static String total(List<LearnerResult> results, List<ListedNotice> notices) {
+        List<Mark> marks =
+                results.stream().flatMap(result -> result.mark().stream()).toList();
+        long passed = marks.stream().filter(Mark::passed).count();
+        long strangers = notices.stream()
+                .filter(listed -> listed.kind() == Notice.Kind.UNMATCHED)
+                .count();
+        return MarksSummary.counted(results.size(), "learner", "learners") + ": " + passed + " passed, "
+                + (marks.size() - passed) + " not passed, " + (results.size() - marks.size()) + " without a mark"
+                + (strangers == 0
+                        ? ""
+                        : "; " + MarksSummary.counted(strangers, "submission fits", "submissions fit") + " nobody");
+    }
+
+    /** The notices of each kind that has any, in the order of the kinds. */
+    public Map<Notice.Kind, List<ListedNotice>> noticesByKind() {
+        return notices.stream().collect(Collectors.groupingBy(ListedNotice::kind, TreeMap::new, Collectors.toList()));
+    }
+
+    /**
+     * This sheet without names, and without the roster's order, which would give them away.
+     *
+     * @param numbers what to call each submission, by its printable name
+     */
+    public MarkSheet anonymous(Map<String, String> numbers) {
+        Map<String, List<Author>> hidden = new HashMap<>();
+        numbers.forEach((name, number) -> hidden.put(
+                number,
+                authorsOf(name).stream()
+                        .map(author -> new Author(number, author.mark, author.written))
+                        .toList()));
+        List<ListedNotice> nameless = notices.stream()
+                .map(listed -> listed.anonymous(numbers))
+                .sorted(Comparator.comparing(ListedNotice::kind)
+                        .thenComparing(ListedNotice::whoText)
+                        .thenComparing(ListedNotice::markText))
+                .toList();
+        return new MarkSheet(List.of(), nameless, hidden, total, upload);
+    }
+
+    /** The final marks of a submission's authors, in words; empty if they are just its score. */
+    public String marksOf(String submission) {
+        List<Author> all = authorsOf(Harmless.name(submission));
+        if (all.stream()
+                .allMatch(author ->
+                        author.written && author.mark.orElseThrow().account().isEmpty())) {
+            return "";
+        }
+        return all.stream()
+                .map(author -> author.mark
+                        .map(mark -> "final mark " + mark.points() + (author.written ? "" : " (not written)"))
+                        .orElse("no mark"))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Empty if the roster does not say whose that submission is. */
+    public List<Author> authorsOf(String submission) {
+        return authors.getOrDefault(submission, List.of());
+    }
+}

@@ -1,0 +1,55 @@
+package gossipkit.grading.gradebook;
+
+import gossipkit.grading.core.base.Legible;
+import gossipkit.grading.core.search.Submission;
+import gossipkit.grading.gradebook.platform.Learner;
+import gossipkit.grading.gradebook.platform.Roster;
+import gossipkit.grading.gradebook.platform.TypedNames;
+import gossipkit.grading.gradebook.table.Words;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Hides learners' names and ids in a text, also inside identifiers such as {@code AdaByronUtil}. */
+final class NameMask implements UnaryOperator<String> {
+
+    /** Reports write letters beyond ASCII as Java's escapes. */
+    private static final Pattern ESCAPE = Pattern.compile("\\\\u(\\p{XDigit}{4})");
+
+    private static final Pattern TOKEN = Pattern.compile("(?:[\\p{L}\\p{M}\\p{N}]|" + ESCAPE + ")++");
+    private static final Pattern HUMP = Pattern.compile("\\p{Lu}?[\\p{Ll}\\p{M}]+|\\p{Lu}+(?!\\p{Ll})|\\p{Lo}+|\\d+");
+
+    /** Short words and numbers are mostly the kit's own. */
+    private static final Pattern ORDINARY = Pattern.compile("[A-Z]|[a-z]{1,2}|\\d{1,4}");
+
+    private final Set<String> keys = new HashSet<>();
+
+    NameMask(Roster roster, List<Submission> submissions) {
+        for (Learner learner : roster.learners()) {
+            keys.addAll(Words.of(TypedNames.withoutEnding(learner.name())));
+            Stream.concat(learner.nameOrders().stream(), learner.idsAndLogins())
+                    .map(Words::key)
+                    .forEach(keys::add);
+        }
+        submissions.forEach(one -> keys.addAll(Words.of(TypedNames.withoutEnding(one.name()))));
+    }
+
+    @Override
+    public String apply(String text) {
+        return TOKEN.matcher(text).replaceAll(token -> {
+            String plain = ESCAPE.matcher(token.group())
+                    .replaceAll(
+                            code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16))));
+            String hidden = HUMP.matcher(masked(plain)).replaceAll(hump -> masked(hump.group()));
+            return Matcher.quoteReplacement(hidden.equals(plain) ? token.group() : Legible.line(hidden));
+        });
+    }
+
+    private String masked(String word) {
+        return keys.contains(Words.key(word)) && !ORDINARY.matcher(word).matches() ? "***" : word;
+    }
+}

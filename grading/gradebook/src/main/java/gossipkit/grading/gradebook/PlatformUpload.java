@@ -1,0 +1,59 @@
+package gossipkit.grading.gradebook;
+
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.gradebook.marking.Mark;
+import gossipkit.grading.gradebook.platform.CanvasExport;
+import gossipkit.grading.gradebook.platform.Learner;
+import gossipkit.grading.gradebook.platform.Worksheet;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The files and the steps for a platform on which uploading the whole roster would do harm. */
+interface PlatformUpload {
+
+    /** The file with only the changed rows, in a folder that is named after the platform. */
+    String MARKS = "marks.csv";
+
+    /** Empty if the platform takes the whole roster back. */
+    static Optional<PlatformUpload> of(ImportFile file, List<LearnerResult> results, List<String> reportNames) {
+        if (file.format() instanceof Worksheet sheet) {
+            return Optional.of(new MoodleUpload(sheet, file, results, reportNames));
+        }
+        return file.format() instanceof CanvasExport ? Optional.of(new CanvasUpload(file, results)) : Optional.empty();
+    }
+
+    /** Deletes the files of an earlier run: their marks would be outdated. */
+    static void delete(Path out) {
+        for (String folder : List.of(MoodleUpload.FOLDER, CanvasUpload.FOLDER)) {
+            if (Files.isDirectory(out.resolve(folder))) {
+                List.of(MARKS, MoodleUpload.FEEDBACK).forEach(new OutputFolder(out.resolve(folder))::delete);
+            }
+        }
+    }
+
+    static String numbered(List<String> steps) {
+        return IntStream.range(0, steps.size())
+                .mapToObj(step -> (step + 1) + ". " + steps.get(step) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    List<LearnerResult> results();
+
+    /** @param out has the learners' reports already */
+    void write(Path out);
+
+    /** What to do on the platform, in lines for the screen. */
+    String steps(Path out);
+
+    default Map<Learner, Mark> changed() {
+        return results().stream()
+                .filter(LearnerResult::changesRow)
+                .collect(Collectors.toMap(
+                        LearnerResult::learner, result -> result.mark().orElseThrow()));
+    }
+}

@@ -1,0 +1,61 @@
+package gossipkit.grading.gradebook;
+
+import gossipkit.grading.core.base.CsvLine;
+import gossipkit.grading.gradebook.ScoreInputs.Input;
+import gossipkit.grading.gradebook.marking.Mark;
+import gossipkit.grading.gradebook.platform.Roster;
+import gossipkit.grading.gradebook.table.Numbers;
+import java.math.BigDecimal;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * One learner's result in one run.
+ *
+ * @param key identifies the learner on the roster; empty without one
+ * @param mark of 100; empty if there is none
+ */
+public record RecordedMark(
+        String key,
+        String name,
+        String submission,
+        String mark,
+        boolean passed,
+        String remark,
+        Map<MarkFactor, String> factors,
+        Map<Input, String> inputs) {
+
+    static RecordedMark of(
+            Roster roster, LearnerResult result, Map<MarkFactor, String> factors, Map<Input, String> inputs) {
+        return new RecordedMark(
+                roster.format().isPresent() ? result.learner().key() : "",
+                CsvLine.text(result.learner().name()),
+                CsvLine.text(result.submissionNames()),
+                result.mark().map(mark -> mark.points().toString()).orElse(""),
+                result.mark().filter(Mark::passed).isPresent(),
+                result.mark()
+                        .map(Mark::remark)
+                        .orElseGet(() -> result.problem().orElseThrow().text()),
+                factors,
+                inputs);
+    }
+
+    boolean hasMark() {
+        return !mark.isEmpty();
+    }
+
+    String result() {
+        return hasMark() ? mark + (passed ? " passed" : " not passed") : "no mark";
+    }
+
+    /** Whether the mark differs from the score. */
+    public boolean differsFromScore() {
+        return adjustment().filter(points -> points.signum() != 0).isPresent();
+    }
+
+    /** The mark less the score, if there are both. */
+    Optional<BigDecimal> adjustment() {
+        return Numbers.parse(mark)
+                .flatMap(points -> Numbers.parse(MarkFactor.SCORE.in(this)).map(points::subtract));
+    }
+}

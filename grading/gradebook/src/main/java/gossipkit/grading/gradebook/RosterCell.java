@@ -1,0 +1,108 @@
+package gossipkit.grading.gradebook;
+
+import gossipkit.grading.gradebook.ExportRecord.Export;
+import gossipkit.grading.gradebook.marking.Mark;
+import gossipkit.grading.gradebook.platform.CommentHtml;
+import gossipkit.grading.gradebook.platform.MarkColumn;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * A learner's mark and comment in the roster, and which of them are the kit's.
+ *
+ * @param comment in the form that the platform imports
+ * @param exports what the kit has exported to this cell, the oldest first
+ */
+record RosterCell(MarkColumn column, String text, String comment, List<Export> exports) {
+
+    /** Late days or a correction, in a recorded remark. */
+    private static final Pattern ADJUSTMENT = Pattern.compile("(?<=; )[^;]+: [-+]\\d+\\.\\d(?=;|$)");
+
+    boolean isEmpty() {
+        return text.isEmpty() || text.equals("-");
+    }
+
+    /** Whether it has a word such as "EX" where a number belongs. */
+    boolean isExemption() {
+        return !isEmpty() && column.scale().isEmpty() && text.chars().noneMatch(Character::isDigit);
+    }
+
+    boolean shows(Mark mark) {
+        return column.shows(text, column.cell(mark.points(), mark.passed()));
+    }
+
+    /** The export that explains the mark. If the comment shows that a later one has arrived, an earlier one does not. */
+    Optional<Export> source() {
+        return exports.stream()
+                .skip(sourceOfComment().map(exports::indexOf).orElse(0))
+                .filter(export -> !isEmpty() && column.shows(text, export.mark()))
+                .findFirst();
+    }
+
+    /** The mark of the last export; empty if there is none. */
+    String lastExported() {
+        return exports.isEmpty() ? "" : exports.get(exports.size() - 1).mark();
+    }
+
+    /** Whether the cell is still empty, or has an earlier mark of the kit in place of the last one. */
+    boolean precedesLastExport() {
+        String last = lastExported();
+        return !last.isEmpty() && !column.shows(text, last) && (isEmpty() || source().isPresent());
+    }
+
+    /** The exports that the platform has or may still get. If an older mark returns, the instructor has entered it. */
+    List<Export> current() {
+        return exports.subList(
+                source().or(this::sourceOfComment).map(exports::indexOf).orElse(0), exports.size());
+    }
+
+    /** The adjustments of the present mark whose reasons the new one lacks. */
+    Optional<String> droppedBy(Mark mark) {
+        return ADJUSTMENT
+                .matcher(source().map(Export::remark).orElse(""))
+                .results()
+                .map(found -> found.group())
+                .filter(line -> !mark.remark().contains(line.split("[,:] ")[0]))
+                .reduce((some, next) -> some + "; " + next);
+    }
+
+    /** The comment with that remark in place of the kit's earlier one. A comment of the instructor alone stays. */
+    String commentWith(String remark) {
+        // Comments are HTML, and a compiler's message quotes the submission.
+        String html = CommentHtml.ofText(remark);
+        return comment.isEmpty()
+                ? html
+                : sourceOfComment()
+                        .map(export -> find(export).replaceFirst(Matcher.quoteReplacement(html)))
+                        .orElse(comment);
+    }
+
+    /** Whether {@link #commentWith} would show the learner another text. */
+    boolean lacks(String remark) {
+        return comment.isEmpty()
+                || sourceOfComment()
+                        .filter(export -> !export.remark().equals(remark))
+                        .isPresent();
+    }
+
+    boolean hasInstructorsText() {
+        return !CommentHtml.withoutTags(commentWith("")).isBlank();
+    }
+
+    /** One remark may be the beginning of another, so the longest counts. */
+    Optional<Export> sourceOfComment() {
+        return exports.stream()
+                .filter(export -> find(export).find())
+                .max(Comparator.comparing(export -> export.remark().length()));
+    }
+
+    private Matcher find(Export export) {
+        String forms =
+                CommentHtml.exportedForms(export.remark()).map(Pattern::quote).collect(Collectors.joining("|"));
+        return Pattern.compile("(?<=^|[>\\n]|[.!?] )(" + forms + ")").matcher(comment);
+    }
+}

@@ -1,0 +1,106 @@
+package gossipkit.grading.gradebook;
+
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.search.Submission;
+import gossipkit.grading.gradebook.handin.HandIns;
+import gossipkit.grading.gradebook.handin.Notice;
+import gossipkit.grading.gradebook.marking.LearnerTerms;
+import gossipkit.grading.gradebook.marking.Mark;
+import gossipkit.grading.gradebook.marking.MarkingScheme;
+import gossipkit.grading.gradebook.marking.Score;
+import gossipkit.grading.gradebook.platform.PlatformDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Finds what the instructor has typed for one learner, but does not count.
+ *
+ * @param own the learner's submissions
+ */
+record UnusedEntries(MarkingScheme scheme, HandIns handIns, LearnerTerms terms, List<Submission> own) {
+
+    List<Notice> notices(Optional<Mark> mark, Function<MarkingScheme.Work, Score> scores) {
+        List<Notice> notices = new ArrayList<>();
+        terms.unused.forEach((text, remedy) -> notices.add(notice(text, remedy)));
+        if (terms.mark.isPresent()) {
+            replacedByMark().ifPresent(notices::add);
+        } else if (mark.isEmpty()) {
+            withoutMark().ifPresent(notices::add);
+        } else {
+            limitedPoints(mark.get(), scheme.markWithoutCorrections(scores, terms))
+                    .ifPresent(notices::add);
+            unusedExtension().ifPresent(notices::add);
+        }
+        return notices;
+    }
+
+    private Optional<Notice> replacedByMark() {
+        List<String> columns = columnsWithPoints();
+        if (terms.hasAdjustedDays || terms.hasTypedDays && terms.isLate()) {
+            columns.add("days");
+        }
+        terms.extension.ifPresent(any -> columns.add("until"));
+        return ignored(columns, "\"mark\" replaces the whole sum", "to use the sum, remove \"mark\" from --adjust");
+    }
+
+    /** The reason why there is no mark already names late days, an extension, and parts that are still to come. */
+    private Optional<Notice> withoutMark() {
+        List<String> columns = columnsWithPoints();
+        if (own.isEmpty() && terms.hasAdjustedDays && !terms.isLate()) {
+            columns.add("days");
+        }
+        return ignored(columns, "there is no mark", "to give one anyway, enter \"mark\" in --adjust")
+                .filter(any -> own.isEmpty() || scheme.missingParts(terms).isEmpty());
+    }
+
+    private List<String> columnsWithPoints() {
+        List<String> columns = new ArrayList<>(terms.corrections.isEmpty() ? List.of() : List.of("points"));
+        scheme.parts().keySet().stream().filter(terms.parts::containsKey).forEach(columns::add);
+        return columns;
+    }
+
+    private Optional<Notice> limitedPoints(Mark with, Mark without) {
+        Points typed =
+                terms.corrections.stream().map(LearnerTerms.Correction::points).reduce(Points.ZERO, Points::plus);
+        Points change = with.points().minus(without.points());
+        if (Math.abs(change.tenths()) >= Math.abs(typed.tenths())) {
+            return Optional.empty();
+        }
+        String limit = with.capped() || without.capped() ? "maxIfNotPassed limits it" : "it stays between 0 and 100";
+        return Optional.of(notice(
+                "\"points\" of " + typed + " change the mark by " + change + ", because " + limit,
+                "to set the mark yourself, enter \"mark\" in place of \"points\" in --adjust"));
+    }
+
+    private Optional<Notice> unusedExtension() {
+        if (terms.extension.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> until = List.of("until");
+        if (own.isEmpty()) {
+            return ignored(until, "there is no submission", "grade again when the work has arrived");
+        }
+        if (terms.hasTypedDays) {
+            return ignored(until, "\"days\" of 0 excuses any delay", "to apply the extension, remove \"days\"");
+        }
+        return handIns.dueTimeOf(own.get(0).name(), Optional.empty())
+                .filter(terms.extension.get().lastMinute()::isBefore)
+                .flatMap(due -> ignored(
+                        until,
+                        "the roster or a team member has a later due time, " + PlatformDate.text(due),
+                        "to count late days anyway, enter \"days\" in its place"));
+    }
+
+    private static Optional<Notice> ignored(List<String> columns, String cause, String remedy) {
+        String subject = "\"" + String.join("\" and \"", columns) + (columns.size() == 1 ? "\" does" : "\" do");
+        return columns.isEmpty()
+                ? Optional.empty()
+                : Optional.of(notice(subject + " not count for this learner, because " + cause, remedy));
+    }
+
+    private static Notice notice(String text, String remedy) {
+        return new Notice(Notice.Kind.UNUSED_ENTRY, text, remedy);
+    }
+}

@@ -1,0 +1,150 @@
+package gossipkit.grading.gradebook.handin;
+
+import gossipkit.grading.core.search.Submission;
+import gossipkit.grading.gradebook.platform.DownloadName;
+import gossipkit.grading.gradebook.platform.Learner;
+import gossipkit.grading.gradebook.platform.Match;
+import gossipkit.grading.gradebook.platform.NameParts;
+import gossipkit.grading.gradebook.platform.Roster;
+import gossipkit.grading.gradebook.platform.RosterFormat;
+import gossipkit.grading.gradebook.platform.Teams.Team;
+import gossipkit.grading.gradebook.platform.TypedNames;
+import gossipkit.grading.gradebook.platform.Worksheet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds whose a submission is. Where its name has an id and a name, both must agree with the roster. */
+final class Authorship {
+
+    private static final String RENAME = "rename it to the id or e-mail address of its author";
+    private static final String ADD_TEAMS = "if it is a team's, add a column Group to the roster, or use --groups";
+
+    /** From so many downloads on, numbers that never fit are numbers of another kind, and no mistake. */
+    private static final int OTHER_NUMBERS_MIN = 3;
+
+    /** So long a number is not that of a namesake by chance. */
+    private static final int TELLING_DIGITS_MIN = 5;
+
+    private final Roster roster;
+    private final Set<String> shared;
+    private final Numbering numbering;
+
+    /** How the numbers in the names of downloads relate to the ids of the roster. */
+    private enum Numbering {
+        SAME,
+        DIFFERENT,
+        UNKNOWN
+    }
+
+    Authorship(Roster roster, List<Submission> all) {
+        this.roster = roster;
+        this.shared = NameParts.sharedBy(all.stream().map(Submission::name).toList());
+        this.numbering = roster.isPlain() ? numberingOf(all) : Numbering.SAME;
+    }
+
+    /** A plain roster may have the platform's numbers, or student numbers. Learners with unique names show which. */
+    private Numbering numberingOf(List<Submission> all) {
+        int fitting = 0;
+        int others = 0;
+        for (Submission download : all) {
+            List<Learner> named = roster.withDownloadName(DownloadName.learnerOf(download));
+            if (download.learnerId().isPresent() && named.size() == 1) {
+                if (roster.withId(download.learnerId().get()).contains(named.get(0))) {
+                    fitting++;
+                } else {
+                    others++;
+                }
+            }
+        }
+        if (fitting > Math.max(1, others)) {
+            return Numbering.SAME;
+        }
+        return others >= OTHER_NUMBERS_MIN ? Numbering.DIFFERENT : Numbering.UNKNOWN;
+    }
+
+    /** Finds the authors of a submission. If they are in doubt, the match also says what to do. */
+    Match of(String name, Optional<DownloadName> download) {
+        if (roster.format().isEmpty()) {
+            return Match.of(roster.withExactly(name).stream()
+                    .filter(learner -> learner.toString().equals(name))
+                    .toList());
+        }
+        String author = download.map(DownloadName::learner).orElse(name);
+        return download.flatMap(read -> read.platform().naming().authorOf(read, roster))
+                .or(() -> download.flatMap(DownloadName::id).map(id -> ofDownload(author, id)))
+                .orElseGet(() -> advised(new TypedNames(roster).find(author, shared), renaming()));
+    }
+
+    /** Whom a platform means by that name and number. */
+    private Match ofDownload(String name, String id) {
+        Match person = ofPerson(name, id);
+        List<Team> teams = roster.teams().named(name);
+        if (teams.isEmpty()) {
+            boolean mayBeTeam = roster.teams().isEmpty()
+                    && roster.withDownloadName(name).isEmpty()
+                    && !Worksheet.isHiddenName(name);
+            return advised(person, mayBeTeam ? ADD_TEAMS + "; or else " + RENAME : renaming());
+        }
+        // The number of a team says nothing of a learner who has the same one.
+        Match team = (person.isSure() ? person : Match.of(List.of())).orTeam(teams);
+        if (team.isSure()
+                && roster.is(RosterFormat::numbersTeamsByMember)
+                && Match.common(team.learners(), owners(id)).isEmpty()) {
+            return Match.unclear(
+                    Match.union(team.learners(), owners(id)),
+                    "has the name of a team, but its id is not that of a member: correct the teams");
+        }
+        return advised(team, "give each team a name of its own");
+    }
+
+    private Match ofPerson(String name, String id) {
+        List<Learner> named = roster.withDownloadName(name);
+        List<Learner> owners = owners(id);
+        if (numbering != Numbering.SAME) {
+            if (id.length() >= TELLING_DIGITS_MIN
+                    && !Match.common(named, owners).isEmpty()) {
+                return Match.of(Match.common(named, owners));
+            }
+            boolean contradicts = numbering == Numbering.UNKNOWN
+                    && !named.isEmpty()
+                    && !owners.isEmpty()
+                    && Match.common(named, owners).isEmpty();
+            return contradicts ? Match.contradiction(named, owners) : Match.of(named);
+        }
+        boolean hidden = roster.is(RosterFormat::isOfOneAssignment) && Worksheet.isHiddenName(name);
+        List<Learner> agreeing = owners.stream()
+                .filter(owner -> hidden || named.contains(owner) || named.isEmpty() && owner.answersTo(name))
+                .toList();
+        if (!agreeing.isEmpty() || owners.isEmpty() && named.isEmpty()) {
+            return Match.of(agreeing);
+        }
+        return disagreement(named, owners);
+    }
+
+    private Match disagreement(List<Learner> named, List<Learner> owners) {
+        if (!named.isEmpty()) {
+            return Match.contradiction(named, owners);
+        }
+        Learner owner = owners.get(0);
+        return Match.unclear(
+                owners,
+                "has the id of " + roster.labelOf(owner)
+                        + (owner.named() ? ", but another name" : ", but the roster has no name to confirm it"));
+    }
+
+    /** The learners to whom the platform may have given that number. */
+    private List<Learner> owners(String id) {
+        return roster.withId(id).stream()
+                .filter(learner -> learner.id().isEmpty() || learner.id().equals(id))
+                .toList();
+    }
+
+    private String renaming() {
+        return roster.teams().isEmpty() ? RENAME : RENAME + ", or to the name of its team on the roster";
+    }
+
+    private static Match advised(Match match, String advice) {
+        return new Match(match.learners(), match.doubt().map(doubt -> doubt + ": " + advice));
+    }
+}

@@ -1,0 +1,50 @@
+package gossipkit.grading.gradebook.handin;
+
+import gossipkit.grading.core.search.Submission;
+import gossipkit.grading.gradebook.marking.LearnerTerms;
+import gossipkit.grading.gradebook.marking.Mark;
+import java.util.Optional;
+
+/**
+ * A version of a submission beside the one in the report. It is graded too, so that its notice can show both marks.
+ *
+ * @param code has a name of its own, under which its scores are entered
+ * @param lateDays empty if the version's time does not matter
+ */
+public record OtherVersion(Submission code, Optional<Long> lateDays, Notice notice) {
+
+    public LearnerTerms termsFor(LearnerTerms own) {
+        return lateDays.map(own::forVersion).orElse(own);
+    }
+
+    /** Whether the graded code may be the instructor's. It must then not cost the learner this version's mark. */
+    public boolean countsIfBetter() {
+        return notice.kind() == Notice.Kind.VERSION;
+    }
+
+    /** The notice with this version's mark. Work that would gain neither points nor a pass needs none. */
+    public Optional<Notice> noticeFor(Optional<Mark> given, Optional<Mark> other) {
+        if (other.isEmpty()) {
+            return Optional.of(new Notice(
+                    notice.kind(),
+                    notice.text() + ". The kit cannot compute the other mark",
+                    "look at that commit, and set mark in --adjust"));
+        }
+        Mark mark = other.get();
+        boolean gainsPass = mark.passed() && given.filter(Mark::passed).isEmpty();
+        boolean gainsPoints =
+                given.map(own -> own.points().compareTo(mark.points()) < 0).orElse(true);
+        String text = notice.text() + (gainsPass && !gainsPoints ? ". Only the other code passes" : "");
+        return Optional.of(new Notice(notice.kind(), text, notice.remedy(), Optional.of(mark.points())))
+                .filter(any -> gainsPoints || gainsPass || countsIfBetter());
+    }
+
+    /** The notice that this version's mark is given in place of that one. */
+    public Notice noticeThatItReplaces(Optional<Mark> graded) {
+        return new Notice(
+                notice.kind(),
+                notice.text() + ". The code before it gets the better mark, which is given",
+                "to confirm or change that, set mark in --adjust",
+                graded.map(Mark::points));
+    }
+}

@@ -1,0 +1,335 @@
+package gossipkit.grading.gradebook.marking;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.lab.CourseTerms;
+import gossipkit.grading.core.lab.Deadline;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.gradebook.marking.LearnerTerms.Correction;
+import gossipkit.grading.gradebook.platform.Learner;
+import gossipkit.grading.gradebook.platform.NamedRows;
+import gossipkit.grading.gradebook.platform.PersonColumns;
+import gossipkit.grading.gradebook.platform.UnknownNames;
+import gossipkit.grading.gradebook.table.Column;
+import gossipkit.grading.gradebook.table.Layout;
+import gossipkit.grading.gradebook.table.Numbers;
+import gossipkit.grading.gradebook.table.Row;
+import gossipkit.grading.gradebook.table.Table;
+import gossipkit.grading.gradebook.table.Words;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads what holds for single learners from the instructor's tables. */
+public final class Adjustments {
+
+    private static final List<Column> WHO = Stream.concat(PersonColumns.ALL.stream(), Stream.of(PersonColumns.GROUP))
+            .toList();
+    private static final Column DAYS = Column.number(
+            "days",
+            "Days late",
+            "Late days",
+            "Number of days",
+            "Number of days late",
+            "Days overdue",
+            "Delay (days)",
+            "Delay in days",
+            "Lateness (days)",
+            "Tage",
+            "Tage zu spät",
+            "Jours",
+            "Jours de retard",
+            "Días",
+            "Días de retraso");
+
+    /** Not "Penalty": nobody can tell whether 5 under that header adds points or takes them off. */
+    private static final Column POINTS =
+            Column.number("points", "Adjustment", "Point adjustment", "Change", "Pts", "Punkte", "Puntos");
+
+    private static final Column REASON = Column.sentence(
+            "reason",
+            "Reasons",
+            "Explanation",
+            "Why",
+            "Comment",
+            "Comments",
+            "Remark",
+            "Note",
+            "Notes",
+            "Grund",
+            "Begründung",
+            "Motif",
+            "Raison",
+            "Motivo",
+            "Razón");
+
+    private static final Column MARK = Column.number("mark", "Final mark");
+    private static final Column UNTIL = Column.text("until", "Extension", "Extension until");
+
+    /** The columns that release 1.2.0 ignored. */
+    public static final List<String> FORMER_NOTES = List.of(MARK.name(), DAYS.name(), UNTIL.name());
+
+    /** What {@link #addLateDays} reads. */
+    public static final Layout LATE = Layout.of(WHO, DAYS);
+
+    private final Function<Table, NamedRows> names;
+    private final Map<Learner, LearnerTerms> byLearner = new ConcurrentHashMap<>();
+
+    public Adjustments(Function<Table, NamedRows> names) {
+        this.names = names;
+    }
+
+    /**
+     * What {@link #add} reads.
+     *
+     * @throws UsageError if a part has the name of another column
+     */
+    public static Layout layout(CourseTerms course) {
+        List<Column> columns = new ArrayList<>(List.of(MARK, DAYS, UNTIL));
+        for (String part : partsByHand(course)) {
+            if (isAmong(part, columns)) {
+                throw new UsageError(
+                        "course.yaml: the part \"" + part + "\" has the name of another column of --adjust: rename it");
+            }
+            columns.add(Column.number(part));
+        }
+        String others = columns.stream().map(Column::name).collect(Collectors.joining(", "));
+        return new Layout(
+                WHO, List.of(POINTS, REASON), columns, "the header must be name, reason, and any of points, " + others);
+    }
+
+    /** Those of the named columns that the table uses as release 1.2.0 allowed, with their headers. */
+    public static Map<String, String> notesIn(Table table, List<String> names) {
+        int points = table.indexOf(POINTS);
+        int reason = table.indexOf(REASON);
+        Predicate<Row> wasValid =
+                row -> row.cell(points).isEmpty() == row.cell(reason).isEmpty();
+        Map<String, String> notes = new LinkedHashMap<>();
+        for (Column column : List.of(MARK, DAYS, UNTIL)) {
+            int index = table.indexOf(column);
+            List<Row> filled = table.rows().stream()
+                    .filter(row -> !row.cell(index).isEmpty())
+                    .toList();
+            boolean hasOldColumns = points >= 0 && reason >= 0 && index >= 0;
+            if (names.contains(column.name())
+                    && hasOldColumns
+                    && (filled.isEmpty() || filled.stream().anyMatch(wasValid))) {
+                notes.put(column.name(), Harmless.name(table.header().get(index)));
+            }
+        }
+        return notes;
+    }
+
+    private static boolean isAmong(String header, List<Column> others) {
+        return Stream.of(WHO, List.of(POINTS, REASON), others)
+                .flatMap(List::stream)
+                .anyMatch(column -> column.keys().contains(Words.key(header)));
+    }
+
+    private static List<String> partsByHand(CourseTerms course) {
+        return course.parts().keySet().stream()
+                .filter(part -> MarkingScheme.Work.ofPart(part).isEmpty())
+                .toList();
+    }
+
+    /**
+     * Sets late days. A dash means on time.
+     *
+     * @throws UsageError if a row is wrong
+     */
+    public void addLateDays(Table table, UnknownNames unknown) {
+        NamedRows named = names.apply(table);
+        int column = table.indexOf(DAYS);
+        Set<Learner> seen = new HashSet<>();
+        for (Row row : rows(table, named, List.of(column), unknown)) {
+            for (Learner learner : learnersIn(row, named, List.of(column), unknown)) {
+                if (!seen.add(learner)) {
+                    throw named.wrong(row, "has late days in an earlier line too: keep one of them");
+                }
+                if (!row.cell(column).isEmpty()) {
+                    of(learner).lateDays = Optional.of(days(row, column));
+                    of(learner).hasTypedDays = true;
+                }
+            }
+        }
+    }
+
+    /**
+     * Adds corrections, marks, late days, extensions and the points of parts. Its late days replace those set before.
+     *
+     * @param notes the names of columns that do not count
+     * @param unknown is told of columns and lines that mean nothing here
+     * @throws UsageError if a row is wrong
+     */
+    public void add(Table table, CourseTerms course, List<String> notes, UnknownNames unknown) {
+        NamedRows named = names.apply(table);
+        List<Column> others = layout(course).alternatives();
+        List<Integer> ignored = table.reportIgnored(unknown::warn).ignoredColumns();
+        List<Column> columns = Stream.concat(Stream.of(POINTS), others.stream())
+                .filter(column -> table.indexOf(column) >= 0 && !notes.contains(column.name()))
+                .toList();
+        Set<Map.Entry<Learner, Column>> seen = new HashSet<>();
+        List<Integer> values = columns.stream().map(table::indexOf).toList();
+        for (Row row : rows(table, named, values, unknown)) {
+            List<Learner> learners = learnersIn(row, named, values, unknown);
+            learners.forEach(learner -> noteIgnored(of(learner), row, ignored, course));
+            String reason = Harmless.line(row.cell(table.indexOf(REASON)), Harmless.CHARS_MAX);
+            List<Column> filled = columns.stream()
+                    .filter(column -> !row.cell(table.indexOf(column)).isEmpty())
+                    .toList();
+            if (filled.isEmpty() && !reason.isEmpty()) {
+                throw row.wrong(table.indexOf(columns.get(0)), "leaves this line with only a reason: fill it in");
+            }
+            for (Column column : filled) {
+                for (Learner learner : learners) {
+                    if (!column.equals(POINTS) && !seen.add(Map.entry(learner, column))) {
+                        throw named.wrong(
+                                row, "has \"" + column.name() + "\" in an earlier line too: keep one of them");
+                    }
+                    set(of(learner), column, new Cell(row, table.indexOf(column), reason), course);
+                }
+            }
+        }
+    }
+
+    /** Text in such a column is the instructor's own note, but a number or a date was probably meant to count. */
+    private static void noteIgnored(LearnerTerms terms, Row row, List<Integer> ignored, CourseTerms course) {
+        for (int column : ignored) {
+            if (row.cell(column).matches("[-+\u2212]?\\d.*")) {
+                terms.unused.put(
+                        "the value in the column " + row.labelOf(column) + " of --adjust does not count",
+                        layout(course).advice());
+            }
+        }
+    }
+
+    /** Typed days accept late commits. A 0 in --late must not, since that table may list everybody. */
+    public void keepDeadlineForListedZeros() {
+        byLearner.values().forEach(terms -> terms.hasTypedDays = terms.hasAdjustedDays || terms.isLate());
+    }
+
+    /** Notes that this run compares no hand-in time with a due time. */
+    public void noteUnusedExtensions() {
+        byLearner.values().stream()
+                .filter(terms -> terms.extension.isPresent())
+                .forEach(terms -> terms.unused.put(
+                        "\"until\" does not count, because this run does not check hand-in times",
+                        "if the work came after the extension, enter \"days\" in its place"));
+    }
+
+    /** Notes that this run does not add up the course's parts. */
+    public void noteUnusedParts() {
+        byLearner
+                .values()
+                .forEach(terms -> terms.parts.keySet().stream()
+                        .sorted()
+                        .forEach(part -> terms.unused.put(
+                                "\"" + part + "\" does not count, because --tests ignores the parts",
+                                "for the sum of the parts, grade without --tests into another folder")));
+    }
+
+    /** A stranger may have left the course. But a row without a value may be a title, or a whole line in one cell. */
+    private static List<Learner> learnersIn(Row row, NamedRows named, List<Integer> values, UnknownNames unknown) {
+        boolean hasValue = values.stream().map(row::cell).anyMatch(cell -> cell.matches("-|.*\\d.*"));
+        boolean isBlank =
+                row.cells().size() > 1 && values.stream().map(row::cell).allMatch(String::isEmpty);
+        return (hasValue || isBlank) && named.skipsStranger(row, unknown) ? List.of() : named.learnersIn(row);
+    }
+
+    /** A filled cell, with the reason of its row. */
+    private record Cell(Row row, int index, String reason) {
+
+        UsageError wrong(String cause) {
+            return row.wrong(index, cause);
+        }
+
+        Correction upTo(int most) {
+            BigDecimal points = row.number(index);
+            if (points.signum() < 0 || points.compareTo(BigDecimal.valueOf(most)) > 0) {
+                throw wrong("must be from 0 to " + most);
+            }
+            return new Correction(Points.of(points), reason);
+        }
+    }
+
+    private static void set(LearnerTerms terms, Column column, Cell cell, CourseTerms course) {
+        if (column.equals(POINTS)) {
+            terms.corrections.add(new Correction(Points.of(cell.row.number(cell.index)), cell.reason));
+        } else if (column.equals(MARK)) {
+            terms.mark = Optional.of(cell.upTo(100));
+        } else if (column.equals(DAYS)) {
+            setDays(terms, cell);
+        } else if (column.equals(UNTIL)) {
+            setExtension(terms, cell, course);
+        } else {
+            terms.parts.put(column.name(), cell.upTo(course.parts().get(column.name())));
+        }
+        if (cell.reason.isEmpty() && List.of(POINTS, MARK).contains(column)) {
+            throw cell.wrong("needs a reason, in the column \"reason\": the learner will read it");
+        }
+        if (terms.extension.isPresent() && terms.isLate()) {
+            throw cell.wrong("gives this learner both late days and an extension: keep one of them");
+        }
+    }
+
+    private static void setDays(LearnerTerms terms, Cell cell) {
+        BigDecimal days = days(cell.row, cell.index);
+        terms.lateDays
+                .filter(listed -> listed.compareTo(days) != 0)
+                .ifPresent(listed -> terms.unused.put(
+                        "\"days\" of " + listed.toPlainString() + " in --late does not count, because --adjust has "
+                                + days.toPlainString(),
+                        "keep only the correct one"));
+        terms.lateDays = Optional.of(days);
+        terms.lateReason = cell.reason;
+        terms.hasTypedDays = true;
+        terms.hasAdjustedDays = true;
+    }
+
+    private static void setExtension(LearnerTerms terms, Cell cell, CourseTerms course) {
+        Deadline until = SpreadsheetDate.parse(cell.row.cell(cell.index), cell::wrong);
+        if (!until.zone().isEmpty()
+                && !until.zone().equals(course.due().map(Deadline::zone).orElse(""))) {
+            throw cell.wrong("has another time zone than the deadline: write the course's local time, without a zone");
+        }
+        if (course.due()
+                .filter(due -> until.lastMinute().isBefore(due.lastMinute()))
+                .isPresent()) {
+            throw cell.wrong("is before the deadline, " + course.deadline().orElseThrow());
+        }
+        if (course.due().map(Deadline::lastMinute).equals(Optional.of(until.lastMinute()))) {
+            terms.unused.put("\"until\" is the deadline itself", "for an extension, enter a later time");
+        }
+        terms.extension = Optional.of(until);
+        terms.lateReason = cell.reason;
+    }
+
+    private static BigDecimal days(Row row, int column) {
+        BigDecimal days = row.cell(column).equals("-") ? BigDecimal.ZERO : row.number(column);
+        if (days.signum() < 0) {
+            throw row.wrong(column, "is negative: write how many days late the submission was");
+        }
+        return days;
+    }
+
+    private static List<Row> rows(Table table, NamedRows named, List<Integer> values, UnknownNames unknown) {
+        Predicate<String> isValue = cell -> Numbers.parse(cell).isPresent() || cell.matches("\\d{4}-.*");
+        Predicate<Row> hasValue = row -> values.stream().map(row::cell).anyMatch(isValue);
+        table.titles().stream().filter(hasValue.negate()).forEach(title -> named.checkTitle(title, unknown));
+        return table.rows(hasValue.and(named::mentionsSomebody));
+    }
+
+    public LearnerTerms of(Learner learner) {
+        return byLearner.computeIfAbsent(learner, first -> new LearnerTerms());
+    }
+}

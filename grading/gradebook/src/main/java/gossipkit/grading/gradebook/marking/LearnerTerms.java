@@ -1,0 +1,65 @@
+package gossipkit.grading.gradebook.marking;
+
+import gossipkit.grading.core.lab.Deadline;
+import gossipkit.grading.core.result.Points;
+import java.math.BigDecimal;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What holds for one learner beside the scores. {@link Adjustments} fills it in before anything is graded. */
+public final class LearnerTerms {
+
+    /** Points, with the reason that the learner reads. */
+    public record Correction(Points points, String reason) {
+        @Override
+        public String toString() {
+            return reason + ": " + (points.tenths() < 0 ? "" : "+") + points;
+        }
+    }
+
+    public final List<Correction> corrections = new ArrayList<>();
+
+    /** The points of the parts that the instructor marks, by part. */
+    public final Map<String, Correction> parts = new HashMap<>();
+
+    /** The final mark, whatever else holds. */
+    public Optional<Correction> mark = Optional.empty();
+
+    /** Empty if neither the instructor nor a hand-in time says how many count. */
+    public Optional<BigDecimal> lateDays = Optional.empty();
+
+    /** Whether the late days come from one of the instructor's tables, and so overrule the due time. */
+    public boolean hasTypedDays;
+
+    /** Whether that table is --adjust. The table of --late may list everybody, so a 0 there means little. */
+    public boolean hasAdjustedDays;
+
+    /** The cells that have no effect whatever the scores are: a sentence for each, and its remedy. */
+    public final Map<String, String> unused = new LinkedHashMap<>();
+
+    /** Set only if the late days are counted from it. */
+    public Optional<LocalDateTime> handInTime = Optional.empty();
+
+    public Optional<Deadline> extension = Optional.empty();
+
+    /** Why the instructor has set the late days or the extension; may be empty. */
+    String lateReason = "";
+
+    public boolean isLate() {
+        return lateDays.filter(days -> days.signum() > 0).isPresent();
+    }
+
+    /** The terms for the sum of a version that is so many days late. Days that the instructor has entered stay. */
+    public LearnerTerms forVersion(long daysLate) {
+        LearnerTerms other = new LearnerTerms();
+        other.corrections.addAll(corrections);
+        other.parts.putAll(parts);
+        other.lateDays = hasTypedDays ? lateDays : Optional.of(BigDecimal.valueOf(daysLate));
+        return other;
+    }
+}

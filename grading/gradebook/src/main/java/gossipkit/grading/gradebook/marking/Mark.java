@@ -1,0 +1,49 @@
+package gossipkit.grading.gradebook.marking;
+
+import gossipkit.grading.core.result.Points;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A learner's final mark, as {@link MarkingScheme} computes it.
+ *
+ * @param score what the kit gave the submission, of 100; with parts, its code
+ * @param points the final mark, of 100
+ * @param passed whether that passes
+ * @param remark why, in a line
+ * @param account the sum for the learner's report, a line each; empty if the mark is just the score
+ * @param capped whether the course's limit for marks without a pass has lowered it
+ */
+public record Mark(Points score, Points points, boolean passed, String remark, List<String> account, boolean capped) {
+
+    /** A pass outranks any number of points. */
+    public static final Comparator<Mark> WORST_FIRST =
+            Comparator.comparing(Mark::passed).thenComparing(Mark::points);
+
+    /** Makes one line of the remark. */
+    public Mark {
+        remark = remark.replaceAll("\\s+", " ").strip();
+    }
+
+    public boolean failsDespite(int passMark) {
+        return !passed && !capped && points.compareTo(Points.of(passMark)) >= 0;
+    }
+
+    /** Whether this has more points, and loses no pass. A missing mark counts as 0. */
+    public boolean exceeds(Optional<Mark> other) {
+        return points.compareTo(other.map(Mark::points).orElse(Points.ZERO)) > 0
+                && (passed || other.filter(Mark::passed).isEmpty());
+    }
+
+    /** This mark, for a report that shows the checks of later code. */
+    public Mark ofEarlierCode() {
+        List<String> sum = new ArrayList<>(
+                account.isEmpty()
+                        ? List.of("final mark: " + points + " of 100, " + (passed ? "passed" : "not passed"))
+                        : account);
+        sum.add("this mark is for your earlier code, which gets more than the code in the report");
+        return new Mark(score, points, passed, String.join("; ", sum), List.copyOf(sum), capped);
+    }
+}

@@ -1,0 +1,192 @@
+package gossipkit.grading.gradebook.marking;
+
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.LatePolicy;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.gradebook.marking.LearnerTerms.Correction;
+import gossipkit.grading.gradebook.platform.PlatformDate;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Computes each final mark: the sum of the parts, less lateness, plus corrections.
+ *
+ * @param work what the command grades
+ * @param passMark in points of 100
+ * @param parts what each is worth; empty if the score of the work is all
+ * @param cap the highest mark without a pass
+ */
+public record MarkingScheme(
+        Work work, int passMark, Map<String, Integer> parts, LatePolicy late, Optional<Points> cap) {
+
+    private static final Points FULL = Points.of(100);
+
+    /** What the kit grades. */
+    public enum Work {
+        CODE,
+        TESTS,
+        HUNT;
+
+        /** Names this kind of mark in the record of exports. It is also the default column. */
+        public String kindIn(Lab lab) {
+            return switch (this) {
+                case CODE -> lab.id();
+                case TESTS -> lab.isTestsOnly() ? lab.id() : lab + "-tests";
+                case HUNT -> "hunt";
+            };
+        }
+
+        /** Empty for a part that the instructor marks. */
+        static Optional<Work> ofPart(String part) {
+            return Stream.of(CODE, TESTS)
+                    .filter(work -> work.name().equalsIgnoreCase(part))
+                    .findFirst();
+        }
+    }
+
+    /** Whether the learners' tests are graded beside their code. */
+    public boolean hasTestsPart() {
+        return work == Work.CODE && parts.containsKey("tests");
+    }
+
+    /** The names of the reports that a learner gets. */
+    public List<String> reports() {
+        if (work == Work.TESTS) {
+            return List.of("tests.txt");
+        }
+        return hasTestsPart() ? List.of("report.html", "tests.txt") : List.of("report.html");
+    }
+
+    /** Why a learner who has all scores gets no mark. Learners read it too. */
+    public Optional<String> whyNoMark(LearnerTerms terms) {
+        if (isTooLate(terms)) {
+            return Optional.of(lateness(terms.lateDays.orElseThrow()) + ", and the course accepts at most "
+                    + late.maxDays().orElseThrow());
+        }
+        return missingParts(terms).stream()
+                .reduce((some, next) -> some + ", " + next)
+                .map(missing -> "no points are entered yet for " + missing);
+    }
+
+    public boolean isTooLate(LearnerTerms terms) {
+        BigDecimal days = terms.lateDays.orElse(BigDecimal.ZERO);
+        return late.maxDays()
+                .filter(most -> days.compareTo(BigDecimal.valueOf(most)) > 0)
+                .isPresent();
+    }
+
+    /** The parts for which the instructor has yet to enter points. */
+    public List<String> missingParts(LearnerTerms terms) {
+        return parts.keySet().stream()
+                .filter(part -> Work.ofPart(part).isEmpty() && !terms.parts.containsKey(part))
+                .toList();
+    }
+
+    /** Requires that the instructor has set the mark, or that {@link #whyNoMark} is empty. */
+    public Mark mark(Function<Work, Score> scores, LearnerTerms terms) {
+        return mark(scores, terms, terms.corrections);
+    }
+
+    /** What {@link #mark} would be if the instructor had neither added nor deducted points. */
+    public Mark markWithoutCorrections(Function<Work, Score> scores, LearnerTerms terms) {
+        return mark(scores, terms, List.of());
+    }
+
+    private Mark mark(Function<Work, Score> scores, LearnerTerms terms, List<Correction> corrections) {
+        Score score = scores.apply(work);
+        List<String> sum = new ArrayList<>();
+        if (terms.mark.isPresent()) {
+            sum.add("set by your instructor: " + terms.mark.get().reason());
+            return explained(score, terms.mark.get().points(), Optional.empty(), Optional.empty(), sum);
+        }
+        Points earned = earned(scores, terms, sum);
+        Points total = earned.minus(penalty(earned, terms, sum));
+        for (Correction correction : corrections) {
+            total = total.plus(correction.points());
+            sum.add(correction.toString());
+        }
+        // An instructor who gives points for code that could not be graded has judged it.
+        Optional<String> obstacle = score.obstacle()
+                .filter(any -> parts.isEmpty() || parts.containsKey("code"))
+                .filter(any -> score.graded()
+                        || corrections.stream().noneMatch(one -> one.points().tenths() > 0));
+        Points limited = new Points(Math.max(0, Math.min(FULL.tenths(), total.tenths())));
+        Optional<Points> lowered = cap.filter(most -> !passes(limited, obstacle) && most.compareTo(limited) < 0);
+        if (parts.isEmpty() && sum.size() == 1 && lowered.isEmpty()) {
+            return new Mark(total, total, passes(total, obstacle), score.result(), List.of(), false);
+        }
+        if (!limited.equals(total)) {
+            sum.add("a mark stays between 0 and 100");
+        }
+        return explained(score, limited, obstacle, lowered, sum);
+    }
+
+    private Points earned(Function<Work, Score> scores, LearnerTerms terms, List<String> sum) {
+        if (parts.isEmpty()) {
+            sum.add(scores.apply(work).summand());
+            return scores.apply(work).points();
+        }
+        Points earned = Points.ZERO;
+        for (String part : parts.keySet()) {
+            BigDecimal worth = BigDecimal.valueOf(parts.get(part));
+            Correction share = Work.ofPart(part)
+                    .map(scores)
+                    .map(score -> new Correction(score.points().percent(worth), "score " + score.points() + " of 100"))
+                    .orElseGet(() -> terms.parts.get(part));
+            sum.add(part + ": " + share.points() + " of " + worth + aside(share.reason()));
+            earned = earned.plus(share.points());
+        }
+        return earned;
+    }
+
+    private Points penalty(Points earned, LearnerTerms terms, List<String> sum) {
+        terms.extension.ifPresent(until -> sum.add("extension until " + until + aside(terms.lateReason)));
+        String reason = terms.extension.isEmpty() ? aside(terms.lateReason) : "";
+        if (!terms.isLate()) {
+            if (!reason.isEmpty() || terms.hasAdjustedDays) {
+                sum.add("counts as on time" + reason);
+            }
+            return Points.ZERO;
+        }
+        terms.handInTime.ifPresent(time -> sum.add("hand-in time: " + PlatformDate.text(time)));
+        BigDecimal days = terms.lateDays.orElseThrow();
+        BigDecimal cost = days.multiply(late.perDay());
+        Points penalty = late.percent() ? earned.percent(cost.min(BigDecimal.valueOf(100))) : Points.of(cost);
+        String rate = late.percent() ? ", " + late.perDay() + "% of " + earned + " for each day" : "";
+        sum.add(new Correction(Points.ZERO.minus(penalty), lateness(days) + reason + rate).toString());
+        return penalty;
+    }
+
+    private Mark explained(
+            Score score, Points total, Optional<String> obstacle, Optional<Points> lowered, List<String> sum) {
+        boolean passed = passes(total, obstacle);
+        Points points = lowered.orElse(total);
+        sum.add(0, "final mark: " + points + " of 100, " + (passed ? "passed" : "not passed"));
+        obstacle.ifPresent(why -> sum.add("the code cannot pass, because " + why));
+        lowered.ifPresent(most -> sum.add("without a pass, the mark is at most " + most));
+        return new Mark(score.points(), points, passed, String.join("; ", sum), List.copyOf(sum), lowered.isPresent());
+    }
+
+    private boolean passes(Points points, Optional<String> obstacle) {
+        return points.compareTo(Points.of(passMark)) >= 0 && obstacle.isEmpty();
+    }
+
+    private static String aside(String reason) {
+        return reason.isEmpty() ? "" : " (" + reason + ")";
+    }
+
+    public static String lateness(BigDecimal days) {
+        BigDecimal rounded = days.setScale(2, RoundingMode.HALF_UP);
+        String shown = (rounded.signum() == 0 ? days.round(new MathContext(1)) : rounded)
+                .stripTrailingZeros()
+                .toPlainString();
+        return shown + (shown.equals("1") ? " day late" : " days late");
+    }
+}

@@ -1,0 +1,48 @@
+package gossipkit.grading.gradebook.marking;
+
+import gossipkit.grading.core.lab.CourseTerms;
+import gossipkit.grading.core.lab.LatePolicy;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.gradebook.marking.MarkingScheme.Work;
+import gossipkit.grading.report.platform.MarkCoverage;
+import gossipkit.grading.report.text.Feedback;
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The mark of one upload to a platform, by the {@link MarkingScheme} of a batch.
+ *
+ * @param points of 100
+ * @param account the sum for the learner's report; empty if the mark is just the code's score
+ */
+public record UploadMark(Points points, Feedback account) {
+
+    /** Parts that the platform does not cover earn nothing. Work that is too late for a mark gets 0 points. */
+    public static UploadMark of(int passMark, MarkCoverage coverage, Map<Work, Score> scores, long lateDays) {
+        CourseTerms course = coverage.terms();
+        Map<String, Integer> parts = new LinkedHashMap<>(course.parts());
+        coverage.missingParts().forEach(parts::remove);
+        boolean whole = coverage.missingParts().isEmpty();
+        if (!whole && parts.isEmpty()) {
+            return new UploadMark(Points.ZERO, new Feedback(coverage.omissions()));
+        }
+        // While a part is missing, the pass is open, and so is the cap for not passing.
+        Optional<Points> cap = course.maxIfNotPassed().filter(any -> whole).map(Points::of);
+        MarkingScheme scheme =
+                new MarkingScheme(Work.CODE, passMark, parts, course.late().orElse(LatePolicy.DEFAULT), cap);
+        LearnerTerms terms = new LearnerTerms();
+        terms.lateDays = Optional.of(BigDecimal.valueOf(lateDays));
+        Optional<String> refusal = scheme.whyNoMark(terms);
+        if (refusal.isPresent()) {
+            return new UploadMark(Points.ZERO, new Feedback(List.of("no mark: " + refusal.get())));
+        }
+        Mark mark = scheme.mark(scores::get, terms);
+        // The first line of an account calls the mark final.
+        boolean isFinal = coverage.omissions().isEmpty() && !mark.account().isEmpty();
+        List<String> sum = mark.account().stream().skip(isFinal ? 0 : 1).toList();
+        return new UploadMark(mark.points(), new Feedback(coverage.omissions(), isFinal).and(sum));
+    }
+}

@@ -1,0 +1,2 @@
+/** Turns the grades of a batch into the gradebook. */
+package gossipkit.grading.gradebook;

@@ -1,0 +1,54 @@
+package gossipkit.grading.gradebook.platform;
+
+import gossipkit.grading.gradebook.table.Column;
+import gossipkit.grading.gradebook.table.Table;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.QuoteMode;
+
+/** The download of Blackboard's gradebook. An upload finds learners by Username, and columns by their numbers. */
+record BlackboardExport(Table table) implements RosterFormat {
+
+    /** {@code SWIM [Total Pts: 20 Score] |1234}. Columns that are calculated, or show no points, do not match. */
+    private static final Pattern ASSIGNMENT =
+            Pattern.compile("(.*) \\[Total Pts: (?<maximum>[\\d.,]+)( Score)?] ?\\|(?<key>\\d+)");
+
+    /** An attempt that waits for its mark, perhaps with the mark of an earlier one. */
+    private static final Pattern WAITING =
+            Pattern.compile("(?i)^(?:Needs Grading|Needs Marking|In Progress) ?(?:\\((.*)\\))?$");
+
+    static Optional<RosterFormat> recognise(Table table) {
+        return Optional.<RosterFormat>of(new BlackboardExport(table))
+                .filter(export -> export.has(Column.text("Username"))
+                        && table.header().stream().anyMatch(ASSIGNMENT.asMatchPredicate()));
+    }
+
+    @Override
+    public MarkColumn column(String assignment) {
+        return new AssignmentColumns(table, ASSIGNMENT)
+                .withMaximum(assignment, Platform.BLACKBOARD)
+                .orElseGet(() -> new PlainRoster(table).column(assignment));
+    }
+
+    @Override
+    public List<Integer> writtenColumns(MarkColumn marks) {
+        return columnsAndMarks(PersonColumns.ALL.stream(), marks);
+    }
+
+    @Override
+    public String markIn(String cell) {
+        return WAITING.matcher(cell).replaceFirst("$1");
+    }
+
+    /** Blackboard asks for quotes around each cell, and begins its own files with a byte order mark. */
+    @Override
+    public String text(Stream<List<String>> rows) {
+        CSVFormat quoted =
+                CSVFormat.RFC4180.builder().setQuoteMode(QuoteMode.ALL).get();
+        return rows.map(row -> quoted.format(row.toArray()) + "\r\n").collect(Collectors.joining("", "\ufeff", ""));
+    }
+}

@@ -1,0 +1,73 @@
+package gossipkit.grading.gradebook.platform;
+
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.gradebook.table.Column;
+import gossipkit.grading.gradebook.table.Row;
+import gossipkit.grading.gradebook.table.Table;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The export of Canvas's gradebook. */
+public record CanvasExport(Table table) implements RosterFormat {
+
+    /** Canvas calls the column of an assignment {@code SWIM (1234)}. */
+    private static final Pattern ASSIGNMENT = Pattern.compile("(.*) \\(\\d+\\)");
+
+    private static final Column SECTION = Column.text("Section");
+
+    private static final Column STUDENT = Column.text("Student", "LastName");
+    private static final Column CANVAS_IDS = Column.text("Integration ID", "Root Account");
+
+    static Optional<RosterFormat> recognise(Table table) {
+        CanvasExport export = new CanvasExport(table);
+        // A plain table may have any one of these.
+        long signs = Stream.of(
+                        export.has(SECTION),
+                        table.header().stream().anyMatch(ASSIGNMENT.asMatchPredicate()),
+                        export.pointsPossible().isPresent())
+                .filter(Boolean::booleanValue)
+                .count();
+        return export.has(PersonColumns.ID) && export.has(STUDENT) && signs > 1
+                ? Optional.of(export)
+                : Optional.empty();
+    }
+
+    @Override
+    public boolean hasPlatformIds() {
+        return true;
+    }
+
+    @Override
+    public boolean numbersTeamsByMember() {
+        return true;
+    }
+
+    @Override
+    public String howToClear(String word) {
+        return word.equals("N/A")
+                ? "the assignment is not assigned to this learner, or is still anonymous. Change that in Canvas, and"
+                        + " export the gradebook again"
+                : RosterFormat.super.howToClear(word);
+    }
+
+    @Override
+    public MarkColumn column(String assignment) {
+        AssignmentColumns columns = new AssignmentColumns(table, ASSIGNMENT);
+        int index = columns.find(assignment).orElseThrow(() -> columns.unclear(assignment, List.of()));
+        Row possible = pointsPossible()
+                .orElseThrow(() -> new UsageError(table.source()
+                        + " has no row Points Possible, so the maximum is unknown: export the gradebook again"));
+        String name = table.header().get(index);
+        // An assignment keeps its number when it is renamed.
+        String key = "Canvas" + name.substring(columns.titleOf(name).length());
+        return new MarkColumn(index, name, key, Optional.of(MarkColumn.maximumIn(possible, index)));
+    }
+
+    /** Canvas would also import the other assignments, as they were on the day of the export. */
+    @Override
+    public List<Integer> writtenColumns(MarkColumn marks) {
+        return columnsAndMarks(Stream.concat(PersonColumns.ALL.stream(), Stream.of(SECTION, CANVAS_IDS)), marks);
+    }
+}

@@ -1,0 +1,76 @@
+package gossipkit.grading.gradebook.platform;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads {@code byronada_LATE_4711_99001_Gate-1.java} and {@code LATE_anon_Xy7Qp_99001_Gate.java}. */
+final class CanvasNaming implements Naming {
+
+    private static final String HIDDEN = "(?<late>LATE_)?(?<name>anon_\\p{Alnum}{5})";
+    private static final String ID = "(?<late>_LATE|_late)?_(?<id>\\d+)";
+    private static final String UPLOAD = "_(?<upload>\\d+)_(?<file>.+)";
+    private static final String TEXT = "_(?<upload>)(?<file>text|link)\\.html";
+
+    private static final Pattern ANONYMOUS = Pattern.compile("(?s)" + HIDDEN + UPLOAD);
+    private static final Pattern NAMED = Pattern.compile("(?s)(?<name>.*?)" + ID + UPLOAD);
+    private static final Pattern ANONYMOUS_TEXT = Pattern.compile(HIDDEN + TEXT);
+    private static final Pattern NAMED_TEXT = Pattern.compile("(?<name>.*?)" + ID + TEXT);
+
+    /** {@code team_1_4713_99001_Gate.java}. Canvas lets a number stand between underscores only at a name's end. */
+    private static final Pattern NUMBERED = Pattern.compile("(?s)(?<name>(?>.*?_\\d+(?=_)))" + ID + UPLOAD);
+
+    @Override
+    public Optional<DownloadName> read(String entry) {
+        return readings(entry).stream().findFirst();
+    }
+
+    @Override
+    public Map<String, DownloadName> read(List<String> entries, Optional<Roster> roster) {
+        return CanvasFolder.of(entries, roster);
+    }
+
+    @Override
+    public Optional<DownloadName> readText(String entry) {
+        return readings(entry, ANONYMOUS_TEXT, NAMED_TEXT).stream().findFirst();
+    }
+
+    @Override
+    public Optional<Match> authorOf(DownloadName name, Roster roster) {
+        if (name.id().isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(Match.unclear(
+                List.of(),
+                "is anonymous, and Canvas's export does not say whose it is: download the submissions again"
+                        + " when Canvas shows the names"));
+    }
+
+    /** Each way in which Canvas may have written the name of an upload, the shortest learner's name first. */
+    static List<DownloadName> readings(String entry) {
+        return readings(entry, ANONYMOUS, NAMED, NUMBERED);
+    }
+
+    private static List<DownloadName> readings(String entry, Pattern anonymous, Pattern... named) {
+        Matcher hidden = anonymous.matcher(entry);
+        if (hidden.matches()) {
+            String name = hidden.group("name");
+            Optional<String> file = Optional.of(hidden.group("file"));
+            return List.of(new DownloadName(Platform.CANVAS, name, name, Optional.empty(), file, attempt(hidden)));
+        }
+        int moodle = entry.indexOf(MoodleNaming.MARK);
+        return Stream.of(named)
+                .map(pattern -> pattern.matcher(entry))
+                .filter(parts -> parts.matches() && (moodle < 0 || moodle >= parts.start("file")))
+                .map(parts -> DownloadName.of(Platform.CANVAS, parts, attempt(parts)))
+                .distinct()
+                .toList();
+    }
+
+    private static DownloadName.Attempt attempt(Matcher parts) {
+        return new DownloadName.Attempt(parts.group("upload"), Optional.empty(), parts.group("late") != null);
+    }
+}

@@ -1,0 +1,53 @@
+package gossipkit.grading.gradebook.platform;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads {@code Byron_Ada_abyron_4711}, a folder with all of a learner's uploads. The number is internal to ILIAS. */
+final class IliasNaming implements Naming {
+
+    private static final Pattern FOLDER = Pattern.compile("(?<name>(?>\\D+?_){2}.+)_\\d+");
+    private static final Pattern LATE = Pattern.compile("(?i)^(Late.Submission|Versp.{1,2}tete.Abgabe).-.(?=.)");
+
+    @Override
+    public Optional<DownloadName> read(String entry) {
+        return Optional.of(FOLDER.matcher(entry))
+                .filter(Matcher::matches)
+                .map(parts -> new DownloadName(
+                        Platform.ILIAS,
+                        entry,
+                        parts.group("name"),
+                        Optional.empty(),
+                        Optional.empty(),
+                        DownloadName.Attempt.UNKNOWN));
+    }
+
+    /** People write such names too, but end them with a year or a student number. */
+    @Override
+    public Map<String, DownloadName> read(List<String> entries, Optional<Roster> roster) {
+        Map<String, DownloadName> names = Naming.super.read(entries, roster);
+        long internal = names.keySet().stream()
+                .map(entry -> entry.substring(entry.lastIndexOf('_') + 1))
+                .filter(number ->
+                        roster.stream().allMatch(known -> known.withId(number).isEmpty()))
+                .distinct()
+                .count();
+        return internal > Math.max(1, entries.size() / 2) ? names : Map.of();
+    }
+
+    @Override
+    public Optional<DownloadName> readInside(DownloadName folder, String file) {
+        String given = LATE.matcher(file).replaceFirst("");
+        DownloadName.Attempt attempt = new DownloadName.Attempt("", Optional.empty(), !given.equals(file));
+        return Optional.of(new DownloadName(
+                Platform.ILIAS, folder.submission(), folder.learner(), folder.id(), Optional.of(given), attempt));
+    }
+
+    @Override
+    public boolean isIndex(String entry) {
+        return entry.endsWith(".xlsx");
+    }
+}

@@ -1,0 +1,70 @@
+package gossipkit.grading.gradebook.platform;
+
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.gradebook.table.Numbers;
+import gossipkit.grading.gradebook.table.Row;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.Optional;
+
+/**
+ * The roster's column for the marks.
+ *
+ * @param index counted from 0; behind the last one if the column is new
+ * @param key what the record of exports calls it
+ * @param maximum what the assignment is worth, if the roster says so
+ * @param decimals to how many the platform rounds the marks that it exports
+ * @param scale what the column takes in place of points
+ */
+public record MarkColumn(
+        int index, String name, String key, Optional<BigDecimal> maximum, int decimals, Optional<PassScale> scale) {
+
+    private static final int DECIMALS_MIN = 2;
+
+    MarkColumn(int index, String name, String key, Optional<BigDecimal> maximum) {
+        this(index, name, key, maximum, DECIMALS_MIN, Optional.empty());
+    }
+
+    static BigDecimal maximumIn(Row row, int column) {
+        if (row.cell(column).isEmpty() || row.number(column).signum() <= 0) {
+            throw row.wrong(
+                    column,
+                    "cannot be the maximum: give the assignment more than 0 points, and download the file again");
+        }
+        return row.number(column).stripTrailingZeros();
+    }
+
+    /** What the cell says for that mark. */
+    public String cell(Points points, boolean passed) {
+        return scale.map(items -> items.item(passed))
+                .orElseGet(() -> scaled(points).toPlainString());
+    }
+
+    /** Whether a cell of the roster is what the platform makes of a written one. */
+    public boolean shows(String cell, String written) {
+        Optional<BigDecimal> shown = Numbers.parse(cell);
+        Optional<BigDecimal> exact = Numbers.parse(written);
+        if (scale.isPresent() || shown.isEmpty() || exact.isEmpty()) {
+            return cell.equals(written);
+        }
+        int places = Math.max(decimals, shown.get().scale());
+        return shown.get().compareTo(exact.get().setScale(places, RoundingMode.HALF_UP)) == 0;
+    }
+
+    /** Points of 100, out of the maximum of this column. */
+    private BigDecimal scaled(Points points) {
+        BigDecimal percent = BigDecimal.valueOf(points.tenths(), 1);
+        return maximum.map(all -> all.multiply(percent)
+                        .movePointLeft(2)
+                        .setScale(Math.max(DECIMALS_MIN, all.scale()), RoundingMode.HALF_UP))
+                .orElse(percent);
+    }
+
+    @Override
+    public String toString() {
+        return "column \"" + name + "\", "
+                + scale.map(items -> "as " + items)
+                        .orElse("out of "
+                                + maximum.map(BigDecimal::toPlainString).orElse("100"));
+    }
+}

@@ -1,0 +1,70 @@
+package gossipkit.grading.gradebook.platform;
+
+import gossipkit.grading.gradebook.platform.Teams.Team;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Whom a name means.
+ *
+ * @param learners one learner or a whole team; with a doubt, all who may be meant
+ * @param doubt why it is not clear, as the end of a sentence that begins with the name
+ */
+public record Match(List<Learner> learners, Optional<String> doubt) {
+
+    static Match sure(List<Learner> learners) {
+        return new Match(learners, Optional.empty());
+    }
+
+    public static Match unclear(List<Learner> candidates, String why) {
+        return new Match(candidates, Optional.of(why));
+    }
+
+    /** Sure if exactly one learner was found. */
+    public static Match of(List<Learner> found) {
+        return switch (found.size()) {
+            case 0 -> unclear(found, "fits nobody on the roster");
+            case 1 -> sure(found);
+            default -> unclear(found, "fits " + found.size() + " learners on the roster");
+        };
+    }
+
+    public boolean isSure() {
+        return doubt.isEmpty();
+    }
+
+    /**
+     * The members, if the name is that of one team and of nobody else.
+     *
+     * @param teams all with that name; if there are none, this match stands
+     */
+    public Match orTeam(List<Team> teams) {
+        if (teams.isEmpty()) {
+            return this;
+        }
+        List<Learner> members =
+                teams.stream().flatMap(team -> team.members().stream()).toList();
+        if (teams.size() > 1) {
+            return unclear(members, "fits " + teams.size() + " teams on the roster");
+        }
+        return learners.isEmpty() || learners.equals(members)
+                ? sure(members)
+                : unclear(union(learners, members), "fits both a team and a learner on the roster");
+    }
+
+    public static List<Learner> union(List<Learner> some, List<Learner> others) {
+        return Stream.concat(some.stream(), others.stream()).distinct().toList();
+    }
+
+    public static List<Learner> common(List<Learner> some, List<Learner> others) {
+        return some.stream().filter(others::contains).toList();
+    }
+
+    /** The match for a name that came with an id which is not its own. The id may have no owners. */
+    public static Match contradiction(List<Learner> named, List<Learner> owners) {
+        String id =
+                owners.isEmpty() ? "another id" : "the id of " + owners.get(0).name();
+        return unclear(union(named, owners), "has the name of " + named.get(0).name() + ", but " + id);
+    }
+}

@@ -1,0 +1,57 @@
+package gossipkit.grading.gradebook.platform;
+
+import gossipkit.grading.gradebook.table.Words;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads {@code Ada Byron_4711_assignsubmission_file}, and the file after it in a download without folders. */
+public final class MoodleNaming implements Naming {
+
+    static final String MARK = "_assignsubmission_";
+
+    /** The keys of what Moodle writes for somebody without a team. */
+    static final List<String> NO_TEAM = Stream.of(
+                    "Default group",
+                    "Not a member of any group",
+                    "Not a member of any group, so unable to make submissions.",
+                    "Member of more than one group",
+                    "Member of more than one group, so unable to make submissions.",
+                    "Standard-Gruppe",
+                    "Mitglied in mehr als einer Gruppe",
+                    "Groupe par défaut",
+                    "Membre de plusieurs groupes",
+                    "Grupo predeterminado",
+                    "Grupo por defecto",
+                    "Miembro de más de un grupo")
+            .map(Words::key)
+            .toList();
+
+    private static final String AUTHOR = "(?s)(?<name>.+?)(?:_(?<id>\\d+))?" + MARK;
+    private static final Pattern UPLOAD = Pattern.compile(AUTHOR + "file_?(?<file>.+)?");
+    private static final Pattern TEXT = Pattern.compile(AUTHOR + "onlinetext(?<file>.+)?");
+
+    /** The end of Canvas's names is the learner's choice, and may look like Moodle's. */
+    @Override
+    public Optional<DownloadName> read(String entry) {
+        return match(UPLOAD, entry).filter(any -> CanvasNaming.readings(entry).isEmpty());
+    }
+
+    @Override
+    public Optional<DownloadName> readText(String entry) {
+        return match(TEXT, entry);
+    }
+
+    private static Optional<DownloadName> match(Pattern pattern, String entry) {
+        return Optional.of(pattern.matcher(entry))
+                .filter(Matcher::matches)
+                .map(parts -> DownloadName.of(Platform.MOODLE, parts, DownloadName.Attempt.UNKNOWN));
+    }
+
+    /** Moodle escapes the name for HTML, and then drops what a file name cannot have: "R&D" becomes "Ramp;D". */
+    static String spellingOf(String team) {
+        return team.replace("&", "amp;").replace("<", "lt;").replace(">", "gt;").replaceAll("[\"'`|:/\\\\]", "");
+    }
+}

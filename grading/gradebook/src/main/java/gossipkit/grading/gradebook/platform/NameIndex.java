@@ -1,0 +1,54 @@
+package gossipkit.grading.gradebook.platform;
+
+import gossipkit.grading.gradebook.table.Words;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Finds things by a name, regardless of case, accents and punctuation. But a gap before a number counts: "104 (1)" is a
+ * second copy from 104, and not from 1041.
+ */
+final class NameIndex<T> {
+
+    private final Pattern gap;
+    private final Map<String, Set<T>> byKey = new HashMap<>();
+
+    private NameIndex(String gap) {
+        this.gap = Pattern.compile(gap);
+    }
+
+    /** An index in which "wei-1" is not the login "wei1". */
+    static <T> NameIndex<T> forPeople() {
+        return new NameIndex<>("[^\\p{L}\\p{N}](?=\\d)");
+    }
+
+    /** An index in which "Team 1" is "team1", but "Team 1-1" is not "Team 11". */
+    static <T> NameIndex<T> forTeams() {
+        return new NameIndex<>("(?<=\\d)[^\\p{L}\\p{N}]+(?=\\d)");
+    }
+
+    void add(String name, T value) {
+        for (String key : List.of(Words.key(name), keyWithGaps(name))) {
+            if (!key.isEmpty()) {
+                byKey.computeIfAbsent(key, first -> new LinkedHashSet<>()).add(value);
+            }
+        }
+    }
+
+    /** The values with that name, in the order in which they were added. */
+    List<T> find(String name) {
+        return List.copyOf(byKey.getOrDefault(keyWithGaps(name), Set.of()));
+    }
+
+    private String keyWithGaps(String name) {
+        return gap.splitAsStream(name)
+                .map(Words::key)
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(" "));
+    }
+}

@@ -1,0 +1,224 @@
+package gossipkit.grading.gradebook.platform;
+
+import gossipkit.grading.gradebook.table.Words;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Finds the only learner whose id, login, e-mail address or full name is a whole part of a longer name. */
+public final class NameParts {
+
+    private static final Pattern PART = Pattern.compile("[\\p{L}\\p{M}\\p{N}]+");
+    private static final Pattern BEFORE_CAPITAL = Pattern.compile("(?<=\\p{Ll})(?=\\p{Lu})");
+
+    /** A year is hardly an id, and a shorter number is more likely that of a lab or an attempt. */
+    private static final Pattern ID_LIKE = Pattern.compile("(?!20\\d\\d$)\\d{3,}");
+
+    private static final Pattern TOO_SHORT = Pattern.compile("\\p{ASCII}|\\d.|.\\d");
+
+    private static final int RUN_PARTS_MAX = 10;
+    private static final int SHARING_NAMES_MIN = 3;
+
+    private final Roster roster;
+    private final String name;
+    private final Set<String> shared;
+    private final List<MatchResult> parts;
+    private final List<String> words;
+
+    /** The runs of parts that mean somebody. One inside a longer one is left out: "ann-lee" does not mean "ann". */
+    private final Map<String, List<Learner>> hits = new LinkedHashMap<>();
+
+    /** The parts that mean nobody, and are not shared. */
+    private final List<String> rest = new ArrayList<>();
+
+    NameParts(Roster roster, String name, Set<String> shared) {
+        this.roster = roster;
+        this.name = name;
+        this.shared = shared;
+        this.parts = PART.matcher(name).results().toList();
+        this.words = parts.stream().map(MatchResult::group).toList();
+        int covered = 0;
+        for (int from = 0; from < parts.size(); from++) {
+            for (int to = Math.min(parts.size(), from + RUN_PARTS_MAX); to > Math.max(from, covered); to--) {
+                List<Learner> found = lookUp(from, to);
+                if (!found.isEmpty()) {
+                    hits.put(text(from, to), found);
+                    covered = to;
+                }
+            }
+            if (from >= covered && !isShared(from, from + 1)) {
+                rest.add(words.get(from));
+            }
+        }
+    }
+
+    /** The parts that most of these names have. They name the course or the assignment, even if a login equals one. */
+    public static Set<String> sharedBy(List<String> names) {
+        Map<String, Long> counts = names.stream()
+                .flatMap(name ->
+                        PART.matcher(name).results().map(MatchResult::group).distinct())
+                .collect(Collectors.groupingBy(Function.identity(), HashMap::new, Collectors.counting()));
+        counts.values().removeIf(count -> count < SHARING_NAMES_MIN || 2 * count <= names.size());
+        return counts.keySet();
+    }
+
+    static boolean isIdLike(String part) {
+        return ID_LIKE.matcher(part).matches();
+    }
+
+    private List<Learner> lookUp(int from, int to) {
+        String text = text(from, to);
+        if (isShared(from, to) || TOO_SHORT.matcher(text).matches()) {
+            return List.of();
+        }
+        if (text.contains("@")) {
+            return roster.withExactly(text);
+        }
+        return roster.withNameOrId(text).stream()
+                .filter(learner -> spells(text, to - from, learner))
+                .toList();
+    }
+
+    /** "lab-a-berg" does not have the login "aberg", and not each Max owns max@uni.example. */
+    private boolean spells(String text, int length, Learner learner) {
+        String key = Words.key(text);
+        Stream<String> ids = length > 1 ? learner.idsAndLogins() : learner.ids().stream();
+        return length == 1 && !roster.hasNameWord(key)
+                || ids.map(Words::of).anyMatch(Words.of(text)::equals)
+                || learner.nameOrders().stream().map(Words::key).anyMatch(key::equals);
+    }
+
+    private String text(int from, int to) {
+        return name.substring(parts.get(from).start(), parts.get(to - 1).end());
+    }
+
+    /** A second "ds" in "ds-lab-ds" is a login. */
+    private boolean isShared(int from, int to) {
+        return IntStream.range(from, to)
+                .allMatch(index -> shared.contains(words.get(index)) && words.indexOf(words.get(index)) == index);
+    }
+
+    /** One learner or one team. A team may be named after its members, as in {@code ann-bob-versions}. */
+    Match match() {
+        Match match = learnerOrLastTeam();
+        List<Teams.Team> teams = match.isSure() || namesOnlyTheLab() ? List.of() : teamsAnywhere();
+        boolean namesOthers = match.learners().stream()
+                .anyMatch(learner ->
+                        teams.stream().noneMatch(team -> team.members().contains(learner)));
+        boolean mayBeOneMember = hits.size() == 1;
+        return (namesOthers || mayBeOneMember ? match : Match.of(List.of())).orTeam(teams);
+    }
+
+    /** The template "lab-2" is not the work of team 2. */
+    private boolean namesOnlyTheLab() {
+        return words.stream().distinct().count() == words.size()
+                && words.stream().allMatch(this::isCommon);
+    }
+
+    private boolean isCommon(String word) {
+        return shared.contains(word) || roster.teams().isOfLab(word);
+    }
+
+    /** Only shared parts and the lab's name may surround a team's: other text may name one learner of a tutorial. */
+    private List<Teams.Team> teamsAnywhere() {
+        List<Teams.Team> teams = new ArrayList<>();
+        for (int from = 0; from < words.size(); from++) {
+            for (int to = from + 1; to <= words.size(); to++) {
+                if (Stream.concat(words.stream().limit(from), words.stream().skip(to))
+                        .allMatch(this::isCommon)) {
+                    teams.addAll(roster.teams().named(text(from, to)));
+                }
+            }
+        }
+        return teams.stream().distinct().toList();
+    }
+
+    /** One learner, or the team whose name follows the shared parts. */
+    private Match learnerOrLastTeam() {
+        List<Teams.Team> teams = IntStream.range(1, parts.size())
+                .filter(from -> isShared(0, from))
+                .mapToObj(from -> roster.teams().named(text(from, parts.size())))
+                .filter(found -> !found.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+        List<Learner> all = hits.values().stream().reduce(List.of(), Match::union);
+        List<Learner> fitting = all.stream().filter(this::explainsAllHits).toList();
+        if (fitting.size() != 1) {
+            return Match.of(fitting.isEmpty() ? all : fitting).orTeam(teams);
+        }
+        return new Match(fitting, doubtAbout(fitting.get(0))).orTeam(teams);
+    }
+
+    /** As {@link #match}, but only by an id with a digit and a word of the name, as in {@code lab_4_1041_Okafor}. */
+    Match confirmed() {
+        Match match = hits.keySet().stream().anyMatch(NameParts::hasDigit) ? learnerOrLastTeam() : Match.of(List.of());
+        return match.isSure() && !mentions(match.learners().get(0))
+                ? Match.unclear(match.learners(), onlyIdOf(match.learners().get(0)))
+                : match;
+    }
+
+    /** A learner's given name may be a classmate's login. */
+    private boolean explainsAllHits(Learner learner) {
+        return hits.entrySet().stream()
+                .allMatch(hit ->
+                        hit.getValue().contains(learner) || learner.nameWords().contains(Words.key(hit.getKey())));
+    }
+
+    private Optional<String> doubtAbout(Learner learner) {
+        boolean hasId =
+                hits.keySet().stream().anyMatch(text -> roster.withId(text).contains(learner));
+        String has = (hasId ? "has the id of " : "has the name of ") + learner.name();
+        List<String> own = Words.of(learner.name() + " " + learner.name().replaceAll("(?iu)[äöü]", "$0e"));
+        if (wordsOf(rest.stream()).anyMatch(word -> roster.hasNameWord(word) && !own.contains(word))) {
+            return Optional.of(has + ", but also somebody else's name");
+        }
+        boolean otherNumber = rest.stream().anyMatch(NameParts::isIdLike);
+        boolean otherAddress = name.contains("@") && hasAddress(learner.ids()) && !hasAddress(hits.keySet());
+        if (otherAddress || otherNumber && !hasId && learner.hasNumber()) {
+            return Optional.of(has + ", but another " + (otherAddress ? "e-mail address" : "id"));
+        }
+        return mentions(learner) || !mayBeChance(otherNumber) ? Optional.empty() : Optional.of(onlyIdOf(learner));
+    }
+
+    /** Whether only a number fits, which may as well be that of a year, a team or an upload. */
+    private boolean mayBeChance(boolean otherNumber) {
+        boolean ofTeam = !Collections.disjoint(Words.of(name), PersonColumns.GROUP.keys());
+        return hits.keySet().stream()
+                .allMatch(text -> text.matches("\\d+") && (otherNumber || ofTeam || !isIdLike(text)));
+    }
+
+    private boolean mentions(Learner learner) {
+        return wordsOf(words.stream()).anyMatch(learner.nameWords()::contains);
+    }
+
+    private static String onlyIdOf(Learner learner) {
+        return "has the id of " + learner.name() + " among other text, but not the name";
+    }
+
+    /** A part with a digit, such as the login "wei1", has no word of a name. */
+    private static Stream<String> wordsOf(Stream<String> parts) {
+        return parts.filter(part -> !hasDigit(part))
+                .flatMap(part ->
+                        Words.of(part + " " + BEFORE_CAPITAL.matcher(part).replaceAll(" ")).stream());
+    }
+
+    private static boolean hasDigit(String text) {
+        return text.chars().anyMatch(Character::isDigit);
+    }
+
+    private static boolean hasAddress(Collection<String> texts) {
+        return texts.stream().anyMatch(text -> text.contains("@"));
+    }
+}

@@ -1,0 +1,47 @@
+package gossipkit.grading.gradebook.platform;
+
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.gradebook.table.Row;
+import gossipkit.grading.gradebook.table.Words;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** A scale of Moodle with two items. The worksheet takes the text of an item in place of a number. */
+public record PassScale(String failed, String passed) {
+
+    private static final Pattern BETWEEN_ITEMS = Pattern.compile("\\s{3,}|[\\r\\n]+");
+    private static final Pattern NEGATIVE = Pattern.compile(
+            "not?|non|nein|nicht|pas|fail(ed)?|incomplete|unsatisfactory|durchgefallen|echec|echoue|suspenso|reprobado");
+
+    /** @throws UsageError if the scale in that cell does not have two items */
+    static PassScale of(Row row, int column) {
+        List<String> items =
+                BETWEEN_ITEMS.splitAsStream(row.cell(column)).map(String::strip).toList();
+        if (items.size() != 2) {
+            throw row.wrong(
+                    column,
+                    "is no scale of two items, such as \"not passed, passed\": grade this assignment with such a scale"
+                            + " or in points, and download the worksheet again");
+        }
+        // Moodle wants the worst item first, but does not stop anybody from typing "Pass, Fail".
+        boolean reversed = isNegative(items.get(1)) && !isNegative(items.get(0));
+        return reversed ? new PassScale(items.get(1), items.get(0)) : new PassScale(items.get(0), items.get(1));
+    }
+
+    private static boolean isNegative(String item) {
+        return Words.of(item).stream().anyMatch(NEGATIVE.asMatchPredicate());
+    }
+
+    public boolean has(String item) {
+        return item.equals(failed) || item.equals(passed);
+    }
+
+    String item(boolean isPassed) {
+        return isPassed ? passed : failed;
+    }
+
+    @Override
+    public String toString() {
+        return "\"" + passed + "\" if passed, or else \"" + failed + "\"";
+    }
+}

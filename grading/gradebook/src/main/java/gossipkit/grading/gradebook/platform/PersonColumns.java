@@ -1,0 +1,139 @@
+package gossipkit.grading.gradebook.platform;
+
+import gossipkit.grading.gradebook.table.Column;
+import gossipkit.grading.gradebook.table.Row;
+import gossipkit.grading.gradebook.table.Table;
+import gossipkit.grading.gradebook.table.Words;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The columns of a table that say who a row is about, with their names in English, German, French and Spanish. */
+public final class PersonColumns {
+
+    static final Column NAME = Column.text("name", "Learner", "Participant", "Nom", "Nombre");
+    static final Column FULL_NAME = Column.text(
+            "Full name",
+            "Student",
+            "Student name",
+            "Learner name",
+            "Last name, First name",
+            "Vollständiger Name",
+            "Nom complet",
+            "Nombre completo");
+    static final Column FIRST_NAME = Column.text("First name", "Given name", "Forename", "Vorname", "Prénom");
+    static final Column LAST_NAME =
+            Column.text("Last name", "Surname", "Family name", "Nachname", "Nom de famille", "Apellidos", "Apellido");
+
+    /** These may hold the number that a platform writes into the names of downloads. */
+    static final Column ID =
+            Column.text("Identifier", "Identifiant", "Identificador", "ID", "Canvas user ID", "Canvas ID");
+
+    static final Column OTHER_ID = Column.text(
+            "ID number",
+            "SIS User ID",
+            "SIS Login ID",
+            "Username",
+            "Login",
+            "Email address",
+            "Email",
+            "Student ID",
+            "Student ID number",
+            "Student number",
+            "Student no",
+            "SID",
+            "User ID",
+            "Login ID",
+            "NetID",
+            "Matriculation number",
+            "Registration number",
+            "Roll number",
+            "Roll no",
+            "Mail",
+            "Student email",
+            "GitHub username",
+            "ID-Nummer",
+            "Matrikelnummer",
+            "Anmeldename",
+            "Benutzername",
+            "E-Mail-Adresse",
+            "Numéro d'identification",
+            "Numéro étudiant",
+            "Nom d'utilisateur",
+            "Adresse de courriel",
+            "Adresse courriel",
+            "Courriel",
+            "Número de ID",
+            "Matrícula",
+            "Nombre de usuario",
+            "Dirección de correo",
+            "Correo electrónico",
+            "Correo",
+            "OrgDefinedId");
+
+    public static final Column GROUP =
+            Column.text("Group", "Team", "Group name", "Team name", "Gruppe", "Groupe", "Équipe", "Grupo", "Equipo");
+
+    public static final List<Column> ALL = List.of(NAME, FULL_NAME, FIRST_NAME, LAST_NAME, ID, OTHER_ID);
+
+    /** What some programs make of a column of numbers with an empty cell in it: 1041.0. */
+    private static final Pattern NEEDLESS_DECIMAL = Pattern.compile("^(\\d+)\\.00?$");
+
+    private final int name;
+    private final int firstName;
+    private final int lastName;
+    private final List<Integer> platformIds;
+    private final List<Integer> ids;
+
+    PersonColumns(Table table) {
+        this.name = table.indexOf(table.indexesOf(FULL_NAME).isEmpty() ? NAME : FULL_NAME);
+        this.firstName = table.indexOf(FIRST_NAME);
+        this.lastName = table.indexOf(LAST_NAME);
+        this.platformIds = table.indexesOf(ID);
+        this.ids = Stream.concat(platformIds.stream(), table.indexesOf(OTHER_ID).stream())
+                .toList();
+    }
+
+    /** Empty if the row has none. */
+    String name(Row row) {
+        String whole = id(row, name);
+        String first = row.cell(firstName);
+        String last = row.cell(lastName);
+        if (whole.isEmpty()) {
+            return (first + " " + last).strip();
+        }
+        // Beside "Vorname", "Name" is the family name. Beside "Apellidos", "Nombre" is the given name.
+        boolean isPart = (firstName < 0 || lastName < 0) && !Words.of(whole).containsAll(Words.of(first + last));
+        return isPart ? (first + " " + whole + " " + last).strip() : whole;
+    }
+
+    /** The column in which the name of that row begins; -1 if the table has none. */
+    int nameColumn(Row row) {
+        List<Integer> present = Stream.of(name, firstName, lastName)
+                .filter(column -> column >= 0)
+                .toList();
+        return present.stream()
+                .filter(column -> !row.cell(column).isEmpty())
+                .findFirst()
+                .orElse(present.isEmpty() ? -1 : present.get(0));
+    }
+
+    /** All columns with ids, logins or e-mail addresses. */
+    List<Integer> idColumns() {
+        return ids;
+    }
+
+    /** Where a platform's own table has its numbers; -1 if there is no such column. */
+    int platformIdColumn() {
+        return platformIds.isEmpty() ? -1 : platformIds.get(0);
+    }
+
+    /** Whether that column may hold the platform's number. A student number that equals it is a coincidence. */
+    boolean mayBeOfPlatform(int column) {
+        return platformIds.contains(column);
+    }
+
+    static String id(Row row, int column) {
+        return NEEDLESS_DECIMAL.matcher(row.cell(column)).replaceFirst("$1");
+    }
+}

@@ -1,0 +1,93 @@
+package gossipkit.grading.gradebook.platform;
+
+import gossipkit.grading.gradebook.table.Words;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Who works together. */
+public final class Teams {
+
+    /** What people write for somebody without a team. These learners have nothing in common. */
+    private static final Set<String> NO_TEAM =
+            Stream.of("", "none", "n/a", "no group", "no team").map(Words::key).collect(Collectors.toUnmodifiableSet());
+
+    /** What Debian's unzip makes of a letter beyond ASCII in a download. */
+    private static final Pattern GARBLED = Pattern.compile("\ufffd|\\+[-+]");
+
+    private final Map<String, Team> byName = new LinkedHashMap<>();
+    private final Map<Learner, Team> byMember = new HashMap<>();
+    private final NameIndex<String> index = NameIndex.forTeams();
+    private final Map<String, TeamSpelling> spellings = new HashMap<>();
+    private final Set<String> labWords = new HashSet<>();
+
+    /** Two teams whose names differ only in punctuation stay two teams. */
+    public record Team(String name, Set<Learner> members) {}
+
+    /** @param header of the column that names the team: "1" under "Group" is also called "Group 1" */
+    void add(Learner member, String name, String header) {
+        if (isNoTeam(name)) {
+            return;
+        }
+        String key = name.toLowerCase(Locale.ROOT);
+        Team team = byName.computeIfAbsent(key, first -> new Team(name, new LinkedHashSet<>()));
+        spellings.computeIfAbsent(team.name, TeamSpelling::of);
+        team.members.add(member);
+        byMember.put(member, team);
+        index.add(name, key);
+        index.add(header + " " + name, key);
+        index.add(MoodleNaming.spellingOf(name), key);
+    }
+
+    /** Lets the lab's name stand beside a team's in the name of a submission. */
+    public void addLab(String lab) {
+        labWords.addAll(Words.of(lab));
+    }
+
+    boolean isOfLab(String part) {
+        return labWords.containsAll(Words.of(part));
+    }
+
+    /** The other teams whose names may be other spellings of that team's name. */
+    public Stream<Team> spelledLike(Team team) {
+        return byName.values().stream()
+                .filter(other -> !other.name.equals(team.name))
+                .filter(other -> spellings.get(team.name).resembles(spellings.get(other.name)));
+    }
+
+    static boolean isNoTeam(String name) {
+        return NO_TEAM.contains(Words.key(name)) || MoodleNaming.NO_TEAM.contains(Words.key(name));
+    }
+
+    public List<Team> named(String name) {
+        List<Team> found = index.find(name).stream().map(byName::get).toList();
+        return found.isEmpty() && GARBLED.matcher(name).find() ? withLostLetters(name) : found;
+    }
+
+    private List<Team> withLostLetters(String name) {
+        return byName.values().stream()
+                .filter(team -> !team.name.matches("\\p{ASCII}*"))
+                .filter(team ->
+                        Learner.asciiKey(MoodleNaming.spellingOf(team.name)).equals(Learner.asciiKey(name)))
+                .filter(team -> Learner.asciiKey(name).chars().anyMatch(Character::isLetter))
+                .toList();
+    }
+
+    /** The team of that learner, if there is one. */
+    public Optional<Team> of(Learner learner) {
+        return Optional.ofNullable(byMember.get(learner));
+    }
+
+    public boolean isEmpty() {
+        return byName.isEmpty();
+    }
+}

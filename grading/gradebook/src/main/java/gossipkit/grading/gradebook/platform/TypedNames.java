@@ -1,0 +1,65 @@
+package gossipkit.grading.gradebook.platform;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds whom a name means that a person has typed: for a file, or into a table. */
+public final class TypedNames {
+
+    private static final Pattern ENDING = Pattern.compile("(?i)\\.(zip|jar|java|tgz|tar|tar\\.(gz|bz2|xz)|7z|rar)$");
+    private static final Pattern WITH_NUMBER = Pattern.compile("(.+)_(\\d+)");
+
+    private final Roster roster;
+
+    public TypedNames(Roster roster) {
+        this.roster = roster;
+    }
+
+    public static String withoutEnding(String name) {
+        return ENDING.matcher(name).replaceFirst("");
+    }
+
+    /**
+     * The author of a submission: a learner or a team.
+     *
+     * @param shared see {@link NameParts#sharedBy}
+     */
+    public Match find(String typed, Set<String> shared) {
+        return find(typed, name -> new NameParts(roster, name, shared).match());
+    }
+
+    /** A learner or a team, in a text that may be no name at all: among other words, it takes an id and a name. */
+    Match findConfirmed(String typed) {
+        return find(typed, name -> new NameParts(roster, name, Set.of()).confirmed());
+    }
+
+    private Match find(String typed, Function<String, Match> byParts) {
+        String name = withoutEnding(typed);
+        List<Learner> byMail = name.contains("@") ? roster.withExactly(name) : List.of();
+        Match whole = Match.of(byMail.isEmpty() ? roster.withNameOrId(name) : byMail)
+                .orTeam(roster.teams().named(name));
+        return whole.learners().isEmpty() ? withNumber(name).orElseGet(() -> byParts.apply(name)) : whole;
+    }
+
+    /** Matches a name that is followed by a number, as in {@code Ada Byron_4711}. */
+    private Optional<Match> withNumber(String name) {
+        Matcher parts = WITH_NUMBER.matcher(name);
+        List<Learner> named = parts.matches() ? roster.withNameOrId(parts.group(1)) : List.of();
+        if (named.isEmpty()) {
+            return Optional.empty();
+        }
+        String number = parts.group(2);
+        List<Learner> owners = roster.withId(number);
+        List<Learner> both = Match.common(named, owners);
+        if (!both.isEmpty()) {
+            return Optional.of(Match.of(both));
+        }
+        boolean hasOtherId = named.stream()
+                .anyMatch(learner -> !learner.id().isEmpty() || NameParts.isIdLike(number) && learner.hasNumber());
+        return Optional.of(hasOtherId || !owners.isEmpty() ? Match.contradiction(named, owners) : Match.of(named));
+    }
+}

@@ -1,0 +1,237 @@
+package gossipkit.grading.gradebook.table;
+
+import gossipkit.grading.core.base.UsageError;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The table in a CSV file or a workbook, without its title and its empty rows. */
+public final class Table {
+
+    /** More rows than any class has learners. */
+    public static final int ROWS_MAX = 20_000;
+
+    static final int COLUMNS_MAX = 2_000;
+
+    private static final Pattern WHOLE_NUMBER = Pattern.compile("[-+\u2212]?\\d+");
+    private static final Pattern DIGITS = Pattern.compile("\\d+");
+
+    private final Header header;
+    private final Layout layout;
+    private final List<String> keys;
+    private final List<Integer> numberColumns;
+    private final List<Integer> sentenceColumns;
+    private final List<Row> rows;
+
+    private Table(Header header, Layout layout) {
+        this.header = header;
+        this.layout = layout;
+        this.keys = header.keys();
+        this.numberColumns = valueColumns(Column.Kind.NUMBER);
+        this.sentenceColumns = valueColumns(Column.Kind.SENTENCE);
+        header.grid().requireComplete();
+        this.rows = header.grid().lines().stream()
+                .skip(header.index() + 1L)
+                // Files that were joined repeat their header.
+                .filter(line -> !line.cells().equals(header.names()))
+                .map(this::row)
+                .toList();
+        if (rows.size() > ROWS_MAX) {
+            throw header.grid().tooLong();
+        }
+    }
+
+    /**
+     * @param warnings is told if the encoding had to be guessed, or the table has no rows
+     * @throws UsageError if the file cannot be read, passes a limit, or does not have that layout
+     */
+    public static Table read(Path file, Layout layout, Consumer<String> warnings) {
+        Table table = new Table(Header.find(TableFile.grids(file, warnings), layout), layout);
+        if (table.rows.isEmpty() && !layout.values().isEmpty()) {
+            warnings.accept(table.source() + " has no rows, so it changes nothing");
+        }
+        return table;
+    }
+
+    /**
+     * Reads a table that the kit itself has written.
+     *
+     * @return for each row, the cells of these columns
+     */
+    public static List<List<String>> cellsOf(Path file, String... names) {
+        List<Column> columns = Stream.of(names).map(Column::text).toList();
+        Column[] values = columns.subList(1, columns.size()).toArray(Column[]::new);
+        Table table = read(file, Layout.of(List.of(columns.get(0)), values), warning -> {});
+        List<Integer> indexes = columns.stream().map(table::indexOf).toList();
+        return table.rows.stream()
+                .map(row -> indexes.stream().map(row::cell).toList())
+                .toList();
+    }
+
+    /** The file, and the sheet if there is one, for messages. */
+    public String source() {
+        return header.grid().source();
+    }
+
+    /** The names of the columns. */
+    public List<String> header() {
+        return header.names();
+    }
+
+    /** The rows below the header. */
+    public List<Row> rows() {
+        return rows;
+    }
+
+    /**
+     * The rows below the header, after the lines above the header that are data and no title: sorting a file moves its
+     * header.
+     */
+    public List<Row> rows(Predicate<Row> isData) {
+        Stream<Row> above = header.grid().lines().stream()
+                .limit(Math.max(0, header.index()))
+                .filter(line -> isData.test(rowOf(line, line.cells())))
+                .map(this::row);
+        return Stream.concat(above, rows.stream()).toList();
+    }
+
+    /** The lines above the header. */
+    public List<Row> titles() {
+        return header.grid().lines().stream()
+                .limit(Math.max(0, header.index()))
+                .map(line -> rowOf(line, line.cells()))
+                .toList();
+    }
+
+    /** The filled columns that the layout does not read: unknown ones, nameless ones, and the second of two synonyms. */
+    public List<Integer> ignoredColumns() {
+        List<Integer> read = Stream.concat(
+                        layout.subjects().stream().flatMap(column -> indexesOf(column).stream()),
+                        Stream.concat(layout.values().stream(), layout.alternatives().stream())
+                                .flatMap(column -> indexesOf(column).stream().limit(1)))
+                .toList();
+        return IntStream.range(0, width())
+                .filter(column -> !read.contains(column))
+                .filter(column ->
+                        rows.stream().anyMatch(row -> !row.cell(column).isEmpty()))
+                .boxed()
+                .toList();
+    }
+
+    /** Warns of each of the {@link #ignoredColumns}, and returns this table. */
+    public Table reportIgnored(Consumer<String> warnings) {
+        for (int column : ignoredColumns()) {
+            warnings.accept(source() + ": the column " + rows.get(0).labelOf(column) + " is ignored");
+        }
+        return this;
+    }
+
+    /** All columns with one of its names, counted from 0, the preferred name first. */
+    public List<Integer> indexesOf(Column column) {
+        return column.keys().stream()
+                .flatMap(key -> IntStream.range(0, keys.size())
+                        .filter(index -> keys.get(index).equals(key))
+                        .boxed())
+                .toList();
+    }
+
+    /**
+     * Where that column is; -1 if the table has none.
+     *
+     * @throws UsageError if two columns have the same name
+     */
+    public int indexOf(Column column) {
+        List<Integer> found = indexesOf(column);
+        if (found.size() > 1 && keys.get(found.get(0)).equals(keys.get(found.get(1)))) {
+            throw new UsageError(header.place() + ": columns " + (found.get(0) + 1) + " and " + (found.get(1) + 1)
+                    + " both mean \"" + column.name() + "\": rename one of them");
+        }
+        return found.isEmpty() ? -1 : found.get(0);
+    }
+
+    /** The cells of the header, and then those of each row. */
+    public Stream<List<String>> lines() {
+        return Stream.concat(Stream.of(header()), rows().stream().map(Row::cells));
+    }
+
+    /** Up to the last column that has anything in it. */
+    public int width() {
+        return lines().flatMapToInt(cells -> IntStream.rangeClosed(1, cells.size())
+                        .filter(count -> !cells.get(count - 1).isEmpty()))
+                .max()
+                .orElse(0);
+    }
+
+    private List<Integer> valueColumns(Column.Kind kind) {
+        return Stream.concat(layout.values().stream(), layout.alternatives().stream())
+                .filter(column -> column.kind() == kind)
+                .map(this::indexOf)
+                .filter(index -> index >= 0)
+                .toList();
+    }
+
+    private Row row(Grid.Line line) {
+        Row row = rowOf(line, line.cells());
+        if (header.grid().separator().isEmpty()) {
+            return row;
+        }
+        char separator = header.grid().separator().get();
+        if (separator == ',') {
+            numberColumns.forEach(column -> requireNoDecimalComma(row, column));
+        }
+        int width = header().size();
+        List<String> surplus = line.cells().stream()
+                .skip(width)
+                .filter(cell -> !cell.isEmpty())
+                .toList();
+        if (surplus.isEmpty()) {
+            return row;
+        }
+        if (!sentenceColumns.contains(width - 1)) {
+            throw row.wrong(
+                    width + line.cells().subList(width, line.cells().size()).indexOf(surplus.get(0)),
+                    "is one cell too many: put quotes around text that contains the separator");
+        }
+        List<String> cells = new ArrayList<>(line.cells().subList(0, width));
+        cells.set(width - 1, rejoined(row.cell(width - 1), surplus, separator));
+        return rowOf(line, cells);
+    }
+
+    private Row rowOf(Grid.Line line, List<String> cells) {
+        boolean mayBeHeader =
+                header.index() < 0 && line == header.grid().lines().get(0);
+        String advice = mayBeHeader ? ". If this line is a title or a header: " + layout.advice() : "";
+        return new Row(header.grid().place(line.number()), header(), cells, advice);
+    }
+
+    /** Between commas, 2,5 falls into two cells, and would be read as 2. */
+    private void requireNoDecimalComma(Row row, int column) {
+        int next = column + 1;
+        boolean nextIsUnexpected = row.cells().size() > keys.size()
+                || sentenceColumns.contains(next)
+                || next < keys.size() && keys.get(next).isEmpty();
+        if (nextIsUnexpected
+                && WHOLE_NUMBER.matcher(row.cell(column)).matches()
+                && DIGITS.matcher(row.cell(next)).matches()) {
+            throw row.wrong(column, "is followed by one cell too many: write decimals with a point, as in 1.5");
+        }
+    }
+
+    private static String rejoined(String first, List<String> rest, char separator) {
+        StringBuilder text = new StringBuilder(first);
+        for (String part : rest) {
+            if (!text.isEmpty()) {
+                boolean inNumber =
+                        Character.isDigit(text.charAt(text.length() - 1)) && Character.isDigit(part.charAt(0));
+                text.append(separator).append(inNumber ? "" : " ");
+            }
+            text.append(part);
+        }
+        return text.toString();
+    }
+}

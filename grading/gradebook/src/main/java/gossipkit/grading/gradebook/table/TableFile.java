@@ -1,0 +1,79 @@
+package gossipkit.grading.gradebook.table;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.UsageError;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVRecord;
+
+/** Splits a file into cells, in each way that it may be meant. Its content decides what it is, not its name. */
+final class TableFile {
+
+    static final String HOW_TO_SAVE = "save it as \"CSV UTF-8\" or as .xlsx";
+
+    private static final int BYTES_MAX = 20_000_000;
+
+    /** The comma comes late: where it does not separate cells, it stands in names and numbers. */
+    private static final List<Character> SEPARATORS = List.of('\t', ';', ',', '|');
+
+    private static final String ZIP = "PK\u0003\u0004";
+    private static final String OLD_OR_ENCRYPTED_WORKBOOK = "\u00d0\u00cf\u0011\u00e0";
+
+    private TableFile() {}
+
+    /**
+     * @return at least one grid
+     * @throws UsageError if the file cannot be read, or is no table
+     */
+    static List<Grid> grids(Path file, Consumer<String> warnings) {
+        String name = Harmless.part(file.toString(), Harmless.CHARS_MAX);
+        byte[] bytes = TextFile.bytes(
+                file, BYTES_MAX, "is larger than 20 MB, which is the limit: keep only the rows of this cohort");
+        String start = new String(bytes, 0, Math.min(bytes.length, ZIP.length()), StandardCharsets.ISO_8859_1);
+        if (start.equals(ZIP)) {
+            return Workbook.sheets(name, bytes);
+        }
+        if (start.equals(OLD_OR_ENCRYPTED_WORKBOOK)) {
+            throw new UsageError(name + " is an .xls workbook, or has a password: " + HOW_TO_SAVE + ", without one");
+        }
+        String text = Encoding.decode(name, bytes, warnings);
+        // Excel takes such a first line as the name of the separator. The line itself stays, to keep the line numbers.
+        String table = text.replaceFirst("(?i)\\A\"?sep=.\"?(?=\\R)", "");
+        // The first one also stands for a table of one column.
+        return SEPARATORS.stream()
+                .filter(separator -> separator.equals(SEPARATORS.get(0)) || table.indexOf(separator) >= 0)
+                .map(separator -> split(name, table, separator))
+                .toList();
+    }
+
+    private static Grid split(String name, String text, char separator) {
+        CSVFormat format = CSVFormat.DEFAULT
+                .builder()
+                .setDelimiter(separator)
+                .setIgnoreSurroundingSpaces(true)
+                .setIgnoreEmptyLines(false)
+                .get();
+        Grid grid = new Grid(name, Optional.of(separator));
+        long line = 1;
+        try (CSVParser parser = CSVParser.parse(text, format)) {
+            for (CSVRecord cells : parser) {
+                if (!grid.add(line, cells.toList())) {
+                    break;
+                }
+                line = parser.getCurrentLineNumber() + 1;
+            }
+        } catch (IOException | UncheckedIOException e) {
+            grid.stop(new UsageError(grid.place(line) + ": a quote is not closed, or text follows a closing quote."
+                    + " Put quotes around the whole cell, and double each quote inside it"));
+        }
+        return grid;
+    }
+}

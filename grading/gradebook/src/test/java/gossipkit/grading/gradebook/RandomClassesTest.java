@@ -1,0 +1,276 @@
+package gossipkit.grading.gradebook;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.TemporaryFolder;
+import gossipkit.grading.core.lab.LatePolicy;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.search.Submission;
+import gossipkit.grading.gradebook.RandomClass.Naming;
+import gossipkit.grading.gradebook.RandomClass.Person;
+import gossipkit.grading.gradebook.RandomClass.Work;
+import gossipkit.grading.gradebook.handin.Download;
+import gossipkit.grading.gradebook.marking.Adjustments;
+import gossipkit.grading.gradebook.marking.MarkingScheme;
+import gossipkit.grading.gradebook.marking.Score;
+import gossipkit.grading.gradebook.platform.DownloadName;
+import gossipkit.grading.gradebook.platform.MoodleNaming;
+import gossipkit.grading.gradebook.platform.Roster;
+import gossipkit.grading.gradebook.platform.UnknownNames;
+import gossipkit.grading.gradebook.table.Layout;
+import gossipkit.grading.gradebook.table.Table;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
+import net.jqwik.api.statistics.Statistics;
+import net.jqwik.api.statistics.StatisticsReport;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVRecord;
+import org.assertj.core.api.Assertions;
+
+/** From a folder and tables to {@code gradebook.csv}. Nothing is graded: each work has a score that gives it away. */
+@Tag("long")
+class RandomClassesTest {
+
+    /** A compiler quotes the submission, so anything may be in a remark. */
+    private static final List<String> SOURCE_PARTS =
+            List.of("\\\"", "\"", "\\", ",", ";", "<T>", "</p>", "a<b", "&&", "&lt;", "'", "x", ". ", "é", " ^");
+
+    @Provide
+    Arbitrary<Long> seeds() {
+        return Arbitraries.randomValue(Random::nextLong);
+    }
+
+    @Property(tries = 300, seed = "37")
+    @StatisticsReport(onFailureOnly = true)
+    void eachMarkIsTheRightLearnersOrIsAbsentAndListed(@ForAll("seeds") long seed) throws IOException {
+        Random random = new Random(seed);
+        RandomClass course = new RandomClass(random);
+        try (TemporaryFolder temporary = TemporaryFolder.create("class")) {
+            Gradebook book = marked(course, random, temporary.path());
+            List<CSVRecord> imported = rows(temporary.path().resolve("out").resolve(Gradebook.IMPORT));
+            List<CSVRecord> listed = rows(temporary.path().resolve("out").resolve(Gradebook.MARKS));
+            int first = imported.size() - course.people().size();
+            int absent = 0;
+            for (int row = 0; row < course.people().size(); row++) {
+                List<String> cells = imported.get(first + row).toList();
+                String mark = cells.get(cells.size() - 1);
+                assertThat(cells).contains(course.people().get(row).mail());
+                check(course, course.people().get(row), mark);
+                if (mark.isEmpty()) {
+                    absent++;
+                    assertThat(listed.get(1 + row).get(3)).isEmpty();
+                    assertThat(listed.get(1 + row).get(5)).isNotEmpty();
+                }
+            }
+            int strangers = listed.size() - 1 - course.people().size();
+            assertThat(book.problems()).hasSize(absent + strangers);
+            assertThat(book.summary(temporary.path()))
+                    .contains("\n" + (course.people().size() - absent) + " mark", ", " + absent + " without a mark");
+        }
+        // A gradebook that gave no marks at all would never give a wrong one.
+        Statistics.label("alone").coverage(marked -> marked.check(true).percentage(share -> share > 70));
+        Statistics.label("in a team").coverage(marked -> marked.check(true).percentage(share -> share > 40));
+    }
+
+    @Property(tries = 60, seed = "51")
+    @StatisticsReport(onFailureOnly = true)
+    void afterTwoRegradesMoodleShowsTheLastMarksAndAllThatTheInstructorWrote(@ForAll("seeds") long seed)
+            throws IOException {
+        Random random = new Random(seed);
+        RandomClass course = Stream.generate(() -> new RandomClass(random))
+                .filter(one -> one.format() == RandomClass.Format.MOODLE)
+                .findFirst()
+                .orElseThrow();
+        FakeMoodle moodle = new FakeMoodle(course.people());
+        Map<Person, List<String>> written = new HashMap<>();
+        Map<Integer, Score> marks = new HashMap<>();
+        try (TemporaryFolder temporary = TemporaryFolder.create("class")) {
+            handIn(course, temporary.path());
+            for (int round = 0; round < 3; round++) {
+                course.works()
+                        .forEach(work -> marks.compute(
+                                work.score(), (key, old) -> old == null || random.nextBoolean() ? mark(random) : old));
+                Map<Person, String> before =
+                        course.people().stream().collect(Collectors.toMap(one -> one, moodle::comment));
+                Map<Person, List<String>> read =
+                        course.people().stream().collect(Collectors.toMap(one -> one, moodle::paragraphs));
+                gradeAndUpload(moodle, marks, temporary.path());
+                for (Person person : course.people()) {
+                    List<String> own = written.computeIfAbsent(person, first -> new ArrayList<>());
+                    checkInMoodle(course, person, moodle, marks, own);
+                    if (moodle.paragraphs(person).equals(read.get(person))) {
+                        assertThat(moodle.comment(person)).as("with its links").isEqualTo(before.get(person));
+                    }
+                    if (!moodle.grade(person).isEmpty() && random.nextBoolean()) {
+                        moodle.addParagraph(person, "See <a href=\"x\">note " + round + "</a> on Set&lt;Dot> \\\"");
+                        own.add("See note " + round + " on Set<Dot> \\\"");
+                    }
+                }
+            }
+        }
+        Statistics.label("in Moodle").coverage(marked -> marked.check(true).percentage(share -> share > 50));
+    }
+
+    private static Score mark(Random random) {
+        if (random.nextBoolean()) {
+            Points score = new Points(700 + random.nextInt(301));
+            return Score.of(score, "passed: " + score + " of 100");
+        }
+        String source = random.ints(6, 0, SOURCE_PARTS.size())
+                .mapToObj(SOURCE_PARTS::get)
+                .collect(Collectors.joining());
+        return Score.of(Points.ZERO, "not graded: it does not compile: " + source + "^");
+    }
+
+    /** @param marks by the number in the files of a work, which is also the text of its report */
+    private static void gradeAndUpload(FakeMoodle moodle, Map<Integer, Score> marks, Path folder) throws IOException {
+        Path out = folder.resolve("out");
+        Table table = table(folder, moodle.worksheet().getBytes(StandardCharsets.UTF_8), Roster.LAYOUT);
+        Roster roster = Roster.of(table);
+        List<Submission> all =
+                Download.in(folder.resolve("in"), Optional.of(roster)).submissions();
+        Gradebook book = gradebook(roster, table, all, folder);
+        for (Submission submission : all) {
+            String work = Files.readString(submission.path());
+            book.enter(submission.name(), MarkingScheme.Work.CODE, marks.get(Integer.valueOf(work)));
+            OutputFolder.writeFile(out.resolve("reports/" + submission.folder() + "/report.html"), work);
+        }
+        book.write(new OutputFolder(out));
+        String steps = book.summary(out);
+        moodle.uploadWorksheet(out.resolve("moodle/marks.csv"), steps.contains("modified more recently"));
+        if (steps.contains("feedback.zip")) {
+            moodle.uploadFeedback(out.resolve("moodle/feedback.zip"));
+        }
+        assertThat(Files.readString(out.resolve(Gradebook.IMPORT))).doesNotContain("\\\"");
+    }
+
+    private static void checkInMoodle(
+            RandomClass course, Person person, FakeMoodle moodle, Map<Integer, Score> marks, List<String> paragraphs) {
+        Statistics.label("in Moodle").collect(!moodle.grade(person).isEmpty());
+        if (moodle.grade(person).isEmpty()) {
+            assertThat(moodle.comment(person)).isEmpty();
+            return;
+        }
+        int work = workOf(course, person).orElseThrow().score();
+        if (!moodle.hasTeams()) {
+            assertThat(moodle.report(person.id())).isEqualTo("" + work);
+        } else if (!person.team().isEmpty()) {
+            new MoodleNaming()
+                    .read(workOf(course, person).orElseThrow().files().get(0))
+                    .flatMap(DownloadName::id)
+                    .ifPresent(group ->
+                            assertThat(moodle.report(Integer.parseInt(group))).isEqualTo("" + work));
+        }
+        assertThat(new BigDecimal(moodle.grade(person)))
+                .isEqualByComparingTo(marks.get(work).points().toString());
+        assertThat(moodle.paragraphs(person))
+                .containsExactlyElementsOf(
+                        Stream.concat(Stream.of(marks.get(work).result().replaceAll(" +", " ")), paragraphs.stream())
+                                .toList());
+    }
+
+    private static Optional<Work> workOf(RandomClass course, Person person) {
+        return course.works().stream()
+                .filter(work -> work.authors().contains(person))
+                .findFirst();
+    }
+
+    private static void check(RandomClass course, Person person, String mark) {
+        Optional<Work> own = workOf(course, person);
+        if (!mark.isEmpty()) {
+            assertThat(own).as("the work of %s in %s", person, course).isPresent();
+            assertThat(new BigDecimal(mark))
+                    .as("the mark of %s in %s", person, course)
+                    .isEqualByComparingTo(BigDecimal.valueOf(own.orElseThrow().score() - person.lateDays()));
+        }
+        boolean hidden = course.naming() == Naming.CANVAS_ANONYMOUS
+                || course.naming() == Naming.MOODLE_BLIND && course.format() == RandomClass.Format.PLAIN;
+        if (own.isPresent() && !hidden) {
+            Statistics.label(person.team().isEmpty() ? "alone" : "in a team").collect(!mark.isEmpty());
+        }
+    }
+
+    private static Path handIn(RandomClass course, Path folder) throws IOException {
+        Path handedIn = Files.createDirectory(folder.resolve("in"));
+        for (Work work : course.works()) {
+            for (String file : work.files()) {
+                Files.writeString(handedIn.resolve(file), "" + work.score());
+            }
+        }
+        return handedIn;
+    }
+
+    private static Gradebook marked(RandomClass course, Random random, Path folder) throws IOException {
+        Path handedIn = handIn(course, folder);
+        RandomTables tables = new RandomTables(course, random);
+        // The teams are in the roster, in a table of their own, or forgotten.
+        int teams = random.nextInt(5);
+        Table table = table(folder, tables.roster(teams > 1), Roster.LAYOUT);
+        Roster roster = Roster.of(table);
+        if (teams == 1) {
+            roster.addTeams(table(folder, tables.groups(), Roster.TEAMS), new UnknownNames(Assertions::fail));
+        }
+        List<Submission> all = Download.in(handedIn, Optional.of(roster)).submissions();
+        Gradebook book = gradebook(roster, table, all, folder);
+        book.adjustments()
+                .addLateDays(table(folder, tables.late(), Adjustments.LATE), new UnknownNames(Assertions::fail));
+        for (Submission submission : all) {
+            Points score = scoreOf(submission);
+            book.enter(submission.name(), MarkingScheme.Work.CODE, Score.of(score, "graded"));
+        }
+        book.write(new OutputFolder(folder.resolve("out")));
+        return book;
+    }
+
+    private static Points scoreOf(Submission submission) throws IOException {
+        String score = Files.readString(submission.path());
+        for (Path upload : submission.uploads().values()) {
+            assertThat(upload).as("the files of one work: %s", submission).hasContent(score);
+        }
+        return Points.of(Integer.parseInt(score));
+    }
+
+    private static Table table(Path folder, byte[] content, Layout layout) throws IOException {
+        return Table.read(Files.write(folder.resolve("table"), content), layout, warning -> {});
+    }
+
+    private static List<CSVRecord> rows(Path file) throws IOException {
+        try (CSVParser parser = CSVParser.parse(Files.readString(file), CSVFormat.DEFAULT)) {
+            return parser.getRecords();
+        }
+    }
+
+    private static Gradebook gradebook(Roster roster, Table table, List<Submission> all, Path folder) {
+        ExportRecord exported = ExportRecord.of(folder.resolve("out"), "swim", "swim", warning -> {});
+        return new Gradebook(
+                roster,
+                Optional.of(new ImportFile(table, "swim", "swim", exported, false)),
+                all,
+                Download.in(folder.resolve("in"), Optional.of(roster)),
+                new MarkingScheme(
+                        MarkingScheme.Work.CODE,
+                        70,
+                        Map.of(),
+                        LatePolicy.DEFAULT.costing(BigDecimal.ONE),
+                        Optional.empty()));
+    }
+}

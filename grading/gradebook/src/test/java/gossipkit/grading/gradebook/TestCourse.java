@@ -1,0 +1,175 @@
+package gossipkit.grading.gradebook;
+
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.lab.CourseTerms;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.gradebook.handin.Download;
+import gossipkit.grading.gradebook.marking.Adjustments;
+import gossipkit.grading.gradebook.marking.MarkingScheme;
+import gossipkit.grading.gradebook.marking.Schemes;
+import gossipkit.grading.gradebook.marking.Score;
+import gossipkit.grading.gradebook.platform.Learner;
+import gossipkit.grading.gradebook.platform.Platform;
+import gossipkit.grading.gradebook.platform.Roster;
+import gossipkit.grading.gradebook.platform.UnknownNames;
+import gossipkit.grading.gradebook.table.Layout;
+import gossipkit.grading.gradebook.table.Table;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A class in which each submission scores 87.5, without any grading. */
+public final class TestCourse {
+    final List<String> warnings = new ArrayList<>();
+
+    public static final String MOODLE = """
+    \ufeffIdentifier,"Full name","Email address",Grade,"Maximum grade","Feedback comments"
+    "Participant 11","Zoë van Dijk",zoe@uni.example,,20.00,
+    "Participant 12","Wei Li",wei1@uni.example,,20.00,
+    "Participant 13","Wei Li",wei2@uni.example,,20.00,
+    """;
+    public static final String CANVAS = """
+    Student,ID,SIS Login ID,Section,Essay (7),Lab 2: SWIM (8),Final Score
+    ,,,,Manual Posting,,
+        Points Possible,,,,10.00,50.00,(read only)
+    "Byron, Ada",21,ada,A,9.00,,90
+    "Hopper, Grace",22,grace,A,8.00,EX,80
+    """;
+    public static final String PLAIN = """
+    Surname,Given name,Student ID
+    Noether,Emmy,3071
+    Gödel,Kurt,03072
+    Noether,Max,307
+    """;
+
+    private final Path folder;
+    private final Table table;
+    private final Roster roster;
+    private String column = "swim";
+    private String remark = "a <remark>";
+    private boolean overwrite;
+    private Download download;
+    private Gradebook book;
+
+    public TestCourse(Path parent, String roster) throws IOException {
+        this.folder = Files.createTempDirectory(parent, "course");
+        this.table = table(roster, Roster.LAYOUT);
+        this.roster = Roster.of(table);
+    }
+
+    TestCourse column(String name) {
+        column = name;
+        return this;
+    }
+
+    TestCourse remark(String text) {
+        remark = text;
+        return this;
+    }
+
+    /** An earlier batch has exported that mark for the learner in that row. */
+    TestCourse exported(int row, String mark, String text) {
+        Path out = folder.resolve("out");
+        String key = Platform.formatOf(table).column(column).key();
+        ExportRecord.of(out, column, "swim", warning -> {})
+                .with(List.of(
+                        new ExportRecord.Export(key, roster.learners().get(row).key(), "swim", mark, text, false)))
+                .write(new OutputFolder(out));
+        return this;
+    }
+
+    /** What the report on that submission says of the final mark. */
+    List<String> account(String submission) {
+        graded();
+        return book.accountOf(submission).paragraphs();
+    }
+
+    TestCourse overwriting() {
+        overwrite = true;
+        return this;
+    }
+
+    public TestCourse groups(String text) {
+        roster.addTeams(table(text, Roster.TEAMS), new UnknownNames(warnings::add));
+        return this;
+    }
+
+    public TestCourse handIn(String... files) throws IOException {
+        Path handedIn = Files.createDirectory(folder.resolve("in"));
+        for (String file : files) {
+            Files.createFile(handedIn.resolve(file));
+        }
+        download = Download.in(handedIn, Optional.of(roster));
+        ExportRecord exported = ExportRecord.of(folder.resolve("out"), column, "swim", warning -> {});
+        book = new Gradebook(
+                roster,
+                Optional.of(new ImportFile(table, column, "swim", exported, overwrite)),
+                download.submissions(),
+                download,
+                Schemes.plain(MarkingScheme.Work.CODE));
+        return this;
+    }
+
+    void requireSameAssignment() {
+        roster.requireSameAssignment("sheet.csv", download.submissions(), book::authorsOf);
+    }
+
+    /** Where the reports of the first submission belong. */
+    String folder() {
+        return download.submissions().get(0).folder();
+    }
+
+    public TestCourse late(String text) {
+        book.adjustments().addLateDays(table(text, Adjustments.LATE), new UnknownNames(warnings::add));
+        return this;
+    }
+
+    public TestCourse adjust(String text) {
+        book.adjustments()
+                .add(
+                        table(text, Adjustments.layout(CourseTerms.NONE)),
+                        CourseTerms.NONE,
+                        List.of(),
+                        new UnknownNames(warnings::add));
+        return this;
+    }
+
+    public Gradebook book() {
+        return book;
+    }
+
+    /** The rows of the authors of the first submission, counted from 0. */
+    public List<Integer> authors() {
+        return book.authorsOf(download.submissions().get(0).name()).stream()
+                .map(Learner::row)
+                .toList();
+    }
+
+    List<String> imported() throws IOException {
+        return Files.readAllLines(graded().resolve(Gradebook.IMPORT));
+    }
+
+    public String summary() {
+        return book.summary(graded());
+    }
+
+    /** The folder with the results. */
+    public Path graded() {
+        download.submissions()
+                .forEach(one -> book.enter(one.name(), MarkingScheme.Work.CODE, Score.of(new Points(875), remark)));
+        book.write(new OutputFolder(folder.resolve("out")));
+        return folder.resolve("out");
+    }
+
+    private Table table(String text, Layout layout) {
+        try {
+            return Table.read(Files.writeString(folder.resolve("sheet.csv"), text), layout, warning -> {});
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,2 +1,0 @@
-/** Computes a final mark from scores, lateness and the instructor's adjustments. */
-package gossipkit.grading.instructor.classroom.marking;

@@ -1,2 +1,0 @@
-/** Turns the grades of a batch into the gradebook. */
-package gossipkit.grading.instructor.classroom;

@@ -1,2 +1,0 @@
-/** Reads tables as people save them: CSV with any common separator and encoding, and Excel workbooks. */
-package gossipkit.grading.instructor.classroom.table;

@@ -1,2 +1,0 @@
-/** Measures the checks with the known mutants and with PIT, and writes the mutation report. */
-package gossipkit.grading.instructor.mutation;

@@ -1,2 +1,0 @@
-/** The mutation report: its content, its history and its files. */
-package gossipkit.grading.instructor.mutation.report;

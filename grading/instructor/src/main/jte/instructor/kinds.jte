@@ -1,5 +1,0 @@
-@import gossipkit.grading.instructor.mutation.Exclusion
-
-@for(Exclusion.Kind kind : Exclusion.Kind.values())
-<dt>${kind.label()}</dt><dd>${kind.meaning()}</dd>
-@endfor

@@ -1,2 +1,0 @@
-/** Tests what failures say was expected against what the reference does with the same calls. */
-package gossipkit.grading.instructor.expectations;

@@ -1,0 +1,70 @@
+package gossipkit.grading.mutation;
+
+import gossipkit.grading.core.lab.ClassicMistake;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KnownMutant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Matches mutants with the classic mistakes of their lab. */
+public final class ClassicMutants {
+
+    private ClassicMutants() {}
+
+    /** The mutants of the exercise sheet. A lab without any gets one mutant for each classic mistake, if one fits. */
+    public static List<MutantResult> among(List<MutantResult> results, Lab lab) {
+        List<MutantResult> ofSheet = results.stream()
+                .filter(result -> result.mutant().origin().equals("sheet"))
+                .toList();
+        if (!ofSheet.isEmpty()) {
+            return ofSheet;
+        }
+        return lab.classicMistakes().stream()
+                .flatMap(mistake -> results.stream()
+                        .filter(result -> breaksRuleOf(mistake, result.mutant()) && failsCheckOf(mistake, result))
+                        .limit(1))
+                .distinct()
+                .toList();
+    }
+
+    /** A mutant may fail the checks of several mistakes. Its own is the one with its task and its rule. */
+    static Optional<ClassicMistake> mistakeOf(MutantResult result) {
+        KnownMutant mutant = result.mutant();
+        return mutant.lab().classicMistakes().stream()
+                .filter(mistake -> failsCheckOf(mistake, result))
+                .filter(mistake -> sharesTask(mistake, mutant) || breaksRuleOf(mistake, mutant))
+                .max(Comparator.comparing((ClassicMistake mistake) -> breaksRuleOf(mistake, mutant))
+                        .thenComparing(mistake -> sharesTask(mistake, mutant)));
+    }
+
+    /** The first failing check of its classic mistake, or else of its declared task, or else of all. */
+    public static Optional<String> killerOf(MutantResult result) {
+        List<String> ofMistake = mistakeOf(result).map(ClassicMistake::checks).orElse(List.of());
+        List<String> ofTask = result.killedBy().stream()
+                .filter(check -> isDeclared(check, result.mutant()))
+                .toList();
+        return Stream.of(ofMistake, ofTask, result.killedBy())
+                .flatMap(List::stream)
+                .filter(result.killedBy()::contains)
+                .findFirst();
+    }
+
+    private static boolean failsCheckOf(ClassicMistake mistake, MutantResult result) {
+        return !Collections.disjoint(mistake.checks(), result.killedBy());
+    }
+
+    private static boolean breaksRuleOf(ClassicMistake mistake, KnownMutant mutant) {
+        return mistake.rule().id().equals(mutant.rule());
+    }
+
+    private static boolean sharesTask(ClassicMistake mistake, KnownMutant mutant) {
+        return mistake.checks().stream().anyMatch(check -> isDeclared(check, mutant));
+    }
+
+    private static boolean isDeclared(String check, KnownMutant mutant) {
+        return check.startsWith(mutant.declared() + ".");
+    }
+}

@@ -1,0 +1,147 @@
+package gossipkit.grading.mutation;
+
+import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.engine.Fingerprint;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.imported.ProjectSources;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.owntests.PublicMutants;
+import gossipkit.grading.core.owntests.TestResults;
+import gossipkit.grading.core.owntests.TestRunner;
+import gossipkit.grading.core.sandbox.IsolatedTests;
+import gossipkit.grading.core.search.OwnTests;
+import gossipkit.grading.core.search.Subjects;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the mutants by which learners' tests are graded. In an imported lab, learners have the visible tests, so what
+ * these kill earns nothing. And a mutant that no hidden test kills may be correct code. A lab that an earlier release
+ * imported keeps its scores.
+ */
+public record GradedMutants(KitFolder kit, Lab lab) {
+
+    /** Why an imported lab has none, and what its teacher can do. */
+    public static final String NONE_LEFT = "learners' own tests cannot be graded: a mutant counts only if a hidden test"
+            + " kills it and the tests that learners get do not, and there is none. To grade them, hide or add tests with kit lab"
+            + " import --update";
+
+    /** The mutants, in the order of their catalogue. It runs the checks on those that the cache does not know. */
+    public Stream<KnownMutant> stream() {
+        Stream<KnownMutant> all = KnownMutants.forOwnTests(lab, new KnownMutants(kit).list()).stream();
+        if (!lab.isProject()) {
+            return all;
+        }
+        // Learners also have the tests of a task that the course drops.
+        CheckCatalogue catalogue = CheckCatalogue.of(Labs.whole(lab.id()).with(lab.java()));
+        List<CheckInfo> visible =
+                catalogue.checks().stream().filter(check -> !check.hidden()).toList();
+        List<CheckInfo> hidden = catalogue.checks().stream()
+                .filter(check -> check.hidden() && !lab.terms().dropsCheck(check.id()))
+                .toList();
+        if (hidden.isEmpty()) {
+            return Stream.empty();
+        }
+        MutantRun run = new MutantRun(
+                new Subjects(kit), new Grader(catalogue, SuiteSettings.outcomesOnly()), FailureRecord.SEED, 1);
+        FailureRecord record =
+                FailureRecord.kept(ResultStore.inCache(kit, lab, "graded mutants"), run, FailureRecord.SEED);
+        Stream<KnownMutant> onlyHidden =
+                all.filter(mutant -> record.failed(mutant, visible).isEmpty()
+                        && !record.failed(mutant, hidden).isEmpty());
+        return lab.isTestsOnly()
+                ? missedByStarter(onlyHidden.map(this::titledByChange).toList())
+                : onlyHidden;
+    }
+
+    private KnownMutant titledByChange(KnownMutant mutant) {
+        return mutant.withTitle(ChangedLines.describe(reference(), filesOf(mutant)));
+    }
+
+    /** The starter may have tests that are no checks, such as the first rows of a private test. */
+    private Stream<KnownMutant> missedByStarter(List<KnownMutant> mutants) {
+        PublicMutants candidates = published(mutants.stream());
+        Sha256 inputs = new Sha256().addPart(candidates.toString());
+        CourseFolder.files(kit.exercise(lab)).stream()
+                .filter(file -> file.toString().endsWith(".java"))
+                .map(ProjectSources::text)
+                .forEach(inputs::addPart);
+        TestResults results = new ResultStore(ResultStore.inCache(kit, lab, "starter tests"), "", Fingerprint.of(lab))
+                .get("starter", inputs.hex(), TestResults.class, () -> runStarterOn(candidates));
+        return mutants.stream().filter(mutant -> !results.kills(mutant.title()));
+    }
+
+    private TestResults runStarterOn(PublicMutants mutants) {
+        if (Files.notExists(kit.exercise(lab))) {
+            return TestResults.NONE;
+        }
+        try {
+            SubjectSources tests = OwnTests.find(kit.exercise(lab).toString(), Optional.of(lab));
+            try (IsolatedTests sandbox = IsolatedTests.start()) {
+                return TestRunner.run(tests, () -> mutants.bench(lab), FailureRecord.SEED, sandbox, Progress.NONE);
+            }
+        } catch (Ungradable noTests) {
+            noTests.requireSubjectAtFault();
+            return TestResults.NONE;
+        }
+    }
+
+    /** For the handout of a lab in which learners write only tests. */
+    public PublicMutants published() {
+        return published(stream());
+    }
+
+    private PublicMutants published(Stream<KnownMutant> mutants) {
+        return new PublicMutants(
+                reference(),
+                mutants.map(mutant -> new PublicMutants.Mutant(mutant.title(), filesOf(mutant)))
+                        .toList());
+    }
+
+    private SortedMap<String, String> reference() {
+        return Ungradable.orFault(new Subjects(kit).reference(lab)::sources).files();
+    }
+
+    private SortedMap<String, String> filesOf(KnownMutant mutant) {
+        return Ungradable.orFault(() -> new KnownMutants(kit).sources(mutant)).files();
+    }
+
+    /** What learners are told if not all mutants count. */
+    public static Optional<String> restriction(Lab lab) {
+        return lab.isProject() ? Optional.of("only mutants that the given tests miss earn points") : Optional.empty();
+    }
+
+    /** In a project, tests can run although they earn nothing. */
+    public static void requireEnough(Lab lab, List<KnownMutant> known) {
+        if (known.isEmpty() && !lab.isProject()) {
+            throw new UsageError("the lab " + lab + " has no mutants to grade tests by: see kit mutants -h");
+        }
+    }
+
+    /** What a teacher must know before learners write tests for this lab. */
+    public Optional<String> warning() {
+        if (!lab.isImported()) {
+            return Optional.empty();
+        } else if (lab.project().isConverted()) {
+            return Optional.of(
+                    "if you grade learners' own tests, a copy of the visible tests earns points, since an earlier"
+                            + " release imported this lab. After kit lab import --update, it earns none");
+        }
+        return stream().findAny().isEmpty() ? Optional.of(NONE_LEFT) : Optional.empty();
+    }
+}

@@ -1,0 +1,163 @@
+package gossipkit.grading.mutation;
+
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.mutation.MutantJob.Kind;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Fills a lab's kill matrix in two steps: first as far as the score needs, which is one kill for each mutant, and then
+ * the rest. It runs only what neither the committed record nor the cache has.
+ */
+public final class IncrementalMatrix {
+
+    private final MutantRun run;
+    private final List<KnownMutant> mutants;
+    private final FailureRecord committed;
+    private final EarlierKillers earlierKillers;
+    private final List<CheckInfo> ofCourse;
+    private final List<Row> rows = new ArrayList<>();
+
+    /** Reads the record and the cache of that kit, and runs nothing. */
+    public IncrementalMatrix(KitFolder kit, MutantRun run, List<KnownMutant> mutants) {
+        Lab lab = run.catalogue().lab();
+        this.run = run;
+        this.mutants = mutants;
+        this.committed = FailureRecord.committed(kit.failures(lab), run);
+        this.earlierKillers = new EarlierKillers(kit, run.catalogue(), committed);
+        this.ofCourse = run.catalogue().checks().stream()
+                .filter(check -> !FailureRecord.covers(check))
+                .toList();
+        for (long seed : run.seeds()) {
+            FailureRecord cache = FailureRecord.kept(ResultStore.inCache(kit, lab, "mutants " + seed), run, seed);
+            mutants.forEach(mutant -> rows.add(new Row(mutant, seed, cache)));
+        }
+    }
+
+    /**
+     * Finds out what becomes of each mutant. Only those that survive their earlier killers meet all checks.
+     *
+     * @param otherWork is done in this process while the other cores begin
+     */
+    public Map<KnownMutant, MutantResult.Status> decide(Runnable otherWork, Progress progress) {
+        MutantQueue queue = new MutantQueue(run, progress);
+        rows.stream().filter(Row::isUndecided).forEach(row -> row.queueEarlierKillers(queue));
+        queue.drainAfter(otherWork);
+        rows.stream().filter(Row::isUndecided).forEach(row -> row.queueRest(queue));
+        queue.drain();
+        Map<KnownMutant, MutantResult.Status> statuses = new LinkedHashMap<>();
+        results().forEach(result -> statuses.put(result.mutant(), result.status()));
+        return statuses;
+    }
+
+    public boolean isComplete() {
+        return rows.stream().allMatch(row -> row.complete);
+    }
+
+    /** Runs whatever is missing. If interrupted, the next command resumes. */
+    public List<MutantResult> complete(Progress progress) {
+        MutantQueue queue = new MutantQueue(run, progress);
+        rows.stream().filter(row -> !row.complete).forEach(row -> row.queueRest(queue));
+        queue.drain();
+        return results();
+    }
+
+    /** One for each mutant and seed. */
+    public List<Origin> origins() {
+        return rows.stream().map(row -> row.origin).toList();
+    }
+
+    private List<MutantResult> results() {
+        return mutants.stream()
+                .map(mutant -> MutantResult.of(mutant, failuresOf(mutant), run.catalogue()))
+                .toList();
+    }
+
+    private List<MutantFailures> failuresOf(KnownMutant mutant) {
+        return rows.stream()
+                .filter(row -> row.mutant.id().equals(mutant.id()))
+                .map(row -> row.known)
+                .toList();
+    }
+
+    /** What is known of one mutant with one seed. */
+    private final class Row {
+
+        private final KnownMutant mutant;
+        private final long seed;
+        private final FailureRecord cache;
+        private final List<CheckInfo> unrecorded;
+        private MutantFailures known = MutantFailures.NONE;
+        private Origin origin = Origin.NOW;
+        private boolean complete;
+
+        Row(KnownMutant mutant, long seed, FailureRecord cache) {
+            this.mutant = mutant;
+            this.seed = seed;
+            this.cache = cache;
+            this.unrecorded = ofCourse.stream()
+                    .filter(check -> mutant.bonus() || !check.item().bonus())
+                    .toList();
+            Optional<MutantFailures> recorded = seed == FailureRecord.SEED ? committed.find(mutant) : Optional.empty();
+            if (recorded.isPresent() && unrecorded.isEmpty()) {
+                completeWith(recorded.get(), Origin.RECORD);
+            } else if (recorded.flatMap(MutantFailures::first).isPresent()) {
+                // A recorded survivor is graded in full instead, since a check of the course may be its first failure.
+                known = recorded.get();
+                origin = Origin.RECORD_AND_NOW;
+                cache.find(mutant, unrecorded).ifPresent(found -> addToRecorded(found, Origin.RECORD_AND_CACHE));
+            } else {
+                cache.find(mutant).ifPresent(found -> completeWith(found, Origin.CACHE));
+            }
+        }
+
+        boolean isUndecided() {
+            return !complete && known.killers().isEmpty();
+        }
+
+        void queueEarlierKillers(MutantQueue queue) {
+            // A course's checks are usually written for the mutants that have survived so far.
+            List<CheckInfo> killers = Stream.concat(earlierKillers.of(mutant).stream(), unrecorded.stream())
+                    .distinct()
+                    .toList();
+            if (killers.isEmpty() || origin == Origin.RECORD_AND_NOW) {
+                queueRest(queue);
+            } else {
+                queue.add(Kind.FIRST_KILLER, mutant, seed, killers, found -> known = found);
+            }
+        }
+
+        void queueRest(MutantQueue queue) {
+            if (origin == Origin.RECORD_AND_NOW) {
+                queue.add(Kind.EACH_CHECK, mutant, seed, unrecorded, found -> {
+                    cache.put(mutant, unrecorded, found);
+                    addToRecorded(found, origin);
+                });
+            } else {
+                queue.add(Kind.GRADE, mutant, seed, List.of(), found -> {
+                    cache.put(mutant, found);
+                    earlierKillers.remember(mutant, found);
+                    completeWith(found, origin);
+                });
+            }
+        }
+
+        private void addToRecorded(MutantFailures found, Origin from) {
+            completeWith(known.plus(found, run.catalogue()), from);
+        }
+
+        private void completeWith(MutantFailures found, Origin from) {
+            known = found;
+            origin = from;
+            complete = true;
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package gossipkit.grading.mutation;
+
+import gossipkit.grading.core.result.GradeReport;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Every known mutant against every check.
+ *
+ * @param seed the first seed
+ * @param seeds with how many seeds in a row
+ * @param reference the reference's report with the first seed, or with the first at which a check did not pass
+ * @param mutants one result for each, in the catalogue's order
+ */
+public record KillMatrix(long seed, int seeds, GradeReport reference, List<MutantResult> mutants) {
+
+    /** How many were killed. */
+    public int killed() {
+        return mutants.size() - survivors().size();
+    }
+
+    /** The seeds, in words. */
+    public String seedText() {
+        return "seed " + seed + (seeds == 1 ? "" : " and following, " + seeds + " seeds");
+    }
+
+    /** The options that choose these seeds; none for the default. */
+    public List<Object> seedOptions() {
+        return seed == 1 && seeds == 1 ? List.of() : List.of("--seed", seed, "--seeds", seeds);
+    }
+
+    /** What to call its mutants: an import generates some. */
+    public String kinds() {
+        if (written().size() == mutants.size()) {
+            return "written mutants";
+        }
+        return written().isEmpty() ? "generated mutants" : "written and generated mutants";
+    }
+
+    /** Those that count for a mutation score. */
+    public List<MutantResult> written() {
+        return mutants.stream().filter(result -> !result.mutant().isGenerated()).toList();
+    }
+
+    /** The share of the written mutants that is killed. */
+    public Score score() {
+        return score(written(), result -> result.status() == MutantResult.Status.KILLED);
+    }
+
+    private static Score score(List<MutantResult> all, Predicate<MutantResult> counts) {
+        return new Score((int) all.stream().filter(counts).count(), all.size());
+    }
+
+    /** The mutants that no check caught. */
+    public List<MutantResult> survivors() {
+        return mutants.stream()
+                .filter(result -> result.status() != MutantResult.Status.KILLED)
+                .toList();
+    }
+
+    /** The share of the mutants whose first failure names the rule in their header. */
+    public Score firstFailures() {
+        return score(withRule().toList(), MutantResult::leadsToItsRule);
+    }
+
+    /** Those of an imported lab may name none. */
+    private Stream<MutantResult> withRule() {
+        return mutants.stream().filter(result -> !result.mutant().rule().isEmpty());
+    }
+
+    /** The share of the mutants with a changed line among their suspects, if their grades have explained failures. */
+    public Score suspects() {
+        return score(mutants, MutantResult::leadsToItsLine);
+    }
+
+    /** The mutants whose first failure does not name their rule. */
+    public List<MutantResult> misleading() {
+        return withRule().filter(result -> !result.leadsToItsRule()).toList();
+    }
+
+    /** What each check is good for, in the catalogue's order. */
+    public List<CheckKills> checks() {
+        return reference.allItems().stream()
+                .flatMap(item -> item.checks().stream())
+                .map(check -> CheckKills.of(check, mutants))
+                .toList();
+    }
+
+    /**
+     * Whether the reference passed everything, the bonus too, and each mutant was killed by the item that it declares.
+     */
+    public boolean isAsDeclared() {
+        return reference.isPerfect() && mutants.stream().allMatch(MutantResult::isKilledAsDeclared);
+    }
+}

@@ -1,0 +1,99 @@
+package gossipkit.grading.mutation;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import gossipkit.grading.core.engine.Rubric;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.result.ItemReport;
+import gossipkit.grading.core.result.Outcome;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What the checks found in one mutant with one seed. It has no points, so it stays true when these change.
+ *
+ * @param checks those that did not pass, in the catalogue's order, each with its outcome and the rule that it names, as
+ *     in {@code FAILED M1}; or with the rows that earn points, as in {@code FAILED +3}
+ * @param first the first failure of its report, if it has one
+ */
+public record MutantFailures(
+        Map<String, String> checks,
+        Optional<FirstFailure> first,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean notCompiled) {
+
+    static final MutantFailures NOT_COMPILED = new MutantFailures(Map.of(), Optional.empty(), true);
+    static final MutantFailures NONE = new MutantFailures(Map.of(), Optional.empty(), false);
+
+    static MutantFailures killedBy(CheckInfo check) {
+        return new MutantFailures(Map.of(check.id(), Outcome.FAILED.toString()), Optional.empty(), false);
+    }
+
+    static MutantFailures of(List<CheckReport> reports, Optional<FirstFailure> first) {
+        Map<String, String> checks = new LinkedHashMap<>();
+        for (CheckReport check : reports) {
+            if (!check.passed()) {
+                Optional<String> rule =
+                        check.message().flatMap(told -> told.failure().rule());
+                checks.put(
+                        check.id(),
+                        check.outcome()
+                                + rule.map(" "::concat)
+                                        .orElse(check.earningRows() > 0 ? " +" + check.earningRows() : ""));
+            }
+        }
+        return new MutantFailures(checks, first, false);
+    }
+
+    /** Adds what other checks have found. The first failure stays. */
+    MutantFailures plus(MutantFailures others, CheckCatalogue catalogue) {
+        Map<String, String> both = new LinkedHashMap<>();
+        for (CheckInfo check : catalogue.checks()) {
+            both.computeIfAbsent(check.id(), id -> checks.getOrDefault(id, others.checks.get(id)));
+        }
+        return new MutantFailures(both, first, notCompiled);
+    }
+
+    /** The ids of the checks that it fails or crashes in. */
+    List<String> killers() {
+        return idsWith(Outcome.FAILED, Outcome.CRASHED);
+    }
+
+    boolean timedOut() {
+        return !idsWith(Outcome.TIMED_OUT).isEmpty();
+    }
+
+    private List<String> idsWith(Outcome... outcomes) {
+        return checks.keySet().stream()
+                .filter(id -> List.of(outcomes).contains(outcome(id)))
+                .toList();
+    }
+
+    /** All items, those of the bonus too, with the points that they earn. */
+    List<ItemReport> items(CheckCatalogue catalogue) {
+        List<CheckResult> results =
+                catalogue.checks().stream().map(this::result).toList();
+        return Rubric.items(catalogue.lab(), results, catalogue.lab().items());
+    }
+
+    private CheckResult result(CheckInfo check) {
+        String[] words = checks.getOrDefault(check.id(), "").split(" ", 2);
+        return words.length == 1
+                ? CheckResult.of(check, outcome(check.id()))
+                : CheckResult.of(check, outcome(check.id()), failure(words[1]));
+    }
+
+    private static Failure failure(String detail) {
+        return detail.startsWith("+")
+                ? Failure.of("").withRows(Integer.parseInt(detail))
+                : Failure.ofRule(detail, "", "", Optional.empty());
+    }
+
+    private Outcome outcome(String id) {
+        return checks.containsKey(id) ? Outcome.valueOf(checks.get(id).split(" ")[0]) : Outcome.PASSED;
+    }
+}

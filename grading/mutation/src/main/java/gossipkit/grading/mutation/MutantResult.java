@@ -1,0 +1,122 @@
+package gossipkit.grading.mutation;
+
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.result.ItemReport;
+import gossipkit.grading.core.result.Points;
+import gossipkit.grading.core.submission.KnownMutant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+
+/**
+ * What became of one mutant, over all seeds.
+ *
+ * @param mutant which one
+ * @param status whether it was caught
+ * @param score the best score that it got with any seed
+ * @param bonus the best bonus that it got with any seed; only of mutants of the bonus
+ * @param lost the items that it lost points at with some seed, in their order, and the most that it lost there
+ * @param killedBy the ids of the checks that failed with every seed, in the catalogue's order
+ * @param first the first failure of its report with the first seed, if it has one
+ */
+public record MutantResult(
+        KnownMutant mutant,
+        Status status,
+        Points score,
+        Optional<Points> bonus,
+        Map<Item, Points> lost,
+        List<String> killedBy,
+        Optional<FirstFailure> first) {
+
+    /** Copies the collections. */
+    public MutantResult {
+        lost = Collections.unmodifiableMap(new TreeMap<>(lost));
+        killedBy = List.copyOf(killedBy);
+    }
+
+    /** @param runs one for each seed */
+    static MutantResult of(KnownMutant mutant, List<MutantFailures> runs, CheckCatalogue catalogue) {
+        if (runs.get(0).notCompiled()) {
+            return new MutantResult(
+                    mutant, Status.NOT_COMPILED, Points.ZERO, Optional.empty(), Map.of(), List.of(), Optional.empty());
+        }
+        List<List<ItemReport>> grades =
+                runs.stream().map(run -> run.items(catalogue)).toList();
+        Map<Item, Points> lost = new TreeMap<>();
+        grades.stream()
+                .flatMap(List::stream)
+                .filter(item -> !item.isFull())
+                .forEach(item -> lost.merge(
+                        item.item(),
+                        Points.of(item.item().points()).minus(item.points()),
+                        BinaryOperator.maxBy(Comparator.naturalOrder())));
+        List<String> killers = new ArrayList<>(runs.get(0).killers());
+        runs.forEach(run -> killers.retainAll(run.killers()));
+        Status notKilled = runs.stream().anyMatch(MutantFailures::timedOut) ? Status.TIMED_OUT : Status.SURVIVED;
+        Status status = runs.stream().anyMatch(run -> run.killers().isEmpty()) ? notKilled : Status.KILLED;
+        Optional<Points> bonus = Optional.of(best(grades, true)).filter(points -> mutant.bonus());
+        return new MutantResult(
+                mutant,
+                status,
+                best(grades, false),
+                bonus,
+                lost,
+                killers,
+                runs.get(0).first());
+    }
+
+    private static Points best(List<List<ItemReport>> grades, boolean ofBonus) {
+        return grades.stream()
+                .map(items -> items.stream()
+                        .filter(item -> item.item().bonus() == ofBonus)
+                        .map(ItemReport::points)
+                        .reduce(Points.ZERO, Points::plus))
+                .max(Points::compareTo)
+                .orElseThrow();
+    }
+
+    /** What can become of a mutant. */
+    public enum Status {
+        /** With every seed, a check failed. */
+        KILLED,
+        /** With some seed, every check passed. */
+        SURVIVED,
+        /** It is no Java any more. */
+        NOT_COMPILED,
+        /** It was stopped by the clock, and failed no check with some seed. */
+        TIMED_OUT
+    }
+
+    /**
+     * Whether the item that it names caught it, with every seed by the same check. A mistake in the bonus must cost
+     * nothing else.
+     */
+    public boolean isKilledAsDeclared() {
+        return status == Status.KILLED
+                && (!mutant.bonus() || lost.keySet().stream().allMatch(Item::bonus))
+                && killedBy.stream().anyMatch(check -> check.startsWith(mutant.declared() + "."));
+    }
+
+    /** Whether its first failure names the rule in its header. */
+    public boolean leadsToItsRule() {
+        return first.flatMap(FirstFailure::rule).filter(mutant.rule()::equals).isPresent();
+    }
+
+    /** Whether the suspects of its first failure include a line with its mistake. */
+    public boolean leadsToItsLine() {
+        return first.filter(FirstFailure::lineFound).isPresent();
+    }
+
+    /** {@code breaks M1, but its first failure names P4 in ping_ack}. */
+    public String firstFailureText() {
+        return "breaks " + mutant.rule()
+                + first.map(failure -> ", but its first failure names " + failure)
+                        .orElse(", but has no failure");
+    }
+}

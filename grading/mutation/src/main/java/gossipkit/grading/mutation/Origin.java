@@ -1,0 +1,39 @@
+package gossipkit.grading.mutation;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Where a result comes from. */
+public enum Origin {
+    NOW("run now"),
+    RECORD("from the record"),
+    RECORD_AND_NOW("from the record with the course's checks run now"),
+    RECORD_AND_CACHE("from the record with the course's checks from the cache"),
+    CACHE("from the cache"),
+    PIT_FILE("from a mutations.xml");
+
+    private final String text;
+
+    Origin(String text) {
+        this.text = text;
+    }
+
+    /** {@code from the record, not run now}; if they differ, {@code results: 2 run now, 129 from the record}. */
+    public static String describe(List<Origin> results) {
+        Map<Origin, Long> counts =
+                results.stream().collect(Collectors.groupingBy(origin -> origin, TreeMap::new, Collectors.counting()));
+        if (counts.size() == 1) {
+            return results.get(0).text + (List.of(NOW, RECORD_AND_NOW).contains(results.get(0)) ? "" : ", not run now");
+        }
+        return counts.entrySet().stream()
+                .map(count -> count.getValue() + " " + count.getKey().text)
+                .collect(Collectors.joining(", ", "results: ", ""));
+    }
+
+    /** Whether this command has run all of them. */
+    public static boolean areAllNow(List<Origin> results) {
+        return results.stream().allMatch(NOW::equals);
+    }
+}

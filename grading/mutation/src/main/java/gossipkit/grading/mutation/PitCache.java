@@ -1,0 +1,74 @@
+package gossipkit.grading.mutation;
+
+import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.base.SourceCode;
+import gossipkit.grading.core.engine.Fingerprint;
+import gossipkit.grading.core.search.Subjects;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.Ungradable;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Keeps PIT's results for each class while its code and the checks stay the same. */
+final class PitCache {
+
+    private final KitFolder kit;
+
+    /** @param text the hash of the sources with their comments and layout, which the line numbers depend on */
+    private record Kept(String text, PitResults results) {}
+
+    private record Unmutated(List<UnmutatedMethod> methods) {}
+
+    /** @throws gossipkit.grading.core.base.UsageError if there is no cache to write to */
+    PitCache(KitFolder kit) {
+        ResultStore.cache(kit);
+        this.kit = kit;
+    }
+
+    Optional<PitResults> find(PitTarget target) {
+        return store(target)
+                .find(target.name(), target.sources().codeHash(), Kept.class)
+                .flatMap(kept ->
+                        kept.text().equals(text(target)) ? Optional.of(kept.results()) : moved(kept.results(), target));
+    }
+
+    void put(PitTarget target, PitResults results) {
+        store(target).put(target.name(), target.sources().codeHash(), new Kept(text(target), results));
+    }
+
+    /** The methods that PIT leaves out. They do not depend on the checks, so they have a file of their own. */
+    List<UnmutatedMethod> unmutated(PitTarget target) {
+        Path file = ResultStore.inCache(kit, target.lab(), "unmutated methods");
+        return new ResultStore(file, "", KitVersion.text() + PitMutants.MUTATORS)
+                .get(
+                        target.name(),
+                        text(target),
+                        Unmutated.class,
+                        () -> new Unmutated(untried(target).unmutated()))
+                .methods();
+    }
+
+    /** Compiles the class, and finds its mutations. */
+    PitRun untried(PitTarget target) {
+        return Ungradable.orFault(() -> new PitRun(new Subjects(kit), target.sources()));
+    }
+
+    /** It exists once that class was mutated, even if the results are stale. */
+    Path file(PitTarget target) {
+        return ResultStore.inCache(kit, target.lab(), target.name());
+    }
+
+    private Optional<PitResults> moved(PitResults results, PitTarget target) {
+        return results.movedTo(untried(target).mutations());
+    }
+
+    private static String text(PitTarget target) {
+        return SourceCode.hash(target.sources().files());
+    }
+
+    private ResultStore store(PitTarget target) {
+        String checks = Fingerprint.ofChecks(target.lab(), true) + KitVersion.text() + PitMutants.MUTATORS;
+        return new ResultStore(file(target), "", checks);
+    }
+}

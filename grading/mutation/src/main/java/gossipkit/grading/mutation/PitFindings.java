@@ -1,0 +1,100 @@
+package gossipkit.grading.mutation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What PIT has to say about one lab.
+ *
+ * @param variantsPending whether this command has yet to mutate some variants
+ * @param unmutated the methods that the reference's score leaves out; none if there is no score
+ */
+public record PitFindings(
+        PitOutcome reference, List<PitOutcome> variants, boolean variantsPending, List<UnmutatedMethod> unmutated) {
+
+    /** Findings to which this command adds nothing. */
+    public PitFindings(PitOutcome reference, List<PitOutcome> variants) {
+        this(reference, variants, false, List.of());
+    }
+
+    /** These findings, when PIT is about to run on the variants that have no results. */
+    public PitFindings beforeVariants() {
+        return new PitFindings(
+                reference,
+                variants,
+                variants.stream().anyMatch(variant -> variant.results().isEmpty()),
+                unmutated);
+    }
+
+    /** The reference first. */
+    public List<PitOutcome> all() {
+        return Stream.concat(Stream.of(reference), variants.stream()).toList();
+    }
+
+    /** The results of all variants together, if each has current ones. */
+    public PitOutcome ofVariants() {
+        return PitOutcome.sum("variants", variants);
+    }
+
+    /** The score of the variants, or why there is none. */
+    public String variantsText() {
+        if (variantsPending) {
+            return "not finished";
+        }
+        return variants.isEmpty() ? "no variants" : ofVariants().text();
+    }
+
+    /** The reference's score, its survivors that have no exclusion, and what the score leaves out. */
+    public List<String> referenceLines() {
+        List<String> lines = new ArrayList<>(List.of("PIT on the reference: " + reference.text()));
+        lines.addAll(survivorLines(reference));
+        unmutated.forEach(method -> lines.add("no mutant in " + method));
+        return lines;
+    }
+
+    /** The variants' score, and their survivors that have no exclusion. */
+    public List<String> variantLines() {
+        List<String> lines = new ArrayList<>(List.of("PIT on the variants:  " + variantsText()));
+        variants.forEach(variant -> lines.addAll(survivorLines(variant)));
+        return lines;
+    }
+
+    private static List<String> survivorLines(PitOutcome outcome) {
+        return outcome.survivors().stream()
+                .map(Survivor::mutation)
+                .filter(PitMutation::isOpen)
+                .map(one -> one.status() + " in the " + outcome.name() + ": " + one.file() + ":" + one.line() + ", "
+                        + one.description())
+                .toList();
+    }
+
+    /** How many mutations survive without an exclusion. */
+    public long openSurvivors() {
+        return mutations().filter(PitMutation::isOpen).count();
+    }
+
+    /** Whether a mutation survives with an exclusion. */
+    public boolean hasExclusions() {
+        return mutations().anyMatch(mutation -> mutation.exclusion().isPresent());
+    }
+
+    /** Whether all results are there and current. */
+    public boolean isComplete() {
+        return all().stream().allMatch(outcome -> outcome.results().isPresent());
+    }
+
+    /** Whether the code or the checks have changed since PIT ran. */
+    public boolean isStale() {
+        return all().stream().anyMatch(PitOutcome::stale);
+    }
+
+    /** What is wrong with the exclusions of the classes that have current results. */
+    public List<ExclusionProblem> problems() {
+        return all().stream().flatMap(outcome -> outcome.problems().stream()).toList();
+    }
+
+    private Stream<PitMutation> mutations() {
+        return all().stream().flatMap(PitOutcome::mutations);
+    }
+}

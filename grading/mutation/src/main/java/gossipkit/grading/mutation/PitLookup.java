@@ -1,0 +1,195 @@
+package gossipkit.grading.mutation;
+
+import gossipkit.grading.core.base.PathOrder;
+import gossipkit.grading.core.base.PitFile;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.search.Subjects;
+import gossipkit.grading.core.submission.KitFolder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Finds PIT's results for a lab: in files that the user names, in the cache, or in the file of Maven's last run. Results
+ * in the cache are current if the code has the same fingerprint. A file of PIT has none, so its time decides.
+ */
+public final class PitLookup {
+
+    private static final String OF_MAVEN = "solution/target/pit-reports/mutations.xml";
+
+    private final KitFolder kit;
+    private final PitCache cache;
+    private final List<PitFile> named = new ArrayList<>();
+    private final Optional<PitFile> ofMaven;
+    private final Set<Path> writtenNow = new HashSet<>();
+    private final Set<String> warnedOf = new HashSet<>();
+    private final Consumer<String> warnings;
+
+    /**
+     * @param files results of PIT for the references of any labs
+     * @param warnings told if Maven's file is passed over
+     * @throws UsageError if a named file cannot be read, or is about no lab
+     */
+    public PitLookup(KitFolder kit, List<Path> files, Consumer<String> warnings) {
+        this.kit = kit;
+        this.warnings = warnings;
+        this.cache = new PitCache(kit);
+        for (Path file : files) {
+            PitFile xml = PitFile.read(file);
+            if (Labs.all().stream().noneMatch(lab -> PitXml.covers(xml, lab))) {
+                throw new UsageError(file + " has no mutation in a package gossipkit.solution.LAB of this kit:"
+                        + " make it with mvn -Pmutation verify");
+            }
+            named.add(xml);
+        }
+        named.sort(Comparator.comparing(PitFile::written).reversed());
+        ofMaven = readIfComplete(kit.root().resolve(OF_MAVEN), warnings);
+    }
+
+    /** An interrupted build leaves half a file, which must not stand in the way of a new run. */
+    private static Optional<PitFile> readIfComplete(Path file, Consumer<String> warnings) {
+        try {
+            return Optional.of(file).filter(Files::exists).map(PitFile::read);
+        } catch (UsageError e) {
+            warnings.accept("ignored: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /** The results that there are. */
+    public PitFindings find(CheckCatalogue checks) {
+        Lab lab = checks.lab();
+        PitTarget reference = PitTarget.reference(lab, kit);
+        PitOutcome ofReference = outcome(reference, checks);
+        return new PitFindings(
+                ofReference,
+                PitTarget.variants(lab, kit).stream()
+                        .map(variant -> outcome(variant, checks))
+                        .toList(),
+                false,
+                ofReference.results().isPresent() ? cache.unmutated(reference) : List.of());
+    }
+
+    /**
+     * Runs PIT on each reference of those labs that has no current results. Maven's file does not count, since it has
+     * no witnesses.
+     *
+     * @param progress told about each mutant that is done
+     */
+    public void updateReferences(List<CheckCatalogue> labs, Progress progress) {
+        update(labs, lab -> List.of(PitTarget.reference(lab, kit)), progress);
+    }
+
+    /** Runs PIT on each variant of those labs that has no current results. */
+    public void updateVariants(List<CheckCatalogue> labs, Progress progress) {
+        update(labs, lab -> PitTarget.variants(lab, kit), progress);
+    }
+
+    private void update(List<CheckCatalogue> labs, Function<Lab, List<PitTarget>> chosen, Progress progress) {
+        List<PitTarget> targets = new ArrayList<>();
+        for (CheckCatalogue checks : labs) {
+            chosen.apply(checks.lab()).stream()
+                    .filter(target -> !isCurrent(target, checks))
+                    .forEach(targets::add);
+        }
+        new PitParts(new Subjects(kit), targets, cache::put).run(progress);
+        targets.stream().map(cache::file).forEach(writtenNow::add);
+    }
+
+    /** Whether {@link #updateReferences} has nothing to do for that lab. */
+    public boolean hasReference(CheckCatalogue checks) {
+        return isCurrent(PitTarget.reference(checks.lab(), kit), checks);
+    }
+
+    private boolean isCurrent(PitTarget target, CheckCatalogue checks) {
+        return cache.find(target).isPresent() || namedFile(target, checks).isPresent();
+    }
+
+    private PitOutcome outcome(PitTarget target, CheckCatalogue checks) {
+        boolean isNamed = about(target, named).isPresent();
+        Optional<PitResults> cached = isNamed ? Optional.empty() : cache.find(target);
+        if (cached.isPresent()) {
+            Origin origin = writtenNow.contains(cache.file(target)) ? Origin.NOW : Origin.CACHE;
+            return PitOutcome.current(target, cached.get(), target.exclusions(kit), origin);
+        }
+        Optional<PitResults> results = isNamed ? namedFile(target, checks) : mavensFile(target, checks);
+        boolean hasRun = isNamed
+                || Files.exists(cache.file(target))
+                || about(target, ofMaven.stream().toList())
+                        .filter(xml -> ifCurrent(xml, target, checks).isEmpty())
+                        .isPresent();
+        return results.map(found -> PitOutcome.current(target, found, target.exclusions(kit), Origin.PIT_FILE))
+                .orElse(PitOutcome.missing(target.name(), hasRun));
+    }
+
+    private Optional<PitResults> namedFile(PitTarget target, CheckCatalogue checks) {
+        return about(target, named).flatMap(xml -> ifCurrent(xml, target, checks));
+    }
+
+    /** If the cache was written later, it knows better: a restored source may have an old time. */
+    private Optional<PitResults> mavensFile(PitTarget target, CheckCatalogue checks) {
+        long cachedMillis = cache.file(target).toFile().lastModified();
+        return about(target, ofMaven.stream().toList())
+                .filter(xml -> xml.written().toMillis() > cachedMillis)
+                .flatMap(xml -> ifCurrent(xml, target, checks))
+                .filter(results -> coversEachMethod(results, target));
+    }
+
+    /** After {@code -DtargetClasses}, Maven's score is that of a part. Lambdas are left out: each JDK numbers them anew. */
+    private boolean coversEachMethod(PitResults results, PitTarget target) {
+        Set<String> mutated =
+                results.mutations().stream().map(PitMutation::method).collect(Collectors.toSet());
+        Optional<String> missing = cache.untried(target).mutations().stream()
+                .map(PitMutation::method)
+                .filter(method -> !mutated.contains(method) && !method.contains("lambda$"))
+                .findFirst();
+        missing.filter(warnedOf::add)
+                .ifPresent(method -> warnings.accept("ignored: " + OF_MAVEN + " covers only a part of " + target.lab()
+                        + ": it has no mutant of " + method));
+        return missing.isEmpty();
+    }
+
+    private static Optional<PitFile> about(PitTarget target, List<PitFile> files) {
+        return files.stream()
+                .filter(xml -> target.isReference() && PitXml.covers(xml, target.lab()))
+                .findFirst();
+    }
+
+    private Optional<PitResults> ifCurrent(PitFile xml, PitTarget target, CheckCatalogue checks) {
+        return isOlderThanASource(xml, target.lab())
+                ? Optional.empty()
+                : PitXml.results(xml, target.sources().files(), checks);
+    }
+
+    /** The sources are those of the reference and of the checks, without the starters and the other labs. */
+    private boolean isOlderThanASource(PitFile xml, Lab lab) {
+        String foreign = Labs.names().stream()
+                .filter(other -> !other.equals(lab.id()) && !lab.over().containsKey(other))
+                // The simulator, which all labs share, uses the flagship's vocabulary.
+                .map(other -> (other.equals(Labs.FLAGSHIP) ? "tests/" : "(tests/)?") + other)
+                .collect(Collectors.joining("|", "gossipkit/(exercise|", ")/.*"));
+        List<Path> files = new ArrayList<>(CourseFolder.files(kit.solution(lab)));
+        for (String module : List.of("exercise", "tests")) {
+            Path folder = kit.root().resolve(module + "/src/main/java");
+            CourseFolder.files(folder).stream()
+                    .filter(file -> !PathOrder.nameIn(folder, file).matches(foreign))
+                    .forEach(files::add);
+        }
+        return files.stream()
+                .filter(file -> file.toString().endsWith(".java"))
+                .anyMatch(file -> file.toFile().lastModified() > xml.written().toMillis());
+    }
+}

@@ -1,0 +1,148 @@
+package gossipkit.grading.mutation;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.TemporaryFolder;
+import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.remote.host.Coverage;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.pitest.bytecode.analysis.ClassTree;
+import org.pitest.bytecode.analysis.MethodTree;
+import org.pitest.classinfo.ClassByteArraySource;
+import org.pitest.classinfo.ClassName;
+import org.pitest.classpath.ClassloaderByteArraySource;
+import org.pitest.mutationtest.EngineArguments;
+import org.pitest.mutationtest.MutationConfig;
+import org.pitest.mutationtest.build.MutationInterceptor;
+import org.pitest.mutationtest.build.MutationSource;
+import org.pitest.mutationtest.engine.Location;
+import org.pitest.mutationtest.engine.Mutater;
+import org.pitest.mutationtest.engine.MutationDetails;
+import org.pitest.mutationtest.engine.gregor.config.GregorEngineFactory;
+import org.pitest.util.Log;
+
+/** The mutants that PIT makes of one compiled class, after its usual filters. They are numbered from 0. */
+final class PitMutants {
+
+    /** The property {@code mutators} in {@code solution/pom.xml} has the same. */
+    static final String MUTATORS = "STRONGER";
+
+    /** PIT's own order changes with the line numbers. */
+    private static final Comparator<MutationDetails> CODE_ORDER = Comparator.comparing(
+                    (MutationDetails mutation) -> mutation.getId().getLocation())
+            .thenComparingInt(MutationDetails::getFirstIndex)
+            .thenComparing(MutationDetails::getMutator);
+
+    private final CompiledSubject original;
+    private final ClassByteArraySource bytecode;
+    private final Mutater mutater;
+    private final List<MutationDetails> details;
+
+    /** @param original as javac has made it */
+    PitMutants(CompiledSubject original) {
+        Log.disable();
+        this.original = original;
+        ClassByteArraySource libraries = new ClassloaderByteArraySource(PitMutants.class.getClassLoader());
+        Map<String, byte[]> own = original.classes();
+        // The kit may contain a starter of the same name.
+        this.bytecode =
+                name -> Optional.ofNullable(own.get(name.replace('/', '.'))).or(() -> libraries.getBytes(name));
+        MutationConfig config = new MutationConfig(
+                new GregorEngineFactory()
+                        .createEngine(EngineArguments.arguments().withMutators(List.of(MUTATORS))),
+                null);
+        this.mutater = config.createMutator(bytecode);
+        try (TemporaryFolder folder = TemporaryFolder.create("pit")) {
+            MutationInterceptor filters = new PitFilters(original, bytecode, folder.path()).all();
+            MutationSource source = new MutationSource(config, PitFilters.NO_TESTS, bytecode, filters);
+            this.details = original.writtenClasses().stream()
+                    .flatMap(name -> source.createMutations(ClassName.fromString(name)).stream())
+                    .sorted(CODE_ORDER)
+                    .toList();
+        }
+        if (details.size() > Coverage.PROBES_MAX) {
+            throw new GraderFault("it has more than " + Coverage.PROBES_MAX + " mutations");
+        }
+    }
+
+    /** The methods with logic that have no mutant, class by class. */
+    List<UnmutatedMethod> unmutated() {
+        Set<Location> mutated =
+                details.stream().map(one -> one.getId().getLocation()).collect(Collectors.toSet());
+        List<UnmutatedMethod> found = new ArrayList<>();
+        try (TemporaryFolder folder = TemporaryFolder.create("pit")) {
+            PitFilters filters = new PitFilters(original, bytecode, folder.path());
+            for (String name : original.writtenClasses()) {
+                ClassTree type = ClassTree.fromBytes(original.classes().get(name));
+                type.methods().stream()
+                        .filter(method ->
+                                !mutated.contains(method.asLocation()) && UnmutatedMethod.hasLogic(type, method))
+                        .map(method -> UnmutatedMethod.of(type, method, whyUnmutated(type, method, filters)))
+                        .sorted(Comparator.comparingInt(UnmutatedMethod::line).thenComparing(UnmutatedMethod::method))
+                        .forEach(found::add);
+            }
+        }
+        return found;
+    }
+
+    private String whyUnmutated(ClassTree type, MethodTree method, PitFilters filters) {
+        List<MutationDetails> dropped = mutater.findMutations(type.name()).stream()
+                .filter(mutation -> mutation.getId().getLocation().equals(method.asLocation()))
+                .toList();
+        return dropped.isEmpty() ? "none of PIT's mutators applies" : filters.whyDropped(type, dropped, mutater);
+    }
+
+    /** Method by method, in the order of their instructions. */
+    List<MutationDetails> details() {
+        return details;
+    }
+
+    String fileOf(MutationDetails mutation) {
+        return original.fileOf(mutation.getClassName().asJavaName());
+    }
+
+    /** The classes with that one mutation. */
+    CompiledSubject mutant(int number) {
+        MutationDetails mutation = details.get(number);
+        SortedMap<String, byte[]> classes = new TreeMap<>(original.classes());
+        classes.put(
+                mutation.getClassName().asJavaName(),
+                mutater.getMutation(mutation.getId()).getBytes());
+        return original.with(classes);
+    }
+
+    /** The unchanged classes, with a probe of {@link Coverage} for each mutation, under its number. */
+    CompiledSubject probed() {
+        return original.rewritten(type -> type.methods.forEach(method -> addProbes(type.name, method)));
+    }
+
+    private void addProbes(String className, MethodNode method) {
+        Location here = Location.location(ClassName.fromString(className), method.name, method.desc);
+        AbstractInsnNode[] code = method.instructions.toArray();
+        for (int number = 0; number < details.size(); number++) {
+            if (details.get(number).getId().getLocation().equals(here)) {
+                // PIT counts from 1. A mutation in a finally block is in each copy of that block.
+                for (int index : details.get(number).getId().getIndexes()) {
+                    method.instructions.insertBefore(code[index - 1], new LdcInsnNode(number));
+                    method.instructions.insertBefore(
+                            code[index - 1],
+                            new MethodInsnNode(
+                                    Opcodes.INVOKESTATIC, Type.getInternalName(Coverage.class), "reach", "(I)V"));
+                }
+            }
+        }
+    }
+}

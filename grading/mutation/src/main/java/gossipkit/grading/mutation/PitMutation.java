@@ -1,0 +1,137 @@
+package gossipkit.grading.mutation;
+
+import com.fasterxml.jackson.annotation.JsonAlias;
+import gossipkit.grading.core.analysis.MutationAnalysis;
+import gossipkit.grading.core.analysis.Witness;
+import gossipkit.grading.core.result.Outcome;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.pitest.mutationtest.engine.MutationDetails;
+
+/**
+ * A mutation that PIT tried.
+ *
+ * @param file the source file's name
+ * @param line its number, from 1
+ * @param source the line itself, without indentation
+ * @param method {@code Class.method}
+ * @param mutator PIT's name for what it did, such as {@code MathMutator}
+ * @param place its number among the mutations of that mutator in its line, from 1; 0 if it is the only one
+ * @param description what it did, in PIT's words
+ * @param status PIT's word for what came of it, such as {@code KILLED}
+ * @param killedBy the id of the first check that noticed; in a result from a file, maybe those of others too
+ * @param exclusion why no check noticed; empty if one did, or if that is open. Older caches have it under its alias
+ * @param witness how a survivor compares with its original; empty if the result is from a file
+ */
+public record PitMutation(
+        String file,
+        int line,
+        String source,
+        String method,
+        String mutator,
+        int place,
+        String description,
+        String status,
+        List<String> killedBy,
+        @JsonAlias("proof") Optional<Exclusion> exclusion,
+        Optional<Witness> witness) {
+
+    static final String NO_COVERAGE = "NO_COVERAGE";
+
+    private static final List<String> UNNOTICED = List.of("SURVIVED", NO_COVERAGE);
+
+    /** One from PIT's own report, which comes without class files. */
+    public static PitMutation of(MutationDetails details, SortedMap<String, String> sources) {
+        // PIT's name lacks the folder of a sub-package.
+        String path = details.getClassName().getPackage().asInternalName() + "/" + details.getFilename();
+        String file = sources.keySet().stream()
+                .filter(name -> path.endsWith("/" + name))
+                .max(Comparator.comparingInt(String::length))
+                .orElse(details.getFilename());
+        return of(details, file, sources);
+    }
+
+    /** One that is not tried yet, in that file of the sources. */
+    public static PitMutation of(MutationDetails details, String file, SortedMap<String, String> sources) {
+        int line = details.getLineNumber();
+        String mutator = details.getMutator();
+        String source = line < 1
+                ? ""
+                : sources.getOrDefault(file, "")
+                        .lines()
+                        .skip(line - 1L)
+                        .findFirst()
+                        .orElse("");
+        return new PitMutation(
+                file,
+                line,
+                source.strip(),
+                file.replace(".java", ".") + details.getMethod(),
+                mutator.substring(mutator.lastIndexOf('.') + 1),
+                0,
+                details.getDescription(),
+                "NOT_STARTED",
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    public PitMutation with(MutationAnalysis.Fate fate) {
+        if (fate instanceof MutationAnalysis.Killed killed) {
+            String how = killed.outcome() == Outcome.TIMED_OUT ? "TIMED_OUT" : "KILLED";
+            return with(how, List.of(killed.check().id()), Optional.empty());
+        }
+        MutationAnalysis.Survived survived = (MutationAnalysis.Survived) fate;
+        return with(survived.reached() ? "SURVIVED" : NO_COVERAGE, List.of(), Optional.of(survived.witness()));
+    }
+
+    PitMutation withResultOf(PitMutation other) {
+        return with(other.status, other.killedBy, other.witness);
+    }
+
+    public PitMutation with(String result, List<String> killers, Optional<Witness> evidence) {
+        return new PitMutation(
+                file, line, source, method, mutator, place, description, result, killers, exclusion, evidence);
+    }
+
+    /** Whether no check noticed. */
+    public boolean survived() {
+        return UNNOTICED.contains(status);
+    }
+
+    /** Whether it may be a gap in the checks: no check noticed, and it has no valid exclusion. */
+    public boolean isOpen() {
+        return survived() && exclusion.isEmpty();
+    }
+
+    /** Whether the score without excluded mutants leaves it out. */
+    public boolean leavesDenominator() {
+        return exclusion.filter(one -> one.kind().leavesDenominator()).isPresent();
+    }
+
+    /** Whether a run was found in which it answers differently from its original. */
+    boolean hasWitness() {
+        return witness.flatMap(Witness::run).isPresent();
+    }
+
+    PitMutation at(int number, Optional<Exclusion> found) {
+        return new PitMutation(
+                file, line, source, method, mutator, number, description, status, killedBy, found, witness);
+    }
+
+    /** Its name by what stays when lines move. Those of one mutator in one line share it. */
+    public String key() {
+        return entry(0);
+    }
+
+    /** The line that names it alone in a file of exclusions. */
+    public String entry() {
+        return entry(place);
+    }
+
+    private String entry(int number) {
+        return method + " | " + mutator + (number == 0 ? "" : " #" + number) + " | " + source;
+    }
+}

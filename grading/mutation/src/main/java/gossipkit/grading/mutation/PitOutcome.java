@@ -1,0 +1,71 @@
+package gossipkit.grading.mutation;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What PIT has to say about the reference or one variant. Stale results are not carried along, so that no page can show
+ * them as current.
+ *
+ * @param name such as {@code reference} or {@code variant bits}
+ * @param results present if they are current
+ * @param stale whether there are only results from before a change of the code or the checks
+ * @param target what was mutated; empty if there are no results, or they are those of several classes
+ * @param problems those of the target's exclusions
+ * @param origins where the result of each mutation comes from
+ */
+public record PitOutcome(
+        String name,
+        Optional<PitResults> results,
+        boolean stale,
+        Optional<PitTarget> target,
+        List<ExclusionProblem> problems,
+        List<Origin> origins) {
+
+    static PitOutcome current(PitTarget target, PitResults found, EquivalentMutations exclusions, Origin origin) {
+        PitResults results = PitResults.of(found.mutations(), exclusions);
+        List<ExclusionProblem> problems = exclusions.problems(target.exclusionsFile(), results.survivors());
+        return new PitOutcome(
+                target.name(),
+                Optional.of(results),
+                false,
+                Optional.of(target),
+                problems,
+                Collections.nCopies(found.mutations().size(), origin));
+    }
+
+    public static PitOutcome missing(String name, boolean stale) {
+        return new PitOutcome(name, Optional.empty(), stale, Optional.empty(), List.of(), List.of());
+    }
+
+    /** The results of several classes together, if each has current ones. */
+    public static PitOutcome sum(String name, List<PitOutcome> parts) {
+        if (parts.isEmpty() || parts.stream().anyMatch(part -> part.results().isEmpty())) {
+            return missing(name, parts.stream().anyMatch(PitOutcome::stale));
+        }
+        List<Origin> origins =
+                parts.stream().flatMap(part -> part.origins().stream()).toList();
+        List<PitMutation> all = parts.stream().flatMap(PitOutcome::mutations).toList();
+        return new PitOutcome(name, Optional.of(new PitResults(all)), false, Optional.empty(), List.of(), origins);
+    }
+
+    public Stream<PitMutation> mutations() {
+        return results.stream().flatMap(found -> found.mutations().stream());
+    }
+
+    /** The survivors of one class, in the order of its sources. */
+    public List<Survivor> survivors() {
+        return target.stream()
+                .flatMap(one -> results.orElseThrow().survivors().stream()
+                        .map(mutation -> new Survivor(one, mutation, Optional.empty())))
+                .toList();
+    }
+
+    /** Both scores, or why there are none. */
+    public String text() {
+        return results.map(found -> found.score() + " killed (" + found.breakdown() + ")")
+                .orElse(stale ? "stale" : "not run");
+    }
+}

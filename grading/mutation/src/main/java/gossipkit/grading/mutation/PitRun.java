@@ -1,0 +1,76 @@
+package gossipkit.grading.mutation;
+
+import gossipkit.grading.core.analysis.MutationAnalysis;
+import gossipkit.grading.core.analysis.Tapes;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.search.Subjects;
+import gossipkit.grading.core.submission.Bonus;
+import gossipkit.grading.core.submission.CompiledSubject;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Runs the checks on PIT's mutants of one correct class, in this process, and under the limits of a grade. */
+final class PitRun {
+
+    /** The default seed of a grade. */
+    static final long SEED = 1;
+
+    private final Subjects subjects;
+    private final SubjectSources sources;
+    private final CompiledSubject original;
+    private final PitMutants mutants;
+
+    /** @param hung whether the last of them has hung, so that the rest needs a new process */
+    record Stretch(List<PitMutation> mutations, boolean hung) {}
+
+    /** @throws Ungradable if the class does not compile */
+    PitRun(Subjects subjects, SubjectSources sources) throws Ungradable {
+        this.subjects = subjects;
+        this.sources = sources;
+        this.original = subjects.compileWithoutGate(sources);
+        this.mutants = new PitMutants(original);
+    }
+
+    /** All mutations, none of them tried. */
+    List<PitMutation> mutations() {
+        return mutants.details().stream()
+                .map(details -> PitMutation.of(details, mutants.fileOf(details), sources.files()))
+                .toList();
+    }
+
+    List<UnmutatedMethod> unmutated() {
+        return mutants.unmutated();
+    }
+
+    /**
+     * Judges the mutants in their order, until one hangs.
+     *
+     * @param first the number of the one to begin with
+     * @param end the number after the last one
+     * @param progress told about each mutant that is done
+     * @throws gossipkit.grading.core.base.GraderFault if the unchanged class does not pass the checks
+     */
+    Stretch run(CheckCatalogue checks, int first, int end, Progress progress) throws Ungradable {
+        return run(checks, first, end, progress, Tapes.suit(checks.lab()));
+    }
+
+    /** @param taped changes only the speed */
+    Stretch run(CheckCatalogue checks, int first, int end, Progress progress, boolean taped) throws Ungradable {
+        MutationAnalysis analysis = new MutationAnalysis(checks, load(original), load(mutants.probed()), SEED, taped);
+        List<PitMutation> untried = mutations();
+        List<PitMutation> results = new ArrayList<>();
+        for (int number = first; number < Math.min(end, untried.size()) && !analysis.hasHung(); number++) {
+            results.add(untried.get(number).with(analysis.judge(load(mutants.mutant(number)), number)));
+            progress.ended(number + 1, untried.size());
+        }
+        return new Stretch(results, analysis.hasHung());
+    }
+
+    private LoadedSubject load(CompiledSubject classes) throws Ungradable {
+        return subjects.load(sources.hasBonus() ? classes.with(Bonus.of(classes)) : classes);
+    }
+}

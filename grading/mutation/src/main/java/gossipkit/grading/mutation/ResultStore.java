@@ -1,0 +1,150 @@
+package gossipkit.grading.mutation;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.base.WireText;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.submission.KitFolder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A file of results that take long to compute. Its header has the hash of the checks, and under another one the file
+ * counts as empty. Each result is a line: its id, a checksum, and JSON. The checksum covers the line, the checked code
+ * and the checks, so a line stays stale under a renewed header.
+ */
+public final class ResultStore {
+
+    private static final int DIGITS = 12;
+    private static final Pattern ENTRY = Pattern.compile("(?s)(.+?) (\\p{XDigit}{" + DIGITS + "}) (\\{.*)");
+
+    private final Path file;
+    private final String checks;
+    private final String header;
+    private final SortedMap<String, Entry> entries = new TreeMap<>();
+    private final SortedMap<String, Entry> earlier = new TreeMap<>();
+
+    private record Entry(String checksum, String json) {}
+
+    /**
+     * Reads it, if it exists.
+     *
+     * @param comment what the file is, in lines that begin with {@code #}
+     * @param checks the hash of what all its results depend on
+     */
+    public ResultStore(Path file, String comment, String checks) {
+        this.file = file;
+        this.checks = checks;
+        String checksLine = "checks " + checksum(checks);
+        this.header = comment + checksLine + "\n";
+        List<String> lines = read(file);
+        lines.stream()
+                .map(ENTRY::matcher)
+                .filter(Matcher::matches)
+                .forEach(line -> earlier.put(line.group(1), new Entry(line.group(2), line.group(3))));
+        // After a merge, a file may have two such lines, and results for either.
+        if (lines.stream().filter(line -> line.matches("checks \\w+")).toList().equals(List.of(checksLine))) {
+            entries.putAll(earlier);
+        }
+    }
+
+    /** The file of a store in the {@link #cache} of that kit. */
+    public static Path inCache(KitFolder kit, Lab lab, String name) {
+        return cache(kit).resolve(lab.id()).resolve(name.replace(' ', '-') + ".txt");
+    }
+
+    /**
+     * The folder for results that may be deleted at any time. In a checkout, {@code mvn clean} empties it.
+     *
+     * @throws UsageError if the user of the package has no cache folder
+     */
+    public static Path cache(KitFolder kit) {
+        if (kit.isInstalled() && !kit.canWriteCache()) {
+            throw new UsageError(
+                    "cannot write to the cache " + kit.cache() + ": set XDG_CACHE_HOME to a folder of your own");
+        }
+        return kit.cache().resolve("mutation");
+    }
+
+    private static List<String> read(Path file) {
+        try {
+            return TextFile.contentOf(file).lines().toList();
+        } catch (IOException missingOrUnreadable) {
+            return List.of();
+        }
+    }
+
+    /**
+     * Empty if the result is missing, edited, or about other code or checks.
+     *
+     * @param code the hash of what this result alone depends on
+     */
+    public <T extends Record> Optional<T> find(String id, String code, Class<T> type) {
+        return Optional.ofNullable(entries.get(id))
+                .filter(entry -> entry.checksum().equals(checksum(checks, id, code, entry.json())))
+                .flatMap(entry -> parse(entry, type));
+    }
+
+    boolean isEmpty() {
+        return entries.isEmpty();
+    }
+
+    /** What the file had when it was read, about any code and checks. It can guide a run, but is no result. */
+    <T extends Record> Optional<T> findEarlier(String id, Class<T> type) {
+        return Optional.ofNullable(earlier.get(id)).flatMap(entry -> parse(entry, type));
+    }
+
+    private static <T extends Record> Optional<T> parse(Entry entry, Class<T> type) {
+        try {
+            return Optional.of(WireText.read(entry.json(), type));
+        } catch (JsonProcessingException anotherFormat) {
+            return Optional.empty();
+        }
+    }
+
+    /** The stored result. If there is none, computes and stores it. */
+    public <T extends Record> T get(String id, String code, Class<T> type, Supplier<T> computing) {
+        return find(id, code, type).orElseGet(() -> {
+            T result = computing.get();
+            put(id, code, result);
+            return result;
+        });
+    }
+
+    /** Writes the file at once, so that an interrupted run resumes. */
+    void put(String id, String code, Record result) {
+        String json = WireText.of(result);
+        entries.put(id, new Entry(checksum(checks, id, code, json), json));
+        write();
+    }
+
+    /** Drops all other results. */
+    void retain(Collection<String> ids) {
+        if (entries.keySet().retainAll(ids)) {
+            write();
+        }
+    }
+
+    private void write() {
+        StringBuilder text = new StringBuilder(header);
+        entries.forEach((id, entry) -> text.append(id + " " + entry.checksum() + " " + entry.json() + "\n"));
+        OutputFolder.writeFile(file, text.toString());
+    }
+
+    private static String checksum(String... parts) {
+        Sha256 hash = new Sha256();
+        List.of(parts).forEach(hash::addPart);
+        return hash.hex().substring(0, DIGITS);
+    }
+}

@@ -1,0 +1,63 @@
+package gossipkit.grading.mutation;
+
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.search.Subjects;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Implementations of a lab that were written to try its checks on. */
+public final class Samples {
+
+    /** The trivial one that must earn nothing at all. */
+    private static final String EMPTIEST = "do-nothing";
+
+    private Samples() {}
+
+    /** Those that take no effort, and so must earn next to nothing; the emptiest first. */
+    public static List<SubjectSources> trivial(Lab lab, KitFolder kit, Subjects subjects) {
+        return in(lab, kit.trivial(lab), subjects).stream()
+                .sorted(Comparator.comparing(sources -> !sources.name().equals(EMPTIEST)))
+                .toList();
+    }
+
+    /** Right ones, as unlike the reference as the rules permit. */
+    public static List<SubjectSources> variants(Lab lab, KitFolder kit, Subjects subjects) {
+        return in(lab, kit.variants(lab), subjects);
+    }
+
+    /** The reference and its variants, named for a reader. */
+    public static List<SubjectSources> right(Lab lab, KitFolder kit) {
+        Subjects subjects = new Subjects(kit);
+        SubjectSources reference = Ungradable.orFault(() -> subjects.find(lab, kit.solution(lab)));
+        Stream<SubjectSources> variants =
+                variants(lab, kit, subjects).stream().map(variant -> variant.named("the variant " + variant.name()));
+        return Stream.concat(Stream.of(reference.named("the reference")), variants)
+                .toList();
+    }
+
+    private static List<SubjectSources> in(Lab lab, Path samples, Subjects subjects) {
+        List<SubjectSources> found = new ArrayList<>();
+        try {
+            for (Path folder : folders(samples)) {
+                found.add(subjects.find(lab, folder));
+            }
+        } catch (Ungradable e) {
+            throw new GraderFault("the samples in " + samples + " cannot be read: " + e.getMessage(), e);
+        }
+        return found;
+    }
+
+    /** The folder of each sample, sorted. Empty if their parent does not exist. */
+    public static List<Path> folders(Path samples) {
+        return CourseFolder.entries(samples).stream().filter(Files::isDirectory).toList();
+    }
+}

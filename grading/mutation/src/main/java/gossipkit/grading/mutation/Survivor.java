@@ -1,0 +1,78 @@
+package gossipkit.grading.mutation;
+
+import gossipkit.grading.core.analysis.Witness;
+import gossipkit.grading.core.base.KitCommand;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * A mutant of PIT that no check kills, in the words of a report.
+ *
+ * @param suggested present if tests were searched for in its class
+ */
+public record Survivor(PitTarget target, PitMutation mutation, Optional<SuggestedTests> suggested) {
+
+    /** What PIT has changed, and at which place if the line has several of that kind. */
+    public String description() {
+        return mutation.description()
+                + (mutation.place() == 0 ? "" : ", at place " + mutation.place() + " in this line");
+    }
+
+    /** The shortest run in which it answers differently from its original, if one was found. */
+    public Optional<Witness.Run> run() {
+        return mutation.witness().flatMap(Witness::run).or(() -> suggested.flatMap(tests -> tests.witnessOf(mutation)));
+    }
+
+    /** The number of the first suggested test that kills it. */
+    public OptionalInt killer() {
+        return suggested.map(tests -> tests.killerOf(mutation)).orElse(OptionalInt.empty());
+    }
+
+    /** The heading of this survivor's witness on the page. */
+    public String runHeading() {
+        return suggested.isPresent() ? "The smallest test that was found for it" : "The run on the mutant";
+    }
+
+    /** What its answers were like, in one sentence. */
+    public String evidence() {
+        if (killer().isPresent()) {
+            return "It answers a generated test differently.";
+        } else if (mutation.status().equals(PitMutation.NO_COVERAGE)) {
+            return "No run of the checks reaches this code.";
+        } else if (target.lab().isImported()) {
+            return "The tests reach this code, and pass.";
+        } else if (mutation.witness().isEmpty()) {
+            return "Its answers were not compared, because the result is from a mutations.xml.";
+        }
+        return run().map(run -> "It answers differently after " + calls(run.length() - 1) + ", in " + run.call() + ".")
+                .orElse("No answer differed in "
+                        + calls(mutation.witness().get().calls()) + ".");
+    }
+
+    private static String calls(long count) {
+        return String.format(Locale.ROOT, count == 1 ? "%d call" : "%,d calls", count);
+    }
+
+    /** The {@link #evidence}, with the answers of the mutant and of its original. */
+    public String evidenceWithAnswers() {
+        return evidence()
+                + run().flatMap(Witness.Run::answers)
+                        .map(answers -> " Original: " + answers.expected() + ". Mutant: " + answers.found() + ".")
+                        .orElse("");
+    }
+
+    /** What to do if it breaks a rule. */
+    public String remedy() {
+        return target.lab().isImported()
+                ? "add an assertion or a test."
+                : "let the lab's model judge that, or let its generator produce such runs.";
+    }
+
+    /** The command that repeats that run on the original. */
+    public Optional<String> replay() {
+        return mutation.witness()
+                .flatMap(Witness::run)
+                .map(run -> KitCommand.IN_FILES.line("replay", run.token(), target.argument()));
+    }
+}

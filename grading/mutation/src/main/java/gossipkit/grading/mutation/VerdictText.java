@@ -1,0 +1,68 @@
+package gossipkit.grading.mutation;
+
+import gossipkit.grading.core.base.KitCommand;
+import gossipkit.grading.report.text.Columns;
+import gossipkit.grading.report.text.FailureText;
+import gossipkit.grading.report.text.Paint;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** A few mutants on one screen: their points, their verdicts, and the checks that kill them. */
+public final class VerdictText {
+
+    /** With more, the details would not fit into 24 lines. */
+    private static final int DETAILED_MAX = 4;
+
+    private static final int REASON_CHARS_MAX = 105;
+
+    private VerdictText() {}
+
+    /** The screen of {@code kit mutants --only}. */
+    public static String of(KillMatrix matrix, List<ExplainedMutant> mutants, Paint paint) {
+        StringBuilder text = new StringBuilder(
+                "Mutants of " + matrix.reference().lab() + ", run now with " + matrix.seedText() + "\n\n");
+        if (mutants.size() > DETAILED_MAX) {
+            text.append(table(mutants));
+        } else {
+            mutants.forEach(mutant -> text.append(details(mutant, paint)));
+        }
+        text.append("\n");
+        for (MutantResult result : matrix.mutants()) {
+            if (!result.isKilledAsDeclared()) {
+                text.append("  " + result.mutant().id() + ": " + MatrixText.verdict(result, paint) + "\n");
+            }
+        }
+        text.append(MatrixText.summary(matrix, paint));
+        String grade = KitCommand.of("grade", matrix.mutants().get(0).mutant().argument(), "--seed", matrix.seed());
+        return text + "  For a whole report: " + grade + "\n";
+    }
+
+    /** A line for each mutant. */
+    public static String table(List<ExplainedMutant> mutants) {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("mutant", "points", "verdict", "killed by"));
+        for (ExplainedMutant mutant : mutants) {
+            rows.add(List.of(
+                    mutant.id(),
+                    mutant.result().score().toString(),
+                    mutant.verdict().word(),
+                    mutant.killerText()));
+        }
+        return new Columns(Set.of(1)).text(rows).indent(2);
+    }
+
+    private static String details(ExplainedMutant mutant, Paint paint) {
+        MutantResult result = mutant.result();
+        String points = result.score() + " points"
+                + result.bonus().map(bonus -> ", bonus " + bonus).orElse("");
+        StringBuilder text = new StringBuilder("  " + paint.strong(mutant.id()) + ": " + points + ", "
+                + mutant.verdict().text() + "\n");
+        mutant.verdict().killer().ifPresent(killer -> {
+            text.append("    " + paint.good("KILLED by") + " " + killer.method() + "\n");
+            text.append("    check     " + killer.check().id() + " (and " + mutant.otherKillersText() + ")\n");
+            text.append("    because   " + FailureText.reason(killer.check(), REASON_CHARS_MAX) + "\n");
+        });
+        return text.toString();
+    }
+}

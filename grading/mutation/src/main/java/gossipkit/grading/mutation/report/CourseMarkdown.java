@@ -1,0 +1,48 @@
+package gossipkit.grading.mutation.report;
+
+import gossipkit.grading.report.text.MarkdownText;
+import java.util.List;
+
+/** The {@code report.md} at the top: a table of all labs, one lab in full, and the others folded. */
+final class CourseMarkdown {
+
+    private CourseMarkdown() {}
+
+    static String of(List<InstructorReport> reports, InstructorReport main) {
+        if (reports.size() == 1) {
+            return InstructorMarkdown.of(main);
+        }
+        StringBuilder text = new StringBuilder("# How good the checks are\n\n" + InstructorMarkdown.headline(reports));
+        text.append("""
+                | lab | written mutants killed | PIT, reference | PIT, variants | open survivors | rules without a check \
+                | since the last report | first failure names the rule | changed line among the suspicious lines |
+                |---|---|---|---|---|---|---|---|---|
+                """);
+        reports.forEach(report -> text.append(row(report)));
+        text.append("\nEach lab's section says which results were run now, and how to run the others again.\n\n");
+        text.append(InstructorMarkdown.of(main));
+        for (InstructorReport report : reports) {
+            if (!report.lab().equals(main.lab())) {
+                text.append("\n<details><summary>")
+                        .append(report.lab())
+                        .append("</summary>\n\n")
+                        .append(InstructorMarkdown.of(report))
+                        .append("\n</details>\n");
+            }
+        }
+        return text.toString();
+    }
+
+    private static String row(InstructorReport report) {
+        return MarkdownText.row(
+                report.lab().id(),
+                report.score(),
+                report.pit().reference().text(),
+                report.pit().variantsText(),
+                report.openSurvivorsText(),
+                report.unguardedText(),
+                report.changesText(),
+                report.matrix().firstFailures(),
+                report.matrix().suspects());
+    }
+}

@@ -1,0 +1,120 @@
+package gossipkit.grading.mutation.report;
+
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.mutation.MatrixJson;
+import gossipkit.grading.mutation.SuggestedTests;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Where an instructor's reports go, each compared with the one before: an index, a folder for each lab, and at the top
+ * the files of one lab once more.
+ */
+public final class InstructorFolder {
+
+    /** The page that leads to all others. */
+    public static final String INDEX = "index.html";
+
+    private static final String SUMMARY = "report.md";
+
+    private final Path out;
+    private final OutputFolder top;
+    private final Map<Lab, History> histories = new LinkedHashMap<>();
+
+    /**
+     * @param out made if it is not there
+     * @throws gossipkit.grading.core.base.UsageError if it cannot be written to, or a history cannot be read
+     */
+    public InstructorFolder(Path out) {
+        this.out = out;
+        top = new OutputFolder(out);
+        // A folder may have only this history, with reports of several labs in it.
+        History atTop = History.in(out);
+        for (Lab lab : Labs.all()) {
+            History found = atTop.about(lab);
+            histories.put(lab, found.last().isPresent() ? found : History.in(out.resolve(lab.id())));
+        }
+    }
+
+    /**
+     * Writes all files, and what the next reports are compared with.
+     *
+     * @param reports one for each lab; the flagship's goes to the top, or else the first
+     * @return the reports with what has changed since the last
+     */
+    public List<InstructorReport> write(List<InstructorReport> reports) {
+        List<InstructorReport> compared = compared(reports);
+        for (InstructorReport report : reports) {
+            histories.compute(report.lab(), (lab, history) -> history.with(Snapshot.of(report)));
+        }
+        // Of all labs, because the history at the top is about to be replaced.
+        histories.forEach((lab, history) ->
+                history.last().ifPresent(last -> folderOf(lab).write(History.FILE, history.text())));
+        writePages(compared);
+        top.write(History.FILE, histories.get(atTop(compared).lab()).text());
+        return compared;
+    }
+
+    /** Writes reports that this command is going to replace. They do not enter the history. */
+    public void writePreliminary(List<InstructorReport> reports) {
+        writePages(compared(reports));
+    }
+
+    /** That score in words, compared with the last complete report in this folder. */
+    public List<String> describe(WrittenScore score) {
+        return score.lines(histories.get(score.lab()).last());
+    }
+
+    /** Replaces the pages that are opened first, so that nobody takes the last report for this one. */
+    public void writeEarly(EarlyPage page) {
+        String html = page.html();
+        Stream.concat(page.findings().keySet().stream().map(this::folderOf), Stream.of(top))
+                .forEach(folder -> {
+                    folder.write("report.html", html);
+                    folder.write(SUMMARY, page.markdown());
+                });
+        top.write(INDEX, html);
+    }
+
+    /** The reports with what has changed since the last. */
+    public List<InstructorReport> compared(List<InstructorReport> reports) {
+        return reports.stream()
+                .map(report -> report.since(histories.get(report.lab()).last()))
+                .toList();
+    }
+
+    private static InstructorReport atTop(List<InstructorReport> reports) {
+        return reports.stream()
+                .filter(report -> report.lab().equals(Labs.flagship()))
+                .findFirst()
+                .orElse(reports.get(0));
+    }
+
+    private void writePages(List<InstructorReport> compared) {
+        for (InstructorReport report : compared) {
+            write(folderOf(report.lab()), report, "../" + INDEX, InstructorMarkdown.of(report));
+        }
+        InstructorReport main = atTop(compared);
+        write(top, main, INDEX, CourseMarkdown.of(compared, main));
+        top.write(INDEX, CoursePage.of(compared));
+    }
+
+    private OutputFolder folderOf(Lab lab) {
+        return new OutputFolder(out.resolve(lab.id()));
+    }
+
+    private static void write(OutputFolder folder, InstructorReport report, String index, String summary) {
+        String schema = SchemaJson.of(report);
+        folder.write("report.html", InstructorPage.of(report, index));
+        folder.write(SUMMARY, summary);
+        folder.write("mutation-report.json", schema);
+        folder.write("mutation-report.html", ElementsPage.of(report, schema));
+        folder.write("mutants.json", MatrixJson.of(report.matrix()));
+        report.suggested().ifPresent(tests -> tests.found().write(folder.path().resolve(SuggestedTests.FOLDER)));
+    }
+}

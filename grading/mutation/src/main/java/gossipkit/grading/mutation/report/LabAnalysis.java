@@ -1,0 +1,119 @@
+package gossipkit.grading.mutation.report;
+
+import gossipkit.grading.core.engine.Fingerprint;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.submission.KitFolder;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.mutation.ClassicMutants;
+import gossipkit.grading.mutation.ExplainedMutant;
+import gossipkit.grading.mutation.IncrementalMatrix;
+import gossipkit.grading.mutation.KillMatrix;
+import gossipkit.grading.mutation.MutantResult;
+import gossipkit.grading.mutation.MutantRun;
+import gossipkit.grading.mutation.MutantVerdict;
+import gossipkit.grading.mutation.Origin;
+import gossipkit.grading.mutation.PitFindings;
+import gossipkit.grading.mutation.ResultStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/** Makes the report of a lab, and before it the score. It grades only what neither the record nor the cache has. */
+public final class LabAnalysis {
+
+    private final KitFolder kit;
+    private final SubjectSources reference;
+    private final Lab lab;
+    private final List<KnownMutant> known;
+    private final MutantRun run;
+    private final IncrementalMatrix kills;
+    private Found<GradeReport> grade;
+
+    private record Found<T>(T result, Origin origin) {}
+
+    /** @param known the mutants of that reference */
+    public LabAnalysis(KitFolder kit, SubjectSources reference, List<KnownMutant> known, MutantRun run) {
+        this.kit = kit;
+        this.reference = reference;
+        this.lab = reference.lab();
+        this.known = known;
+        this.run = run;
+        this.kills = new IncrementalMatrix(kit, run, known);
+    }
+
+    public Lab lab() {
+        return lab;
+    }
+
+    public CheckCatalogue checks() {
+        return run.catalogue();
+    }
+
+    /** Runs only what the score needs. That includes the reference: a check that fails it kills every mutant. */
+    public WrittenScore score(Progress progress) {
+        Map<KnownMutant, MutantResult.Status> statuses = kills.decide(this::gradeReference, progress);
+        return new WrittenScore(grade.result(), statuses);
+    }
+
+    /** Whether the report will follow the score at once. What outdates the reference's grade outdates the verdicts too. */
+    public boolean isComplete() {
+        return kills.isComplete() && grade.origin() == Origin.CACHE;
+    }
+
+    /** Completes the matrix. */
+    public InstructorReport report(PitFindings pit, Progress progress) {
+        gradeReference();
+        KillMatrix matrix = run.matrix(grade.result(), kills.complete(progress));
+        ResultStore verdicts = reports("classic mutants");
+        List<ExplainedMutant> classics = new ArrayList<>();
+        List<Origin> ofClassics = new ArrayList<>();
+        for (MutantResult result : ClassicMutants.among(matrix.mutants(), lab)) {
+            String inputs = run.files(result.mutant()) + " " + run.seeds() + ClassicMutants.killerOf(result);
+            Found<MutantVerdict> verdict =
+                    cached(verdicts, result.mutant().id(), inputs, MutantVerdict.class, () -> run.verdict(result));
+            classics.add(new ExplainedMutant(result, verdict.result()));
+            ofClassics.add(verdict.origin());
+        }
+
+        Map<String, Difference> differences = new TreeMap<>();
+        known.forEach(mutant -> differences.put(mutant.id(), Difference.of(reference.files(), run.files(mutant))));
+        Provenance provenance = new Provenance(
+                kills.origins(),
+                ofClassics,
+                grade.origin(),
+                ResultStore.cache(kit).resolve(lab.id()));
+        return new InstructorReport(
+                matrix, differences, classics, provenance, pit, reference.files(), Optional.empty(), Optional.empty());
+    }
+
+    private void gradeReference() {
+        if (grade == null) {
+            grade = cached(
+                    reports("grade of the reference"),
+                    "seeds " + run.seeds(),
+                    reference.files().toString(),
+                    GradeReport.class,
+                    run::reference);
+        }
+    }
+
+    /** A report holds points, texts of the card and line numbers, so it depends on more than a mutant's line. */
+    private ResultStore reports(String name) {
+        return new ResultStore(
+                ResultStore.inCache(kit, lab, name), "", Fingerprint.ofSuite(lab.id(), true) + Fingerprint.of(lab));
+    }
+
+    private static <T extends Record> Found<T> cached(
+            ResultStore store, String id, String code, Class<T> type, Supplier<T> running) {
+        return store.find(id, code, type)
+                .map(result -> new Found<>(result, Origin.CACHE))
+                .orElseGet(() -> new Found<>(store.get(id, code, type, running), Origin.NOW));
+    }
+}

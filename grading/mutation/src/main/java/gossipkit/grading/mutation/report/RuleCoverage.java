@@ -1,0 +1,42 @@
+package gossipkit.grading.mutation.report;
+
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Rule;
+import gossipkit.grading.mutation.MutantResult;
+import java.util.List;
+
+/**
+ * The way from a rule to its code.
+ *
+ * @param checks the class and method of each check that names the rule, as Maven's {@code -Dtest} takes them
+ * @param mutants the written mutants that break it
+ */
+public record RuleCoverage(Rule rule, List<String> checks, List<MutantResult> mutants) {
+
+    /** In the order of the instructions. */
+    static List<RuleCoverage> of(InstructorReport report) {
+        List<Rule> rules = report.lab().rules();
+        // An imported lab has no rules, and loading its checks is costly.
+        List<CheckInfo> checks = rules.isEmpty() ? List.of() : checksIn(report);
+        return rules.stream()
+                .map(rule -> new RuleCoverage(
+                        rule,
+                        checks.stream()
+                                .filter(check -> check.rules().contains(rule))
+                                .map(check -> check.type().getSimpleName() + "#"
+                                        + check.method().getName())
+                                .toList(),
+                        report.matrix().mutants().stream()
+                                .filter(result -> result.mutant().rule().equals(rule.id()))
+                                .toList()))
+                .toList();
+    }
+
+    private static List<CheckInfo> checksIn(InstructorReport report) {
+        CheckCatalogue catalogue = CheckCatalogue.unverified(report.lab());
+        return report.matrix().checks().stream()
+                .flatMap(kills -> catalogue.check(kills.check()).stream())
+                .toList();
+    }
+}

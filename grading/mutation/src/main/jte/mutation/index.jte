@@ -1,0 +1,71 @@
+@import gossipkit.grading.mutation.report.CoursePage
+@import gossipkit.grading.mutation.report.InstructorReport
+
+@param CoursePage page
+
+!{var first = page.reports().get(0);}
+@template.layout(page = page.page(), content = @`
+<header class="page-head">
+<p class="eyebrow">Gossip Kit ${first.matrix().reference().header().kit()} · instructor's report · ${first.seedText()}</p>
+<h1>How good the checks are</h1>
+@template.piece.course()
+</header>
+<main class="stack">
+<section class="card stack" id="labs">
+<h2>Labs</h2>
+@template.mutation.headline(reports = page.reports())
+<div class="scroll" tabindex="0" role="region" aria-label="Table of labs">
+<table class="labs">
+<thead><tr>
+<th scope="col">lab</th>
+<th scope="col">written mutants killed</th>
+<th scope="col">PIT on the reference</th>
+<th scope="col">PIT on the variants</th>
+<th scope="col">open survivors</th>
+<th scope="col">rules without a check</th>
+<th scope="col">since the last report</th>
+<th scope="col">first failure names the rule</th>
+<th scope="col">changed line among the suspicious lines</th>
+</tr></thead>
+<tbody>
+@for(InstructorReport report : page.reports())
+!{String link = report.lab().id() + "/report.html";}
+<tr>
+<th scope="row"><a href="${link}">${report.lab().id()}</a></th>
+<td>@template.mutation.score(score = report.score(), origins = report.provenance().mutants())</td>
+<td>@template.mutation.outcome(outcome = report.pit().reference())</td>
+<td>@template.mutation.variants(pit = report.pit())</td>
+<td><a href="${link}#survivors">${report.openSurvivorsText()}</a></td>
+<td>${report.unguardedText()}</td>
+<td><a href="${link}#changes">${report.changesText()}</a></td>
+<td><a href="${link}#first-failures">${report.matrix().firstFailures().toString()}</a></td>
+<td><a href="${link}#first-failures">${report.matrix().suspects().toString()}</a></td>
+</tr>
+@endfor
+</tbody>
+</table>
+</div>
+<p>Each lab's page has the commands that run its recorded and cached results again.</p>
+@if(!page.reports().stream().allMatch(report -> report.pit().isComplete() || report.pit().variantsPending()))
+<p>Some of PIT's results are missing, or stale: the code or the checks have changed since PIT ran. To run it, add <code>--with-pit</code> to <code>kit report</code>.</p>
+@endif
+</section>
+<section class="card">
+@template.piece.fold(id = "legend", summary = @`<h2>What the columns mean</h2>`, content = @`
+<div class="stack">
+<dl class="facts">
+<dt>written mutants</dt><dd>Mutants that come with the kit. One is killed when a check fails on it.</dd>
+<dt>PIT on the reference</dt><dd>Small automatic changes of the reference: killed / all. If the checks were tuned on these mutants, the score overstates what they catch.</dd>
+<dt>PIT on the variants</dt><dd>The same for other correct implementations. A variant that the checks were not tuned on gives the better estimate.</dd>
+<dt>excluded</dt><dd>Survivors with a written reason why no check should kill them. <code>--min-score</code> judges the score without them.</dd>
+@template.mutation.kinds()
+<dt>open survivors</dt><dd>Mutants that no check kills, and that have no valid exclusion.</dd>
+<dt>first failure names the rule</dt><dd>Written mutants whose report begins with the rule that they break. For the others, a learner would start looking in the wrong place.</dd>
+<dt>changed line among the suspicious lines</dt><dd>Written mutants for which one of the five suspicious lines in a learner's report is a line that the mutant changes.</dd>
+</dl>
+</div>
+`)
+</section>
+</main>
+<footer class="page-foot"><p>Beside this page: report.md for the summary of a job, and a folder for each lab.</p></footer>
+`)

@@ -1,0 +1,130 @@
+package gossipkit.grading.mutation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.fixtures.Checkout;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.mutation.expectations.Expectations;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The files in {@code mutants/failures}. A lab need not have one, and only CI and a release need it to be current. */
+class FailureRecordsOfKitTest {
+
+    private final Equipment kit = Equipment.ofKit();
+    private Path file;
+    private Grader grader;
+    private MutantRun run;
+    private FailureRecord record;
+    private List<KnownMutant> mutants;
+
+    static Stream<Lab> labs() {
+        return Checkout.chosenLabs();
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    @Tag("exhaustive")
+    @Tag("release")
+    void isUpToDate(Lab lab) {
+        open(lab);
+
+        int stale = record.missing(mutants).size();
+        assertThat(stale)
+                .withFailMessage(
+                        "mutants/failures/%s.txt is stale for %d of %d mutants: run %s",
+                        lab, stale, mutants.size(), command(lab))
+                .isZero();
+    }
+
+    /** Grading all mutants is left to the weekly tests, so each other build relies on the records. */
+    @ParameterizedTest
+    @MethodSource("labs")
+    @Tag("slow")
+    void eachMutantWithACurrentLineFailsTheTaskThatItDeclares(Lab lab) {
+        open(lab);
+        List<KnownMutant> current = mutants.stream()
+                .filter(mutant -> record.find(mutant).isPresent())
+                .toList();
+        assumeFalse(current.isEmpty(), "the record is stale: run " + command(lab));
+
+        assertThat(current).allSatisfy(mutant -> assertKilledAsDeclared(mutant, record.get(mutant)));
+    }
+
+    /** The hash of a record does not cover the grader. */
+    @ParameterizedTest
+    @MethodSource("labs")
+    @Tag("exhaustive")
+    void theGraderStillFindsTheSameInOneMutant(Lab lab) throws Ungradable {
+        open(lab);
+
+        assertAsRecorded(mutants.get(0), new Expectations(lab, kit.subjects()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    @Tag("exhaustive")
+    @Tag("weekly")
+    @Tag("by-lab")
+    void eachReportOfAMutantIsAsRecordedAndHasNoContradiction(Lab lab) throws Ungradable {
+        open(lab);
+        Expectations expectations = new Expectations(lab, kit.subjects());
+
+        assertThat(mutants).allSatisfy(mutant -> assertAsRecorded(mutant, expectations));
+        System.out.println(lab + ", sentences after \"expected\": " + expectations.counts());
+    }
+
+    private void open(Lab lab) {
+        file = kit.kit().failures(lab);
+        assumeTrue(Files.exists(file));
+        grader = kit.grader(lab);
+        run = new MutantRun(kit.subjects(), grader, FailureRecord.SEED, 1);
+        record = FailureRecord.committed(file, run);
+        mutants = KnownMutants.of(lab, kit.mutants().get());
+        assertThat(mutants).isNotEmpty();
+    }
+
+    /** A stale line is not compared, but its mutant must still be killed. */
+    private void assertAsRecorded(KnownMutant mutant, Expectations expectations) throws Ungradable {
+        try (LoadedSubject subject =
+                kit.subjects().load(kit.subjects().mutant(mutant).sources())) {
+            GradeReport report = grader.grade(subject, FailureRecord.SEED, Optional.empty());
+            MutantFailures found = run.failures(report, subject);
+
+            record.find(mutant)
+                    .ifPresent(recorded -> assertThat(found)
+                            .as(
+                                    "%s: if the change is meant, delete %s, and run %s",
+                                    mutant.id(), file, command(mutant.lab()))
+                            .isEqualTo(recorded));
+            assertKilledAsDeclared(mutant, found);
+            assertThat(Contradictions.in(report)).isEmpty();
+            assertThat(expectations.untrueIn(report, subject)).isEmpty();
+        }
+    }
+
+    private void assertKilledAsDeclared(KnownMutant mutant, MutantFailures failures) {
+        assertThat(MutantResult.of(mutant, List.of(failures), run.catalogue()).isKilledAsDeclared())
+                .as("%s fails %s", mutant.id(), mutant.declared())
+                .isTrue();
+    }
+
+    private static String command(Lab lab) {
+        return "grading/kit mutants --record --lab " + lab;
+    }
+}

@@ -1,0 +1,178 @@
+package gossipkit.grading.mutation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatNullPointerException;
+
+import gossipkit.grading.cli.Equipment;
+import gossipkit.grading.core.analysis.Tapes;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.engine.Sample;
+import gossipkit.grading.core.engine.Suite;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.fixtures.Checkout;
+import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.search.Subjects;
+import gossipkit.grading.core.submission.KnownMutant;
+import gossipkit.grading.core.submission.KnownMutants;
+import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SubjectSources;
+import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.sets.SetReplica;
+import gossipkit.tests.Check;
+import gossipkit.tests.Checks;
+import gossipkit.tests.Subject;
+import java.util.Iterator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import net.jqwik.api.Example;
+import net.jqwik.api.statistics.Statistics;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Tapes change only the speed. The oracle is a run in which each check is real. */
+@Tag("exhaustive")
+class TapesTest {
+
+    private static final long SEED = FailureRecord.SEED;
+
+    private final Equipment kit = Equipment.ofKit();
+    private final Subjects subjects = kit.subjects();
+
+    /** Checks that see more than the values that calls return. */
+    @Checks("one_replica")
+    static class Observant {
+
+        private static SetReplica replicaWithX() {
+            SetReplica replica = Subject.make(SetReplica.class, "a");
+            replica.add("x");
+            return replica;
+        }
+
+        @Example
+        @Check(rules = "R1")
+        void message() {
+            assertThatNullPointerException()
+                    .isThrownBy(() -> replicaWithX().add(null))
+                    .withMessage("element");
+        }
+
+        @Example
+        @Check(rules = "R1")
+        void lookup() {
+            assertThat(replicaWithX().elements().contains("X")).isFalse();
+        }
+
+        @Example
+        @Check(rules = "R1")
+        void removal() {
+            Iterator<String> elements = replicaWithX().elements().iterator();
+            elements.next();
+            assertThatNoException().isThrownBy(elements::remove);
+        }
+    }
+
+    @Checks("one_replica")
+    static class Counting {
+        @Example
+        @Check(rules = "R1")
+        void statistics() {
+            Statistics.collect(Observant.replicaWithX().counter());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            "id" | "name" | lookup message
+            "element" | "other" | lookup
+            return new TreeSet<>(alive.values()) | return Set.copyOf(alive.values()) | message
+            return new TreeSet<>(alive.values()) | var all = new TreeSet<>(String.CASE_INSENSITIVE_ORDER); all.addAll(alive.values()); return all | message
+            """)
+    void aTryIsSparedOnlyIfItsCheckCannotSeeTheChange(String code, String changed, String spared) throws Ungradable {
+        Lab lab = Labs.of("sets");
+        CheckCatalogue checks = new CheckCatalogue(lab, List.of(Observant.class, Counting.class), List.of());
+        SubjectSources sources = subjects.reference(lab).sources();
+        SortedMap<String, String> files = new TreeMap<>(sources.files());
+        files.replaceAll((name, text) -> text.replace(code, changed));
+        Tapes tapes = new Tapes(SEED);
+        try (LoadedSubject reference = subjects.load(sources);
+                LoadedSubject mutant = subjects.load(new SubjectSources("mutant", lab, files))) {
+            Suite suite = new Suite(checks, SuiteSettings.explaining());
+
+            assertThat(tapes.record(suite, reference, checks.base()).passed())
+                    .hasSize(4)
+                    .filteredOn(one -> tapes.playbackOn(mutant).passes(one.check(), one.arguments()))
+                    .extracting(one -> one.check().method().getName())
+                    .containsExactlyInAnyOrder(spared.split(" "));
+        }
+    }
+
+    static Stream<Lab> labs() {
+        return Checkout.chosenLabs();
+    }
+
+    @Test
+    void mostTriesOfTheReferenceNeedNoCheck() throws Ungradable {
+        Lab lab = Labs.of("rumour");
+        CheckCatalogue checks = CheckCatalogue.of(lab);
+        Tapes tapes = new Tapes(SEED);
+        try (LoadedSubject reference = subjects.load(subjects.reference(lab).sources())) {
+            List<Sample> tries =
+                    tapes.record(kit.suite(lab), reference, checks.base()).passed();
+            Tapes.Playback playback = tapes.playbackOn(reference);
+
+            assertThat(tries.stream().filter(one -> playback.passes(one.check(), one.arguments())))
+                    .hasSizeBetween(tries.size() / 2, tries.size() - 1);
+        }
+    }
+
+    @Test
+    void someWrittenMutantsHaveTheSameKillers() throws Ungradable {
+        Lab lab = Labs.of("rumour");
+        assertSameKillers(lab, KnownMutants.of(lab, kit.mutants().get()).subList(0, 6));
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    @Tag("weekly")
+    @Tag("by-lab")
+    void eachWrittenMutantHasTheSameKillers(Lab lab) throws Ungradable {
+        assertSameKillers(lab, KnownMutants.of(lab, kit.mutants().get()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    @Tag("weekly")
+    @Tag("by-lab")
+    void eachMutantOfPitHasTheSameFate(Lab lab) throws Ungradable {
+        PitRun run = new PitRun(subjects, PitTarget.reference(lab, kit.kit()).sources());
+        CheckCatalogue checks = CheckCatalogue.of(lab);
+        int count = run.mutations().size();
+
+        assertThat(run.run(checks, 0, count, Progress.NONE, true).mutations())
+                .hasSize(count)
+                .usingRecursiveComparison()
+                .isEqualTo(run.run(checks, 0, count, Progress.NONE, false).mutations());
+    }
+
+    private void assertSameKillers(Lab lab, List<KnownMutant> mutants) throws Ungradable {
+        Grader grader = kit.outcomes(lab);
+        MutantRun run = new MutantRun(subjects, grader, SEED, 1);
+        Tapes tapes = run.recordReference(SEED);
+        assertThat(mutants).isNotEmpty().allSatisfy(mutant -> {
+            try (LoadedSubject subject = subjects.load(subjects.mutant(mutant).sources())) {
+                assertThat(run.failures(tapes.grade(subject, grader), subject))
+                        .as(mutant.id())
+                        .isEqualTo(run.failures(grader.gradeTasks(subject, SEED), subject));
+            }
+        });
+    }
+}
