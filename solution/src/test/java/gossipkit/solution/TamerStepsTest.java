@@ -33,9 +33,11 @@ import java.util.stream.IntStream;
 import net.jqwik.api.Arbitrary;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The reference passes each history that the minimiser may try. Otherwise a report could blame a right answer. */
+@Tag("long")
 class TamerStepsTest {
 
     private static final int HISTORIES = 6;

@@ -81,6 +81,7 @@ class LabImportTest {
     }
 
     @Test
+    @Tag("long")
     void aRefusalNamesTheFilesThatTestsCouldNotRead() throws IOException {
         SampleExercise exercise =
                 pile("", "assert new java.io.File(\"case\" + 1).exists();").with("in/case1", "");
@@ -102,6 +103,7 @@ class LabImportTest {
         ''                      | assert false : "no";   | the reference fails pile.works: no (at PileTest.java:1)
         Object t = new Thread(); | ''                    | Pile.java:1: uses java.lang.Thread
         """)
+    @Tag("long")
     void aRefusalPrintsItsPlaceAndWritesNothing(String inClass, String inTest, String reason) throws IOException {
         SampleExercise exercise = pile(inClass, inTest);
         StringWriter printed = new StringWriter();

@@ -7,6 +7,7 @@ import gossipkit.sketch.SketchSettings;
 import gossipkit.tests.Subject;
 import gossipkit.tests.sketch.history.Workload;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The guarantees declare no false alarms. That is true if no salt that a seed can choose is unlucky. */
@@ -18,6 +19,7 @@ class WorkloadTest {
     }
 
     @Test
+    @Tag("long")
     void theReferenceKeepsTheGuaranteesWithEverySalt() {
         Subject.bind((type, arguments) -> new SetSketch((SketchSettings) arguments[0], (Hasher) arguments[1]), 0);
 

@@ -13,9 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A new member of an allowed type would pass the gate unseen. So each needs a verdict in new-jdk-members.txt. */
+@Tag("long")
 class NewJdkMembersTest {
     private static final int BASELINE = 17;
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Unused imports and the default locale cost nothing, and a missing class costs only its own tests. */
 @Tag("slow")
+@Tag("long")
 class HarmlessHabitsTest {
     private static final String CURRENCY = "return java.text.NumberFormat.getCurrencyInstance().format(n);";
 

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("long")
 class JunitSettingsTest {
 
     private static final String FILE = "src/test/resources/junit-platform.properties";

@@ -262,6 +262,7 @@ class KeptBackTest {
     }
 
     @Test
+    @Tag("long")
     void anUpdateWithoutOptionsKeepsTheNamedStarter() throws IOException {
         SampleExercise exercise = withStarter("@Test void bus() { assert Toll.of(1) == 907; }", "/* yours */")
                 .with("in/README.md", "907")

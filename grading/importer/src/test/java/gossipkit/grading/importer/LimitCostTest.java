@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A limit grades speed only if the teacher does, and costs only the test or the row that hits it. */
 @Tag("slow")
+@Tag("long")
 class LimitCostTest {
 
     private static final String CARD = """

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A lab in the layout of 1.3.0, and submissions whose declarations differ from the reference's. */
 @Tag("slow")
+@Tag("long")
 class OldLinkingTest {
     private static final String JAR = """
         class Jar {

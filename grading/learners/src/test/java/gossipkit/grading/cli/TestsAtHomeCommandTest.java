@@ -31,6 +31,7 @@ class TestsAtHomeCommandTest {
 
     @Test
     @Tag("slow")
+    @Tag("long")
     void namesWhatFailsAndWhatWouldNotBeGradedWithoutMutantsOrAReference() {
         KitFolder kit = new KitFolder(root);
         StandIn.subject(LAB).files().forEach(new OutputFolder(kit.exercise(LAB))::write);

@@ -47,6 +47,7 @@ class CommandsTest {
     }
 
     @Test
+    @Tag("long")
     void huntDealsAClassToEachLearner() throws IOException {
         Path roster = Files.writeString(folder.resolve("class.csv"), "Name\nada\n");
         Path seed = Files.createTempFile(folder, "seed", "");

@@ -10,10 +10,12 @@ import gossipkit.grading.core.lab.Labs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code kit grade --lab}. */
+@Tag("long")
 class GradeLabTest {
 
     private static final String TRUSTED = "--isolation=none";

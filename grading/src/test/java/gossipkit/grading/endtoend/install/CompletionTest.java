@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +53,7 @@ class CompletionTest {
 
     @ParameterizedTest
     @CsvSource({"kit doc, doctor", "kit handout --upd, --update", "kit batch --lab rum, rumour"})
+    @Tag("long")
     void zshDoesToo(String typed, String completed) throws Exception {
         assertThat(complete("zsh", ZSH, typed)).isEqualTo(completed);
     }

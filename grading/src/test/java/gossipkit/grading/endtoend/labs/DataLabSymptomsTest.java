@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** These mistakes also fail the checks of classic mistakes that they do not make. */
 @Tag("slow")
+@Tag("long")
 class DataLabSymptomsTest {
 
     @ParameterizedTest

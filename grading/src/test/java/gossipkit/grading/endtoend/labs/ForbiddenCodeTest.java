@@ -16,9 +16,11 @@ import gossipkit.grading.core.submission.Ungradable;
 import java.util.Optional;
 import java.util.TimeZone;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The gate refuses effects, not words, in both isolations. */
+@Tag("long")
 class ForbiddenCodeTest {
 
     private static final String NEW_EVENT = "    private Dot happen(Context seen) {";

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** What a report says of a guarantee is true of the runs that were made. */
 @Tag("slow")
+@Tag("long")
 class GuaranteeStatesTest {
 
     private static final Lab LAB = Labs.of("versions");

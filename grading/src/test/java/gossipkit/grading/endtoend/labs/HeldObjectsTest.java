@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Memory that no call shows is counted, with the same result at home and in a batch. */
+@Tag("long")
 class HeldObjectsTest {
 
     private static final String IS_OVER = "private boolean isOver(Rumour rumour) {";

@@ -10,9 +10,11 @@ import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A check that starts several members shows the one that failed, not one that it only measures. */
+@Tag("long")
 class ShownRunTest {
 
     @Test

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /** A report guesses which lines cause its first failure. */
 @Tag("slow")
+@Tag("long")
 class SuspectLinesTest {
 
     private static final Lab LAB = Labs.of("versions");

@@ -15,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -28,6 +29,7 @@ class DocumentedOutputTest {
     private static final int LINES_MAX = 40;
 
     @Test
+    @Tag("long")
     void theReadmeShowsOneRealFailureInAFewLines() throws IOException {
         String report = kit("grade", "mutant:no-indirect-probe");
         String failure = Stream.of("not passed: .*?\n", "  \\S+  FAILED.*?(?=    replay)", "  BROKEN.*?(?=    replay)")

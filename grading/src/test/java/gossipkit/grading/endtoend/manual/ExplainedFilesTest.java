@@ -19,6 +19,7 @@ import picocli.CommandLine;
 
 /** The manual documents every file that a command writes, with every column. A schema has every key. */
 @Tag("slow")
+@Tag("long")
 class ExplainedFilesTest {
 
     private static final Path DO_NOTHING = Path.of("../mutants/trivial/swim/do-nothing/GossipProtocol.java");

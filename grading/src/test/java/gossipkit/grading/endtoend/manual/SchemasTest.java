@@ -102,6 +102,7 @@ class SchemasTest {
             simulate         | simulate solution:quorum --json
             simulate-compare | simulate solution --sites a=2,b=2 --compare fanout=1,2 --seeds 1 --for 5s --json
             """)
+    @Tag("long")
     void whatACommandPrintsIsValid(String schema, String command) {
         Schemas.assertValid(schema, KitRun.of((Object[]) command.split(" ")).ending(0));
     }

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The scripts end with status 1 only if the kit says "not passed". A shell script stands in for Java. */
 @EnabledOnOs(OS.LINUX)
+@Tag("long")
 class ScriptStatusTest {
 
     private static final String KIT = "grading/kit";

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that were written for a release compile and run in a course. */
 @Tag("slow")
+@Tag("long")
 class OldChecksTest {
 
     private final Subjects subjects = new Subjects();

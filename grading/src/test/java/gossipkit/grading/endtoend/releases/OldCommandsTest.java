@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Command lines of earlier releases still work. */
 @Tag("slow")
+@Tag("long")
 class OldCommandsTest {
 
     @TempDir

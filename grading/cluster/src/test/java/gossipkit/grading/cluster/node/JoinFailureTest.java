@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +72,7 @@ class JoinFailureTest {
     }
 
     @Test
+    @Tag("long")
     void aPortThatStaysSilentIsProbablyNotForGossip() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertThatThrownBy(() -> client(Duration.ofSeconds(1)).exchange(addressOf(silent), QUESTION))
@@ -80,6 +82,7 @@ class JoinFailureTest {
 
     @Test
     @SuppressWarnings("try")
+    @Tag("long")
     void aPortThatIsSilentExceptToAHandshakeUsesTls() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 2, InetAddress.getLoopbackAddress())) {
             Future<Exchange> answer = ForkJoinPool.commonPool()

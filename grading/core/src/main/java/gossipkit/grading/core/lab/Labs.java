@@ -36,6 +36,7 @@ public final class Labs {
 
     private static final Map<String, Lab> SET = new ConcurrentHashMap<>();
     private static CourseSettings settings;
+    private static List<String> namesOfKit;
     private static JavaSetting java;
 
     private Labs() {}
@@ -156,7 +157,14 @@ public final class Labs {
     }
 
     /** Without those of a course folder. Each has a folder beside the checks of the others. */
-    public static List<String> namesOfKit() {
+    public static synchronized List<String> namesOfKit() {
+        if (namesOfKit == null) {
+            namesOfKit = readNamesOfKit();
+        }
+        return namesOfKit;
+    }
+
+    private static List<String> readNamesOfKit() {
         List<String> names = new ArrayList<>();
         try {
             CodeSources.read(CodeSources.of(Check.class), root -> {

@@ -178,6 +178,7 @@ class SuiteTest {
     }
 
     @Test
+    @Tag("long")
     void aThreadThatWakesUpLateDoesNotMeddle() {
         CountDownLatch gate = new CountDownLatch(1);
         LoadedSubject late = Specimen.ticking(() -> {

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -240,6 +241,7 @@ class SubjectFinderTest {
     }
 
     @Test
+    @Tag("long")
     void whatUnpacksToTooMuchIsRefusedInWhateverForm() throws Exception {
         byte[] zeros = new byte[UnpackLimit.BYTES_MAX / 2 + 1];
         byte[] zip = Archives.zip(Map.of("a.zip", zeros, "b.zip", zeros));

@@ -127,6 +127,7 @@ class CourseReportTest {
     }
 
     @Test
+    @Tag("long")
     void fourChosenMutantsFitOnOneScreen() {
         String screen = KitRun.of(
                         "mutants",

@@ -40,6 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("slow")
+@Tag("long")
 class VivaTest {
 
     private static final Subjects SUBJECTS = new Subjects();

@@ -57,6 +57,7 @@ class VerificationTest {
     }
 
     @Test
+    @Tag("long")
     void theQuickFormExaminesReferenceStarterAndClassicMistakes() {
         assertThat(KitRun.of("verify", "--quick", "--lab", "rumour").ending(0))
                 .contains(
