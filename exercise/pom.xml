@@ -67,14 +67,16 @@
             <executions>
               <execution>
                 <id>what-was-tested</id>
-                <phase>${optional.phase}</phase>
+                <phase>test</phase>
                 <goals>
                   <goal>bsh-property</goal>
                 </goals>
                 <configuration>
                   <source>
-                    print("The kit's tests in this module cover only the simulator and the API."
-                        + " To test the starter, run: mvn test -Pexercise");
+                    if (${checks.skip}) {
+                      print("The kit's tests in this module cover only the simulator and the API."
+                          + " To test the starter, run: mvn test -Pexercise");
+                    }
                   </source>
                 </configuration>
               </execution>

@@ -410,6 +410,8 @@
                     <include>learners/target/classes/gossipkit/grading/html/**</include>
                     <include>learners/target/classes/gossipkit/grading/simulate/**</include>
                     <include>instructor/target/classes/gossipkit/templates/instructor/**</include>
+                    <include>instructor/target/classes/gossipkit/grading/instructor/classroom/**</include>
+                    <include>instructor/target/classes/gossipkit/grading/instructor/mutation/**</include>
                     <include>instructor/target/classes/gossipkit/grading/report/html/instructor.*</include>
                     <include>instructor/target/classes/gossipkit/grading/report/html/sortable.*</include>
                   </includes>

@@ -69,7 +69,7 @@ class MavenLinesIT {
     void theStarterIsRedAtItsFirstTodoAndGreenOnceSolved() throws Exception {
         assertThat(run(RED, inReadme("-Pexercise")))
                 .contains("TODO 1: bootstrap", "the checks of swim on your code in " + STARTER)
-                .doesNotContain("testCompile", "gossipkit-instructor");
+                .doesNotContain("to target/test-classes", "gossipkit-instructor");
 
         OutputFolder starter = new OutputFolder(clone.resolve(STARTER));
         new Subjects(Checkout.KIT)
@@ -143,6 +143,13 @@ class MavenLinesIT {
                 .content()
                 .contains("Myself.java")
                 .doesNotContain("ProbeOrder.java", "<succeedingTests>");
+    }
+
+    @Test
+    void aBuildWithoutAnEditCompilesNoJavaFile() throws Exception {
+        run(GREEN, "mvn package -DskipTests");
+
+        assertThat(run(GREEN, "mvn package -DskipTests")).doesNotContainPattern("Compiling \\d+ source");
     }
 
     private static String inReadme(String option) throws IOException {
