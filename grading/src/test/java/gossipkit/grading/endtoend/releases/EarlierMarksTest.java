@@ -29,12 +29,22 @@ class EarlierMarksTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1.3.0, moodle", "1.3.0, canvas", "1.4.0, moodle", "1.4.0, canvas", "1.5.0, moodle", "1.5.0, canvas"})
+    @CsvSource({
+        "1.3.0, moodle",
+        "1.3.0, canvas",
+        "1.4.0, moodle",
+        "1.4.0, canvas",
+        "1.5.0, moodle",
+        "1.5.0, canvas",
+        "1.6.0, moodle",
+        "1.6.0, canvas"
+    })
     void aRegradeReplacesThemAndAppliesTheAdjustmentsThatTheFolderHasKept(String release, String platform)
             throws IOException {
         assertThat(regrade(release, platform))
                 .containsPattern("the upload changes .*Kahn")
                 .containsPattern("Byron.*final mark: 85.0 .*no design note: -15.0")
+                .doesNotContain("the code has changed since")
                 .doesNotContainPattern("(not written for|the upload changes) .*Byron")
                 .containsPattern("not written for .*Young");
     }

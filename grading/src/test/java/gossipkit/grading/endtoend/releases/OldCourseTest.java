@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A course that began with a release goes on with this kit. Its imported lab, {@code till}, has two classes, a
- * resource, a hidden check, hints and an exclusion. The labs of 1.3.0 and 1.5.0 also have recorded failures. In
- * {@code clones.zip} of 1.5.0, the course drops a check.
+ * resource, a hidden check, hints and an exclusion. Except in 1.4.0, it also has recorded failures. From 1.6.0, it
+ * has strict limits and a written mutant. In {@code clones.zip}, the course drops a check from 1.5.0.
  */
 @Tag("exhaustive")
 class OldCourseTest {
@@ -90,10 +90,51 @@ class OldCourseTest {
 
         instructor.kit(0, "report --with-pit --min-score 100 --out report" + TILL);
 
-        // Its mutants are generated, so they count in no score. The table of checks still has their kills.
+        // Generated mutants count in no score. The table of checks still has their kills.
         assertKeepsLines("report/report.md", "| price_list.");
         assertKeepsLines("report/report.md", "| basket.");
         assertKeepsLines("report/report.md", "| PIT on the reference ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = "1.6.0")
+    @Tag("weekly")
+    void aMutationReportContinuesItsHistory(String release) throws Exception {
+        unpack(new Release(release), "imported.zip");
+        Files.delete(folder.resolve("course/labs/till/mutants/till-keeps-one-of-each.diff"));
+
+        instructor.kit(0, "report --out report" + TILL);
+
+        assertThat(history(folder)).hasSize(2).startsWith(history(recorded).get(0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = "1.6.0")
+    @Tag("weekly")
+    void aLabWithOnlyTestsKeepsItsMarks(String release) throws Exception {
+        unpack(new Release(release), "tests-only.zip");
+
+        assertThat(instructor.kit(0, "batch submissions --out results --jobs 1 --lab shelf --course course"))
+                .contains("graded now: 2");
+
+        assertSameColumns("results/grades.csv", 7);
+        assertSameColumns("results/final.csv", 5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = "1.6.0")
+    @Tag("weekly")
+    void aVisibleCheckOfTheCourseStillRuns(String release) throws Exception {
+        unpack(new Release(release), "visible-check.zip");
+        String batch = "batch submissions --out results --no-mutants --isolation none --jobs 1";
+
+        assertThat(instructor.kit(0, batch + " --lab versions --course course")).contains("come from another version");
+
+        assertSameColumns("results/final.csv", 5);
+        assertThat(outcomes(recorded, "correct"))
+                .filteredOn(outcome -> outcome.contains("merge.repeated-merges-keep-a-value"))
+                .hasSize(1)
+                .isSubsetOf(outcomes(folder, "correct"));
     }
 
     /** The bundle has the handout, with empty jars, as the branch main. The branch learner adds two commits. */
@@ -158,7 +199,7 @@ class OldCourseTest {
 
     /** Since 1.4.0, a lab has a copy of its project, which an update reads. */
     @ParameterizedTest
-    @ValueSource(strings = {"1.4.0", "1.5.0"})
+    @ValueSource(strings = {"1.4.0", "1.5.0", "1.6.0"})
     @Tag("weekly")
     void anUpdateOfTheLabKeepsItsScoresAndHints(String release) throws Exception {
         unpack(new Release(release), "imported.zip");
@@ -227,6 +268,11 @@ class OldCourseTest {
         return Files.readAllLines(table).stream()
                 .map(row -> Stream.of(row.split(",", -1)).limit(count).toList())
                 .toList();
+    }
+
+    private static JsonNode history(Path root) throws IOException {
+        Path file = root.resolve("report/till/history.json");
+        return new JsonMapper().readTree(file.toFile()).get("reports");
     }
 
     private static List<String> outcomes(Path root, String submission) throws IOException {

@@ -11,6 +11,9 @@
  *       has must stay, even if a later kit marks it.
  *   <li>{@code batch.zip}, {@code printed.txt}: each file, key and column is still written.
  *   <li>{@code imported.zip}: an imported lab keeps its scores, hints, exclusions and tokens.
+ *       From 1.6.0, its mutation report keeps its history.
+ *   <li>{@code tests-only.zip}: a lab in which learners write only tests keeps its marks.
+ *   <li>{@code visible-check.zip}: a visible check that a course adds to a built-in lab still runs.
  *   <li>{@code handout.bundle}: the handout, with emptied jars, updates. A learner's pull keeps their work.
  *   <li>{@code marks.zip}, {@code clones.zip}: exported marks are recognised, and git clones get the same marks.
  *   <li>{@code tokens.txt}: each token still shows its mutant's bug.
