@@ -57,7 +57,6 @@ class WeeklyScriptTest {
         assertThat(weekly(0, "")).endsWith("3 passed, 0 failed, 0 still to run\n");
         assertThat(weekly(0, "")).doesNotContain("passed in").contains("3 passed");
 
-        write("grading/docs/PAGE.md", "edited");
         write("mutants/failures/blue.txt", "edited");
         write("tests/src/main/java/gossipkit/tests/blue/Checks.java", "package gossipkit.tests.blue;");
         assertThat(weekly(0, ""))
@@ -67,6 +66,26 @@ class WeeklyScriptTest {
         write("exercise/src/main/java/gossipkit/blue/Api.java", "edited");
         assertThat(weekly(0, "red")).contains("red passed in", "1 passed");
         assertThat(weekly(0, "--fresh LabTest.red")).contains("red passed in", "1 passed");
+    }
+
+    @Test
+    void anEditOfTheManualRepeatsOnlyItsReadersAndNoOtherJobCanReadIt() throws Exception {
+        String reads = "@Test void a() { assert new java.io.File(\"../%s\").exists(); }";
+        compile("PageCommandsTest", reads.formatted("README.md"));
+        compile("PageIT", reads.formatted("grading/docs/PAGE.md"));
+        compile("PomTest", reads.formatted("pom.xml"));
+        compile("UnlistedReadmeTest", reads.formatted("README.md"));
+        compile("UnlistedPageTest", reads.formatted("grading/docs/PAGE.md"));
+        write("README.md", "");
+        write("grading/docs/PAGE.md", "");
+        assertThat(weekly(1, "")).contains("UnlistedReadmeTest FAILED", "UnlistedPageTest FAILED", "3 passed");
+
+        write("README.md", "edited");
+        write("grading/docs/PAGE.md", "edited");
+
+        assertThat(weekly(1, ""))
+                .contains("PageCommandsTest passed in", "PageIT passed in", "3 passed")
+                .doesNotContain("PomTest passed in");
     }
 
     @Test
