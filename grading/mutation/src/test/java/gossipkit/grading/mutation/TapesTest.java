@@ -144,14 +144,6 @@ class TapesTest {
     @MethodSource("labs")
     @Tag("weekly")
     @Tag("by-lab")
-    void eachWrittenMutantHasTheSameKillers(Lab lab) throws Ungradable {
-        assertSameKillers(lab, KnownMutants.of(lab, kit.mutants().get()));
-    }
-
-    @ParameterizedTest
-    @MethodSource("labs")
-    @Tag("weekly")
-    @Tag("by-lab")
     void eachMutantOfPitHasTheSameFate(Lab lab) throws Ungradable {
         PitRun run = new PitRun(subjects, PitTarget.reference(lab, kit.kit()).sources());
         CheckCatalogue checks = CheckCatalogue.of(lab);

@@ -136,10 +136,11 @@ class PlantedSecretsTest {
     @MethodSource("eachLayoutWithEachStarter")
     @Tag("weekly")
     void noLayoutAndNoPublicPackageLetsASecretOut(GeneratedProject project) throws Exception {
-        goTheWholeWay(project);
+        handOut(project);
+        update(project);
         kit(project, "package classroom50 --lab signs --out package");
 
-        assertNoFault(project, searchHandoutAndReports().inFiles("package"));
+        assertNoFault(project, searchHandout().inFiles("package"));
     }
 
     @ParameterizedTest
@@ -191,6 +192,10 @@ class PlantedSecretsTest {
         kit(project, "verify --lab signs --seeds 1");
         buildTheSolvedHandout(project);
         kit(project, "report --lab signs --out report");
+        update(project);
+    }
+
+    private void update(GeneratedProject project) throws Exception {
         kit(project, "lab import signs --update");
         kit(project, "handout handout --update");
         assertThat(teacher.git("-C handout ls-files")).isEqualTo(teacher.git("-C ada ls-files"));
@@ -210,32 +215,40 @@ class PlantedSecretsTest {
                 .containsPattern("Tests run: [1-9]");
     }
 
-    private void handOutAndGrade(GeneratedProject project) throws Exception {
+    private void handOut(GeneratedProject project) throws Exception {
         write("", project.files());
         assertThat(new MarkerSearch(folder).inFiles("in").places()).containsOnlyKeys(project.secrets());
         write("course", Map.of("course.yaml", "name: Programming 1\n"));
-        write("submissions/throws", project.submissions().get("throws"));
         // The import fails unless the reference gets 100.
         String summary = kit(project, "lab import signs " + project.arguments());
         expect(summary.contains("The handout compiles"), summary);
         kit(project, "handout handout --lab signs");
+        teacher.git("clone handout ada");
+    }
+
+    private void handOutAndGrade(GeneratedProject project) throws Exception {
+        handOut(project);
+        write("submissions/throws", project.submissions().get("throws"));
         kit(
                 project,
                 "batch submissions --lab signs --out results --jobs 1"
                         + (project.isTestsOnly() ? "" : " --no-mutants"));
-        teacher.git("clone handout ada");
+        if (!project.isTestsOnly()) {
+            checkReport(project);
+        }
+    }
+
+    private MarkerSearch searchHandout() throws Exception {
+        return new MarkerSearch(folder).inFiles("handout").inHistory("handout");
     }
 
     private MarkerSearch searchHandoutAndReports() throws Exception {
-        return new MarkerSearch(folder).inFiles("handout").inHistory("handout").inFiles("results/reports");
+        return searchHandout().inFiles("results/reports");
     }
 
     private void assertNoFault(GeneratedProject project, MarkerSearch search) throws IOException {
         search.places()
                 .forEach((secret, places) -> faults.add(secret + " leaks into\n    " + String.join("\n    ", places)));
-        if (!project.isTestsOnly()) {
-            checkReport(project);
-        }
         checkPublicFiles(project);
         assertThat(faults)
                 .withFailMessage("%s:%n%s", project, String.join("\n", faults))

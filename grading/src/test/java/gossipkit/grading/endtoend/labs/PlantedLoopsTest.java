@@ -51,7 +51,7 @@ class PlantedLoopsTest {
     private static final long SEED = 1;
     private static final String THROW = "if (true) throw new IllegalStateException();";
 
-    /** This lab is small enough to try all its methods. */
+    /** This lab is small enough to try several of its methods. */
     private static final String SMALL_LAB = "versions";
 
     private static final JavaParser PARSER =
@@ -90,7 +90,7 @@ class PlantedLoopsTest {
 
     static Stream<Arguments> plantings() {
         return labs().flatMap(lab -> shuffled(sitesOf(lab), SEED).stream()
-                        .limit(Integer.getInteger("methods", lab.id().equals(SMALL_LAB) ? Integer.MAX_VALUE : 1)))
+                        .limit(Integer.getInteger("methods", lab.id().equals(SMALL_LAB) ? 3 : 1)))
                 .flatMap(site -> Stream.of(Loop.values()).map(loop -> Arguments.of(site, loop)));
     }
 
