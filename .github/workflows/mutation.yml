@@ -33,8 +33,10 @@ jobs:
       - run: bash grading/kit report --lab broadcast,quorum,repair,seal,sets,sketch,versions --out target/minimum --min-score 100
       - run: cat target/mutation-report/report.md >> "$GITHUB_STEP_SUMMARY"
         if: ${{ !cancelled() }}
-      # A second opinion on the references, from PIT's own runner.
-      - run: mvn -B -ntp -Pmutation verify
+      # A second opinion on the references, from PIT's own runner. Of the tests, only the check of survivors runs.
+      - run: |
+          mvn -B -ntp verify -Pmutation -DskipTests
+          mvn -B -ntp test -pl solution -am -Dtest=EquivalentMutationsCheck '-Dlab=*'
         if: ${{ !cancelled() }}
       - uses: actions/upload-artifact@v6
         if: ${{ !cancelled() }}

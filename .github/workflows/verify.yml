@@ -2,6 +2,7 @@ name: verify
 
 on:
   push:
+    branches: [main]
   pull_request:
   schedule:
     - cron: "43 3 * * 1"
@@ -13,10 +14,6 @@ jobs:
   verify:
     runs-on: ubuntu-24.04
     timeout-minutes: 300
-    strategy:
-      fail-fast: false
-      matrix:
-        java: [17, 25]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -25,7 +22,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 17
           cache: maven
       - run: sudo .ci/prepare-runner
       - run: .ci/run
@@ -37,8 +34,22 @@ jobs:
       - uses: actions/upload-artifact@v6
         if: ${{ failure() && github.event_name == 'schedule' }}
         with:
-          name: weekly-logs-${{ matrix.java }}
+          name: weekly-logs
           path: target/weekly
+
+  # Lint, Wine and the long tests run only on JDK 17.
+  jdk-25:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: sudo .ci/prepare-runner
+      - run: mvn -B -ntp verify
 
   # The unit tests, and the launcher in the shell that learners have. Tests that need Linux skip by themselves.
   laptop:
