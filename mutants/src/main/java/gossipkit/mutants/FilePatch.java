@@ -3,6 +3,8 @@ package gossipkit.mutants;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -39,6 +41,10 @@ record FilePatch(List<String> head, List<Hunk> hunks) {
     }
 
     private static Hunk hunk(String header, List<String> lines) {
+        if (header.equals("@@")) {
+            // Whoever edits a hunk by hand need not count its lines.
+            return new Hunk(lines);
+        }
         Matcher sizes = HUNK.matcher(header);
         if (!sizes.matches()) {
             throw new BrokenMutant("expected a hunk's @@ line, found \"" + header + "\"", header);
@@ -73,6 +79,21 @@ record FilePatch(List<String> head, List<Hunk> hunks) {
             hunk.apply(lines, theOnlyPlace(hunk.before(), lines));
         }
         return String.join("\n", lines);
+    }
+
+    /** @throws BrokenMutant if a hunk does not fit in exactly one place, or nothing changes */
+    static SortedMap<String, String> applyAll(List<FilePatch> patches, SortedMap<String, String> reference) {
+        TreeMap<String, String> mutated = new TreeMap<>(reference);
+        for (FilePatch patch : patches) {
+            if (!mutated.containsKey(patch.file())) {
+                throw new BrokenMutant("the reference has no file " + patch.file());
+            }
+            mutated.computeIfPresent(patch.file(), (file, text) -> patch.apply(text));
+        }
+        if (mutated.equals(reference)) {
+            throw new BrokenMutant("changes nothing");
+        }
+        return mutated;
     }
 
     private int theOnlyPlace(List<String> wanted, List<String> lines) {

@@ -1,12 +1,16 @@
 package gossipkit.mutants;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** One file's part of a diff, laid onto that file as it is today. */
 final class FileRefit {
+
+    private static final int LOW_COST_OF_LOST_LINE = 4;
 
     private final FilePatch patch;
     private final List<String> file;
@@ -20,36 +24,83 @@ final class FileRefit {
         this.patch = patch;
         this.file = text == null ? List.of() : List.of(text.split("\n", -1));
         for (int number = 1; number <= patch.hunks().size(); number++) {
-            place("hunk " + number + " of " + patch.file(), patch.hunks().get(number - 1));
+            Hunk hunk = patch.hunks().get(number - 1);
+            try {
+                put(hunk, placeChanges(hunk));
+            } catch (BrokenMutant e) {
+                misfits.add("hunk " + number + " of " + patch.file() + " " + e.getMessage());
+            }
         }
     }
 
-    private void place(String which, Hunk hunk) {
-        List<Integer> places = hunk.places(file);
-        if (places.isEmpty()) {
-            misfits.add(which + " fits nowhere");
-        } else if (places.size() > 1) {
-            misfits.add(which + " fits in " + places.size() + " places");
-        } else if (overlaps(places.get(0), hunk)) {
-            misfits.add(which + " fits only where another hunk does");
-        } else {
-            put(places.get(0), hunk);
+    /**
+     * A low cost for lost lines finds the right place after a line has changed, and a high cost after many were added.
+     * Nothing tells which edit was made, so both must agree.
+     */
+    private TreeMap<Integer, Hunk> placeChanges(Hunk hunk) {
+        TreeMap<Integer, Hunk> placed = placeChanges(hunk, LOW_COST_OF_LOST_LINE);
+        if (!placed.equals(placeChanges(hunk, file.size()))) {
+            throw new BrokenMutant("resembles several places");
         }
+        return placed;
     }
 
-    private boolean overlaps(int place, Hunk hunk) {
-        Map.Entry<Integer, Hunk> earlier =
-                hunks.lowerEntry(place + hunk.before().size());
-        return earlier != null && earlier.getKey() + earlier.getValue().before().size() > place;
+    /** Each change gets its own place, since the lines between two changes may have been edited. */
+    private TreeMap<Integer, Hunk> placeChanges(Hunk hunk, int lostLineCost) {
+        Alignment alignment = new Alignment(hunk.before(), file, lostLineCost);
+        TreeMap<Integer, Hunk> placed = new TreeMap<>();
+        hunk.changes().forEach((from, change) -> {
+            List<Integer> places = alignment.places(from, from + change.before().size());
+            if (places.size() > 1) {
+                throw new BrokenMutant("fits in " + places.size() + " places");
+            }
+            if (places.isEmpty()
+                    || file.isEmpty()
+                    || places.get(0) < endOf(placed)
+                    || placed.containsKey(places.get(0))) {
+                throw new BrokenMutant("fits nowhere");
+            }
+            placed.put(places.get(0), change);
+        });
+        if (placed.isEmpty()) {
+            throw new BrokenMutant("changes nothing");
+        }
+        if (alignment.isAmbiguous()) {
+            throw new BrokenMutant("resembles several places");
+        }
+        return placed;
     }
 
-    /** With as much context as it had, but that of today. */
-    private void put(int place, Hunk hunk) {
-        int changed = place + hunk.leading();
-        int unchanged = place + hunk.before().size() - hunk.trailing();
-        int first = Math.max(0, place);
-        int end = Math.min(file.size(), unchanged + hunk.trailing());
-        hunks.put(first, hunk.between(file.subList(first, changed), file.subList(unchanged, end)));
+    private static int endOf(SortedMap<Integer, Hunk> placed) {
+        return placed.isEmpty()
+                ? 0
+                : placed.lastKey() + placed.get(placed.lastKey()).before().size();
+    }
+
+    /** Takes as much context from the file as the hunk had, or more if that would fit in two places. */
+    private void put(Hunk hunk, TreeMap<Integer, Hunk> changes) {
+        int first = Math.max(0, changes.firstKey() - hunk.leading());
+        int end = Math.min(file.size(), endOf(changes) + hunk.trailing());
+        while (occursTwice(file.subList(first, end))) {
+            first = Math.max(0, first - 1);
+            end = Math.min(file.size(), end + 1);
+        }
+        if (endOf(hunks.headMap(end)) > first) {
+            throw new BrokenMutant("fits only where another hunk does");
+        }
+        List<String> lines = new ArrayList<>();
+        int next = first;
+        for (Map.Entry<Integer, Hunk> change : changes.entrySet()) {
+            file.subList(next, change.getKey()).forEach(line -> lines.add(" " + line));
+            lines.addAll(change.getValue().lines());
+            next = change.getKey() + change.getValue().before().size();
+        }
+        file.subList(next, end).forEach(line -> lines.add(" " + line));
+        hunks.put(first, new Hunk(lines));
+    }
+
+    private boolean occursTwice(List<String> lines) {
+        return Collections.indexOfSubList(file, lines) != Collections.lastIndexOfSubList(file, lines);
     }
 
     /** The hunks that have no place, each in a few words. */

@@ -3,9 +3,9 @@ package gossipkit.mutants;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /**
  * A hunk as it is written, without its {@code @@} line.
@@ -52,15 +52,6 @@ record Hunk(List<String> lines) {
         return (int) reversed.stream().takeWhile(IS_CONTEXT).count();
     }
 
-    /** The same changes between other lines. */
-    Hunk between(List<String> leading, List<String> trailing) {
-        List<String> moved = new ArrayList<>();
-        leading.forEach(line -> moved.add(" " + line));
-        moved.addAll(lines.subList(leading(), lines.size() - trailing()));
-        trailing.forEach(line -> moved.add(" " + line));
-        return new Hunk(moved);
-    }
-
     /** What stands in a diff, numbers first; lines are counted from 1. */
     List<String> text(int firstBefore, int firstAfter) {
         List<String> text = new ArrayList<>();
@@ -69,29 +60,18 @@ record Hunk(List<String> lines) {
         return text;
     }
 
-    /**
-     * The places at which its first line would stand in a file that may have changed since it was written. All its
-     * lines are looked for first; then with ever fewer lines of its context, from the outside: what it removes must be
-     * there, what stood around it may have gone.
-     *
-     * @return none if it fits nowhere; several if nobody can tell which one is meant
-     */
-    List<Integer> places(List<String> file) {
-        List<String> before = before();
-        TreeSet<Integer> places = new TreeSet<>();
-        for (int cut = 0; places.isEmpty() && cut <= leading() + trailing(); cut++) {
-            for (int top = Math.max(0, cut - trailing()); top <= Math.min(leading(), cut); top++) {
-                for (int line : occurrences(before.subList(top, before.size() - (cut - top)), file)) {
-                    places.add(line - top);
+    /** Each run of changed lines as a hunk without context, by its index in {@link #before}. */
+    SortedMap<Integer, Hunk> changes() {
+        SortedMap<Integer, Hunk> changes = new TreeMap<>();
+        int start = 0;
+        for (int end = 0; end <= lines.size(); end++) {
+            if (end == lines.size() || IS_CONTEXT.test(lines.get(end))) {
+                if (start < end) {
+                    changes.put(new Hunk(lines.subList(0, start)).before().size(), new Hunk(lines.subList(start, end)));
                 }
+                start = end + 1;
             }
         }
-        return List.copyOf(places);
-    }
-
-    private static int[] occurrences(List<String> wanted, List<String> file) {
-        return IntStream.rangeClosed(0, file.size() - wanted.size())
-                .filter(line -> !wanted.isEmpty() && wanted.equals(file.subList(line, line + wanted.size())))
-                .toArray();
+        return changes;
     }
 }

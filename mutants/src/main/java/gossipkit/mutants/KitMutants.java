@@ -92,7 +92,12 @@ public final class KitMutants implements MutantModule {
     @Override
     public Refreshed refresh(KitFolder kit, Lab lab) {
         try {
-            return new Workshop(kit.solution(lab), kit.diffs(lab), kit.mutantDrafts()).refresh();
+            Refreshed result = new Workshop(kit.solution(lab), kit.diffs(lab), kit.mutantDrafts()).refresh();
+            // A course has its diffs elsewhere, and must not change the kit.
+            if (kit.diffs(lab).startsWith(kit.root().resolve("mutants/src"))) {
+                new Diffs(kit, lab, result).refresh();
+            }
+            return result;
         } catch (IOException e) {
             throw new UsageError(e.getMessage());
         }

@@ -2,7 +2,6 @@ package gossipkit.mutants;
 
 import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * One mistake, as a diff against the reference.
@@ -40,16 +39,6 @@ record MutantDiff(MutantHeader header, List<FilePatch> patches) {
      * @throws BrokenMutant if a hunk does not fit, in exactly one place, or nothing changes
      */
     SortedMap<String, String> apply(SortedMap<String, String> reference) {
-        TreeMap<String, String> mutated = new TreeMap<>(reference);
-        for (FilePatch patch : patches) {
-            if (!mutated.containsKey(patch.file())) {
-                throw new BrokenMutant("the reference has no file " + patch.file());
-            }
-            mutated.computeIfPresent(patch.file(), (file, text) -> patch.apply(text));
-        }
-        if (mutated.equals(reference)) {
-            throw new BrokenMutant("changes nothing");
-        }
-        return mutated;
+        return FilePatch.applyAll(patches, reference);
     }
 }

@@ -25,7 +25,9 @@ final class Refit {
         this.header = parts.header();
         for (List<String> part : parts.files()) {
             FilePatch patch = FilePatch.parse(part);
-            files.put(patch.file(), new FileRefit(patch, reference.get(patch.file())));
+            if (files.put(patch.file(), new FileRefit(patch, reference.get(patch.file()))) != null) {
+                throw new BrokenMutant("names " + patch.file() + " twice: put its hunks under one ---");
+            }
         }
     }
 
@@ -44,6 +46,22 @@ final class Refit {
         List<String> lines = new ArrayList<>(header);
         files.values().forEach(file -> lines.addAll(file.text()));
         return String.join("\n", lines) + "\n";
+    }
+
+    /**
+     * The updated diff, which is known to apply and to give {@link #mutated}.
+     *
+     * @throws BrokenMutant if the diff needs repair by hand
+     */
+    String checkedText() {
+        if (!misfits().isEmpty()) {
+            throw new BrokenMutant(String.join(", ", misfits()));
+        }
+        String text = text();
+        if (!Diffs.apply(text, reference).equals(mutated())) {
+            throw new BrokenMutant("cannot be laid onto the reference without doubt");
+        }
+        return text;
     }
 
     /** The reference with the hunks in it that have a place. */

@@ -111,7 +111,9 @@ record Workshop(Path solution, Path diffs, Path drafts) {
     private void refresh(String id, SortedMap<String, String> reference, Refreshed result) throws IOException {
         String old = TextFile.contentOf(diff(id));
         try {
-            String text = refreshed(id, old, reference);
+            String text = new Refit(old, reference).checkedText();
+            // The catalogue also demands a header and few hunks.
+            MutantDiff.parse(id, text);
             if (text.equals(old)) {
                 result.same().add(id);
             } else {
@@ -121,19 +123,6 @@ record Workshop(Path solution, Path diffs, Path drafts) {
         } catch (BrokenMutant e) {
             result.stuck().put(id, e.getMessage());
         }
-    }
-
-    private static String refreshed(String id, String old, SortedMap<String, String> reference) {
-        Refit refit = new Refit(old, reference);
-        if (!refit.misfits().isEmpty()) {
-            throw new BrokenMutant(String.join(", ", refit.misfits()));
-        }
-        String text = refit.text();
-        // Whatever was laid where: the catalogue must read the same mistake out of it.
-        if (!MutantDiff.parse(id, text).apply(reference).equals(refit.mutated())) {
-            throw new BrokenMutant("cannot be laid onto the reference without doubt");
-        }
-        return text;
     }
 
     private Path folder(String id) {

@@ -2,8 +2,11 @@ package gossipkit.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RefitTest {
 
@@ -64,6 +67,39 @@ class RefitTest {
                 .isEqualTo(
                         "id: x\n--- a/A.java\n+++ b/A.java\n@@ -1,2 +1,2 @@\n-c\n+C\n d\n@@ -4,2 +4,3 @@\n-a\n+A\n+AA\n b\n");
         assertThat(swapped.mutated()).containsEntry("A.java", "C\nd\n\nA\nAA\nb\n");
+    }
+
+    /** Commas separate the lines. */
+    private static Refit ofHunk(String hunk, String file) {
+        return new Refit(
+                "--- a/A.java\n+++ b/A.java\n@@\n" + hunk.replace(',', '\n'),
+                new TreeMap<>(Map.of("A.java", file.replace(',', '\n'))));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            between two changes       | '-a,+A, b, c,-d,+D' | a,b,new,c,d         | A,b,new,c,D
+            instead of inner context  | '-a,+A, b,-c,+C'    | a,new,c             | A,new,C
+            with a similar place      | ' a, b,-c,+C, d'    | a,b,new,c,d,x,b,c,d | a,b,new,C,d,x,b,c,d
+            where context must grow   | ' a, b,-c,+C'       | a,x,b,c,y,x,b,c     | a,x,b,C,y,x,b,c
+            close to an addition      | ' a, b,+B, c, d'    | a,b,c,new,d         | a,b,B,c,new,d
+            """)
+    void aNewLineStaysAndTheChangesKeepTheirPlaces(String where, String hunk, String file, String mutated) {
+        assertThat(Diffs.apply(
+                        ofHunk(hunk, file).checkedText(), new TreeMap<>(Map.of("A.java", file.replace(',', '\n')))))
+                .as(where)
+                .containsEntry("A.java", mutated.replace(',', '\n'));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            among removed lines that occur again | ' a,-b,-c, d' | a,b,new,c,d,x,b,c,y
+            instead of a line that occurs again  | ' a,-b, c'    | a,new,c,v,w,x,y,z,b,c
+            so many that another place is nearer | ' a, b,-c'    | x,b,c,a,1,2,3,4,5,6,b,y,c
+            just where lines are added           | ' a,+A, b'    | a,new,b
+            """)
+    void aNewLineThatLeavesTheMeaningOpenIsAMisfit(String where, String hunk, String file) {
+        assertThat(ofHunk(hunk, file).misfits()).as(where).hasSize(1);
     }
 
     @Test

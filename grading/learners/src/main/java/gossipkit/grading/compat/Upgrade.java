@@ -142,7 +142,9 @@ public final class Upgrade {
         result.rewritten().forEach(id -> out.println("mutant " + id + ": fitted to the current reference"));
         result.stuck()
                 .forEach((id, why) -> leftToDo.add("mutant " + id + " does not fit the reference: " + why
-                        + "; open it with " + KitCommand.of("mutants", "--new", id)));
+                        + (MutantModule.Refreshed.isMutant(id)
+                                ? "; open it with " + KitCommand.of("mutants", "--new", id)
+                                : "")));
     }
 
     private void compile() throws IOException {

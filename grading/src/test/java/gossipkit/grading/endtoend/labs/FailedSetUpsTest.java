@@ -83,7 +83,7 @@ class FailedSetUpsTest {
     }
 
     private LoadedSubject edited(Lab lab, String edit) throws IOException, Ungradable {
-        return subjects.load(EditedReference.with(edit, lab, List.of(EDITS.resolve(edit + ".diff"))));
+        return subjects.load(EditedReference.with(edit, lab, List.of(EDITS.resolve(lab + "/" + edit + ".diff"))));
     }
 
     private static CheckResult run(LoadedSubject subject, String check, long seed) {

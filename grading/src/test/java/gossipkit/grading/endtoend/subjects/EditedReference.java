@@ -1,11 +1,10 @@
 package gossipkit.grading.endtoend.subjects;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.mutants.Diffs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,6 +58,8 @@ public final class EditedReference {
         for (int task = lab.exercise().items().size(); task > tasksDone; task--) {
             diffs.add(SUBJECTS.kit().root().resolve("mutants/stages/" + lab + "/without-task-" + task + ".diff"));
         }
+        // A task that needs no new code has no diff.
+        diffs.removeIf(Files::notExists);
         return with("the reference after task " + tasksDone, lab, diffs);
     }
 
@@ -67,11 +68,7 @@ public final class EditedReference {
         SortedMap<String, String> files =
                 new TreeMap<>(SUBJECTS.reference(lab).sources().base().files());
         for (Path diff : diffs) {
-            for (SourceEdit edit : SourceEdit.readAll(Files.readString(diff))) {
-                String file = edit.path().orElseThrow();
-                assertThat(files.keySet()).contains(file);
-                files.put(file, edit.apply(files.get(file)));
-            }
+            files = Diffs.apply(Files.readString(diff), files);
         }
         return new SubjectSources(name, lab, files);
     }

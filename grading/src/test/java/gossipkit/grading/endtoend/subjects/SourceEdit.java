@@ -14,15 +14,6 @@ import java.util.stream.Collectors;
  */
 public record SourceEdit(Optional<String> path, List<String> hunks) {
 
-    /** One edit for each file of a unified diff. */
-    static List<SourceEdit> readAll(String diff) {
-        String plain = diff.replaceAll("(?m)^--- .*\n\\+\\+\\+ (?:b/)?(\\S+).*", "+++ $1");
-        return Arrays.stream(plain.split("(?m)^(?=\\+\\+\\+ )"))
-                .map(SourceEdit::read)
-                .filter(edit -> edit.path().isPresent())
-                .toList();
-    }
-
     public static SourceEdit read(String block) {
         Optional<String> path = block.lines()
                 .filter(line -> line.startsWith("+++ "))

@@ -19,13 +19,19 @@ public interface MutantModule {
     record Opened(boolean open, List<String> misfits) {}
 
     /**
-     * What became of the diffs.
+     * What became of the diffs. A diff of the kit's own tests has its path in the checkout as its id.
      *
      * @param same the ids of those that are as they were
      * @param rewritten the ids of those that were updated
      * @param stuck what is wrong with each that no longer fits, by its id; they are as they were
      */
-    record Refreshed(List<String> same, List<String> rewritten, SortedMap<String, String> stuck) {}
+    record Refreshed(List<String> same, List<String> rewritten, SortedMap<String, String> stuck) {
+
+        /** Whether {@code mutants --new} can open the diff with that id. */
+        public static boolean isMutant(String id) {
+            return !id.contains("/");
+        }
+    }
 
     /**
      * The same with the mutants of a course.

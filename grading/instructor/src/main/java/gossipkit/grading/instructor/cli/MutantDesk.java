@@ -107,8 +107,8 @@ final class MutantDesk {
         Refreshed diffs = new KnownMutants(kit).module().refresh(kit, lab);
         diffs.rewritten().forEach(id -> out.println("updated  " + id));
         diffs.stuck()
-                .forEach((id, why) -> out.println(
-                        "no longer fits  " + id + ": " + why + "; " + toOpen(id) + " opens it without this hunk"));
+                .forEach((id, why) -> out.println("no longer fits  " + id + ": " + why
+                        + (Refreshed.isMutant(id) ? "; " + toOpen(id) + " opens it without this hunk" : "")));
         out.println("diffs: " + diffs.same().size() + " unchanged, "
                 + diffs.rewritten().size() + " updated, " + diffs.stuck().size() + " no longer fit");
         boolean ready = diffs.rewritten().isEmpty() && diffs.stuck().isEmpty();

@@ -132,6 +132,18 @@ class MutantDeskTest {
     }
 
     @Test
+    void aDiffOfATestThatNoLongerFitsIsNamedByItsPath() throws IOException {
+        String name = "grading/src/test/resources/allowed-edits/swim/old.diff";
+        Files.createDirectories(root.resolve(name).getParent());
+        Files.writeString(root.resolve(name), "--- a/Myself.java\n+++ b/Myself.java\n@@\n-gone\n");
+
+        assertThat(refresh()).isEqualTo(ExitStatus.BELOW);
+        assertThat(out.toString())
+                .startsWith("no longer fits  " + name + ": hunk 1 of Myself.java fits nowhere; edit that file\n")
+                .endsWith(", 1 no longer fit\n");
+    }
+
+    @Test
     void whatIsWrittenAnewIsNamedAndANewMutantIsCountedNextTime() throws IOException {
         edit(
                 kit.solution(Swim.LAB).resolve("Myself.java"),
