@@ -35,22 +35,8 @@ jobs:
         env:
           GOSSIPKIT_AGENTS: required
           GOSSIPKIT_BROWSER: required
-      # A second attempt skips the weekly jobs that have passed.
-      - uses: actions/cache/restore@v5
-        id: passes
-        with:
-          path: ~/.cache/gossip-kit-ci/weekly
-          key: weekly-${{ github.run_id }}-${{ github.run_attempt }}
-          restore-keys: weekly-
       - run: .ci/weekly
         id: weekly
-        # Ends before the job's limit, so that the passes are still saved.
-        timeout-minutes: 290
-      - uses: actions/cache/save@v5
-        if: ${{ always() && steps.weekly.outcome != 'skipped' }}
-        with:
-          path: ~/.cache/gossip-kit-ci/weekly
-          key: ${{ steps.passes.outputs.cache-primary-key }}
       - uses: actions/upload-artifact@v6
         if: ${{ failure() && steps.weekly.outcome == 'failure' }}
         with:
