@@ -36,7 +36,6 @@ public class DeliveryChecks {
 
     private static final Bytes HELLO = Bytes.of((byte) 1);
     private static final Bytes AGAIN = Bytes.of((byte) 2);
-    private static final Bytes LATER = Bytes.of((byte) 3);
     private static final int LIVES = 30;
     private static final int MESSAGES_OF_A_LIFE = 100;
 

@@ -4,11 +4,9 @@ import static gossipkit.swim.MemberState.ALIVE;
 import static gossipkit.swim.MemberState.DEAD;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gossipkit.swim.GossipAction.MembershipChange;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage;
 import gossipkit.swim.GossipMessage.PingReq;
-import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.swim.harness.Actions;
@@ -23,6 +21,8 @@ import net.jqwik.api.constraints.IntRange;
 /**
  * One property for each classic mistake from A to E. A {@link SoloMember} runs the code under test as node1. The
  * property plays its peers, and time passes only when the property says so.
+ *
+ * <p>B, C and E hold for an empty list, since code that does nothing makes none of these mistakes. Other checks fail it.
  */
 @Checks
 public class ClassicMistakeChecks {
@@ -55,11 +55,10 @@ public class ClassicMistakeChecks {
         Actions answer =
                 member.receive(Peer.number(2), Peer.gossip(member.self().suspect(suspectedAt)));
 
-        for (MemberUpdate claim : answer.claimsAbout(member.self())) {
-            assertThat(claim.incarnation())
-                    .as("the incarnation that node1 announces")
-                    .isGreaterThan(suspectedAt);
-        }
+        assertThat(answer.claimsAbout(member.self()))
+                .allSatisfy(claim -> assertThat(claim.incarnation())
+                        .as("the incarnation that node1 announces")
+                        .isGreaterThan(suspectedAt));
     }
 
     /** Mistake C: no SUSPECT state. */
@@ -72,13 +71,11 @@ public class ClassicMistakeChecks {
         member.tick();
 
         for (int period = 0; period < silentPeriods; period++) {
-            for (MembershipChange change : member.nextTick().changes()) {
-                if (change.oldState().equals(Optional.of(ALIVE))) {
-                    assertThat(change.newState())
+            assertThat(member.nextTick().changes())
+                    .filteredOn(change -> change.oldState().equals(Optional.of(ALIVE)))
+                    .allSatisfy(change -> assertThat(change.newState())
                             .as("the state of %s after ALIVE", change.member())
-                            .isNotEqualTo(DEAD);
-                }
-            }
+                            .isNotEqualTo(DEAD));
         }
     }
 
@@ -100,8 +97,9 @@ public class ClassicMistakeChecks {
         SoloMember member =
                 SoloMember.start(DEFAULTS.withMaxPiggyback(maxPiggyback)).among(Peer.numbers(2, members));
 
-        for (GossipMessage message : member.tick().messages(GossipMessage.class)) {
-            assertThat(message.updates()).as("updates in a message").hasSizeLessThanOrEqualTo(maxPiggyback);
-        }
+        assertThat(member.tick().messages(GossipMessage.class))
+                .allSatisfy(message -> assertThat(message.updates())
+                        .as("updates in a message")
+                        .hasSizeLessThanOrEqualTo(maxPiggyback));
     }
 }

@@ -78,6 +78,12 @@ final class CallLog {
                 .map(call -> calls.get(call.ordinal() - 1));
     }
 
+    /** Forgets the calls after that one, such as those of later tries. */
+    void endWith(int number, boolean returned) {
+        calls.subList(number, calls.size()).clear();
+        unfinished = returned ? null : calls.get(number - 1);
+    }
+
     private Optional<Call> last(Predicate<Call> test) {
         return calls.stream().filter(test).reduce((earlier, later) -> later);
     }

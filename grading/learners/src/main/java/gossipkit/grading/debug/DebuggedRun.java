@@ -7,6 +7,7 @@ import gossipkit.grading.core.imported.ImportedCalls;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.CompiledSubject;
@@ -59,6 +60,10 @@ public final class DebuggedRun {
             result = replay(token, log);
         }
 
+        if (result.check().isPlain() && !result.calls().isEmpty()) {
+            boolean returned = result.passed() || result.outcome() == Outcome.FAILED;
+            log.endWith(result.calls().get(result.calls().size() - 1).ordinal(), returned);
+        }
         Optional<CallLog.Call> chosen = number == FAILING_CALL
                 ? log.failing(result.failure().flatMap(Failure::about))
                 : log.inDiagram(result.calls(), number);

@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The example on the page about writing a check works. */
 class InstructorsGuideTest {
@@ -27,12 +28,13 @@ class InstructorsGuideTest {
     @TempDir
     private Path folder;
 
-    @Test
-    void theCheckCountsAndTheReferencePassesIt() throws Exception {
-        try (URLClassLoader compiled = compiled("gossipkit/tests/swim/ValueChecks", block("java"));
+    @ParameterizedTest
+    @ValueSource(strings = {"ValueChecks", "ChainChecks"})
+    void theCheckCountsAndTheReferencePassesIt(String name) throws Exception {
+        try (URLClassLoader compiled = compiled("gossipkit/tests/swim/" + name, sourceOf(name));
                 LoadedSubject solution = new Subjects().load("solution");
                 LoadedSubject starter = new Subjects().load("exercise")) {
-            CheckCatalogue checks = Swim.checks(List.of(compiled.loadClass("gossipkit.tests.swim.ValueChecks")));
+            CheckCatalogue checks = Swim.checks(List.of(compiled.loadClass("gossipkit.tests.swim." + name)));
             Grader grader = new Grader(checks, SuiteSettings.outcomesOnly());
 
             GradeReport right = grader.grade(solution, 1, Optional.empty());
@@ -54,12 +56,13 @@ class InstructorsGuideTest {
         return new URLClassLoader(new URL[] {folder.toUri().toURL()}, getClass().getClassLoader());
     }
 
-    private static String block(String language) throws IOException {
+    private static String sourceOf(String name) throws IOException {
         String guide = Files.readString(Path.of("docs/WRITING-A-LAB.md"));
-        return Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
+        return Pattern.compile("```java\n(.*?)```", Pattern.DOTALL)
                 .matcher(guide)
                 .results()
                 .map(found -> found.group(1))
+                .filter(source -> source.contains("class " + name))
                 .findFirst()
                 .orElseThrow();
     }

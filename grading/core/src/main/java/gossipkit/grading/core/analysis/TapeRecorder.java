@@ -1,6 +1,5 @@
 package gossipkit.grading.core.analysis;
 
-import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.engine.RecordedMember;
 import gossipkit.grading.core.engine.Suite;
@@ -86,7 +85,7 @@ final class TapeRecorder implements Suite.Interceptor {
 
     /** With jqwik's statistics and hooks, a check can judge all its tries together. A course's may do so in any way. */
     private static boolean hasIndependentTries(Class<?> checks) {
-        return !ActiveCourse.has(checks) && !ClassFiles.refersTo(checks, "net/jqwik/api/(statistics|lifecycle)/");
+        return !ActiveCourse.has(checks);
     }
 
     @Override

@@ -3,7 +3,9 @@ package gossipkit.grading.core.base;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -38,6 +40,20 @@ public final class ClassFiles {
         return Pattern.compile(classes)
                 .matcher(new String(read(type.getClassLoader(), type.getName()), StandardCharsets.ISO_8859_1))
                 .find();
+    }
+
+    /** The classes that a class file names, written as {@code a/b/C}. */
+    public static Set<String> namedIn(ClassNode type) {
+        Set<String> names = new LinkedHashSet<>();
+        Remapper collector = new Remapper(Opcodes.ASM9) {
+            @Override
+            public String map(String name) {
+                names.add(name);
+                return name;
+            }
+        };
+        type.accept(new ClassRemapper(new ClassNode(), collector));
+        return names;
     }
 
     /** A class file with other names for the top-level classes in it. The function gets and returns binary names. */

@@ -5,6 +5,7 @@ import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.TryObjects;
 import gossipkit.grading.remote.host.CallName;
 import gossipkit.tests.Copies;
 import gossipkit.tests.SharedRuns;
@@ -20,11 +21,13 @@ public final class Binding implements Subject.Maker {
     private final CallSample sample;
     private final boolean local;
     private final SharedRuns sharedRuns;
+    private final TryObjects objects;
     private volatile GraderFault fault;
 
     Binding(LoadedSubject subject, RunRecorder recorder, CallSample sample, SharedRuns sharedRuns) {
         this.sharedRuns = sharedRuns;
         this.sample = sample;
+        this.objects = new TryObjects(subject);
         this.subject = subject;
         this.recorder = recorder;
         this.local = subject.isolation().equals(Isolation.NONE);
@@ -48,6 +51,10 @@ public final class Binding implements Subject.Maker {
     Binding bind(long seed) {
         Subject.bind(this, seed);
         return this;
+    }
+
+    TryObjects objects() {
+        return objects;
     }
 
     CallSample sample() {
@@ -114,7 +121,8 @@ public final class Binding implements Subject.Maker {
 
     private InvocationHandler makeNotingFaults(Part part, Instances instances, Object[] arguments) throws Throwable {
         try {
-            InvocationHandler object = sample.make(part, instances, copies(arguments));
+            objects.makeRoom();
+            InvocationHandler object = objects.watch(sample.make(part, instances, copies(arguments)));
             return (proxy, method, values) -> {
                 try {
                     return object.invoke(proxy, method, copies(values));

@@ -13,7 +13,7 @@ import org.opentest4j.TestAbortedException;
 final class CheckRun {
 
     /** A try with a whole cluster takes thousands of calls, and its arguments shrink to little that is simpler. */
-    private static final int SHRINK_CALLS_MAX = 5_000;
+    static final int SHRINK_CALLS_MAX = 5_000;
 
     private final CheckInfo check;
     private final SuiteSettings settings;

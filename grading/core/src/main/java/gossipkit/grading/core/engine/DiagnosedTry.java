@@ -2,8 +2,10 @@ package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.tests.RunState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import net.jqwik.api.lifecycle.TryExecutionResult;
 import net.jqwik.api.lifecycle.TryExecutor;
 
@@ -29,8 +31,16 @@ record DiagnosedTry(TryExecutionResult result, Optional<Diagnosis> diagnosis) {
         }
     }
 
+    /** A check may change a list that jqwik has generated, but the token needs the list as it was. */
+    static List<Object> copyOf(List<?> sample) {
+        return sample.stream()
+                .map(value -> value instanceof ArrayList<?> list ? copyOf(list) : value)
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
     private static DiagnosedTry failed(CheckInfo check, Throwable thrown, long callsBefore) {
-        Diagnosis diagnosis = Diagnosis.of(thrown, check).after((int) (GuardedObject.calls() - callsBefore));
+        int calls = (int) (GuardedObject.calls() - callsBefore);
+        Diagnosis diagnosis = TestFailure.ofTry(thrown, check, calls > 0).after(calls);
         return new DiagnosedTry(falsified(diagnosis), Optional.of(diagnosis));
     }
 

@@ -13,6 +13,11 @@ final class FailedAssertion {
     /** AssertJ puts the text of {@code as(...)} first, in brackets. */
     private static final Pattern LABEL = Pattern.compile("\\[([^\\n]*)] (?=\\n|[Ee]xpect)(.*)", Pattern.DOTALL);
 
+    /** The message of {@code allSatisfy} has each failing element with its error. Reports show the first error. */
+    private static final Pattern OF_ALL_ELEMENTS = Pattern.compile(
+            "\nto satisfy given requirements, but these elements did not:\n.*?\nerror: (?:[\\w.]+Error: )?(.*?)(?:\n\tat |\n\n[^\n]*\nerror: |$)",
+            Pattern.DOTALL);
+
     /** The usual forms of AssertJ's and JUnit's messages, most specific first. */
     private static final List<Form> FORMS = List.of(
             new Form(
@@ -38,6 +43,10 @@ final class FailedAssertion {
     static RuleBroken of(String clause, String method, String message) {
         // A soft assertion ends with its place.
         String text = message.replace("\r\n", "\n").replaceFirst("\nat \\S+\\)$", "");
+        Matcher ofElement = OF_ALL_ELEMENTS.matcher(text);
+        if (ofElement.find()) {
+            return of(clause, method, ofElement.group(1));
+        }
         Matcher labelled = LABEL.matcher(text);
         Optional<String> label = labelled.matches() ? Optional.of(labelled.group(1)) : Optional.empty();
         String rest = (label.isPresent() ? labelled.group(2) : text).strip();

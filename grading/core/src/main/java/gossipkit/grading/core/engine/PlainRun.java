@@ -4,8 +4,12 @@ import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.diagram.Print;
 import gossipkit.grading.core.diagram.RecordedCall;
+import gossipkit.grading.core.lab.CheckCode;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.linking.Instrumentation;
+import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.result.SampleJson;
+import gossipkit.grading.core.result.StateTable;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.remote.testrunner.LinkedClasses;
 import gossipkit.grading.remote.testrunner.RepeatableJdk;
@@ -15,6 +19,7 @@ import gossipkit.tests.Run;
 import gossipkit.tests.RunState;
 import gossipkit.tests.Subject;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +27,7 @@ import java.util.Optional;
 import net.jqwik.api.lifecycle.PropertyAttributes;
 import net.jqwik.api.lifecycle.TryExecutionResult;
 import net.jqwik.api.lifecycle.TryExecutor;
+import net.jqwik.engine.SourceOfRandomness;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -36,15 +42,23 @@ public final class PlainRun implements TestExecutionListener {
     private final int shrinkTriesMax;
     private final RunRecorder recorder;
     private TestLoader loader;
+    private Binding binding;
     private final Stopwatch stopwatch = new Stopwatch();
     private final long callsBefore = GuardedObject.calls();
 
     private long callsBeforeTry = callsBefore;
     private int triesSinceFailure;
+    private long callsAtFailure;
+    private Optional<String> onlySample = Optional.empty();
+    /** Whether a limit or an error has ended a try. No hook can excuse that. */
+    private boolean stopped;
+
+    private boolean costly;
     private boolean held;
     private boolean gaveUp;
     private Diagnosis failure;
     private Run story;
+    private Optional<StateTable> state = Optional.empty();
     private List<Print> prints = List.of();
     private List<RecordedCall> recorded = List.of();
 
@@ -56,6 +70,11 @@ public final class PlainRun implements TestExecutionListener {
         this.check = check;
         this.shrinkTriesMax = shrinkTriesMax;
         this.recorder = recorder;
+    }
+
+    /** Lets the property make one try, with the arguments that a token holds as JSON. */
+    void tryOnly(String sample) {
+        onlySample = Optional.of(sample);
     }
 
     /** The run that is under way, for jqwik's hooks. */
@@ -87,7 +106,7 @@ public final class PlainRun implements TestExecutionListener {
                 Optional.empty());
         subject.prepareFor(check.hidden());
         subject.budget().cutShort(false);
-        Binding binding = Binding.bind(subject, seed, recorder);
+        binding = Binding.bind(subject, seed, recorder);
         RepeatableJdk.reset(Subject.seedFor(check.id()));
         current = this;
         try {
@@ -103,7 +122,9 @@ public final class PlainRun implements TestExecutionListener {
 
     private static Map<String, byte[]> untimedPackageOf(Class<?> test) {
         try {
-            Map<String, byte[]> classes = CodeSources.packageOf(test);
+            // Classes of two loaders cannot share package-private members, so the lab's harness is loaded anew too.
+            Map<String, byte[]> classes =
+                    CheckCode.usedBy(CodeSources.packageOf(test).keySet(), test);
             classes.replaceAll((name, bytes) -> Instrumentation.untimed(bytes));
             return classes;
         } catch (IOException e) {
@@ -126,7 +147,14 @@ public final class PlainRun implements TestExecutionListener {
         return recorded;
     }
 
+    /** What the member held at the end of {@link #story}, if a rule was broken. */
+    Optional<StateTable> state() {
+        return state;
+    }
+
     private boolean launch() {
+        // Arbitrary.sample() draws from this generator outside a try, as in a lifecycle method.
+        SourceOfRandomness.create(Long.toString(Subject.seedFor(check.id())));
         Thread worker = Thread.currentThread();
         ClassLoader before = worker.getContextClassLoader();
         // The engines look for classes, and for their own parts, by it.
@@ -148,9 +176,17 @@ public final class PlainRun implements TestExecutionListener {
 
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+        if (onlySample.isPresent() && held) {
+            // What judges all tries together, such as a coverage check, does not apply to a single one.
+            return;
+        }
         boolean aborted = result.getStatus() == TestExecutionResult.Status.ABORTED;
         gaveUp |= aborted;
         held |= test.isTest() && result.getStatus() == TestExecutionResult.Status.SUCCESSFUL;
+        if (test.isTest() && held && check.isOfJqwik() && !stopped) {
+            // A hook has turned the failure of a try into success.
+            failure = null;
+        }
         if (failure == null) {
             boolean isOneOfMany = test.isTest()
                     && test.getUniqueIdObject().getLastSegment().getValue().startsWith("#");
@@ -162,17 +198,19 @@ public final class PlainRun implements TestExecutionListener {
 
     /** A property is about to run. It keeps a seed that it names. */
     void prepare(PropertyAttributes attributes) {
-        SeedHook.prepare(attributes, Subject.seedFor(check.id()), shrinkTriesMax > 0);
+        boolean shrinks = shrinkTriesMax > 0 && onlySample.isEmpty();
+        SeedHook.prepare(attributes, Subject.seedFor(check.id()), shrinks);
     }
 
     /** One try of a property, or none any more once the tries for shrinking are used up. */
-    TryExecutionResult tryOnce(TryExecutor executor, List<Object> sample) {
-        if (failure != null && (failure.isCostly() || triesSinceFailure++ >= shrinkTriesMax)) {
+    TryExecutionResult tryOnce(Method property, TryExecutor executor, List<Object> sample) {
+        if (failure == null ? onlySample.isPresent() && held : !mayShrinkOnceMore()) {
             return TryExecutionResult.satisfied();
         }
         TryExecutionResult result;
         try {
-            result = executor.execute(sample);
+            result = executor.execute(
+                    onlySample.map(json -> SampleJson.read(json, property)).orElse(sample));
 
         } catch (Throwable thrown) {
             result = TryExecutionResult.falsified(thrown);
@@ -180,7 +218,26 @@ public final class PlainRun implements TestExecutionListener {
         Throwable thrown = result.isFalsified()
                 ? result.throwable().orElseGet(() -> new AssertionError("the property is false"))
                 : null;
-        return ended(thrown, "").map(DiagnosedTry::falsified).orElse(result);
+        Optional<Diagnosis> found = ended(thrown, "");
+        held |= onlySample.isPresent() && found.isEmpty();
+        if (failure == null && check.isMarkedProperty()) {
+            binding.objects().endTry(check.id());
+        }
+        if (found.isEmpty()) {
+            return result;
+        }
+        if (found.get() != failure) {
+            // Shrinking must not drift to another mistake.
+            return TryExecutionResult.satisfied();
+        }
+        // A hook may ask what was thrown.
+        return stopped ? DiagnosedTry.falsified(failure) : result;
+    }
+
+    private boolean mayShrinkOnceMore() {
+        return !costly
+                && GuardedObject.calls() - callsAtFailure < CheckRun.SHRINK_CALLS_MAX
+                && triesSinceFailure++ < shrinkTriesMax;
     }
 
     /**
@@ -191,23 +248,28 @@ public final class PlainRun implements TestExecutionListener {
     private Optional<Diagnosis> ended(Throwable thrown, String which) {
         stopwatch.lap();
         int calls = (int) (GuardedObject.calls() - callsBeforeTry);
-        Optional<Diagnosis> found = RunState.current()
+        Optional<Throwable> stop = RunState.current()
                 .takeStop()
-                // The harness of a lab may put up with the TODO of a later task.
-                .filter(stop -> thrown != null || !(stop instanceof UnsupportedOperationException))
-                .map(Diagnosis::of)
+                // The harness of a lab may put up with a later task: in a property with any error, else with its TODO.
+                .filter(any -> !check.isMarkedProperty())
+                .filter(error -> thrown != null || !(error instanceof UnsupportedOperationException));
+        Optional<Diagnosis> found = stop.map(Diagnosis::of)
                 .or(() -> Optional.ofNullable(thrown)
                         .map(one -> TestFailure.of(
                                 one, check, which, loader::defines, GuardedObject.calls() > callsBefore)))
                 .map(diagnosis -> diagnosis.after(calls));
-        boolean counts = found.filter(one -> failure == null || one.kind().equals(failure.kind()))
+        costly |= found.filter(Diagnosis::isCostly).isPresent();
+        stopped |= stop.isPresent() || costly || thrown instanceof VirtualMachineError;
+        boolean counts = found.filter(one -> failure == null || failure.isSameMistake(one))
                 .isPresent();
+        callsAtFailure = failure == null ? GuardedObject.calls() : callsAtFailure;
         failure = counts ? found.get() : failure;
         if (recorder != null) {
             if (counts || story == null) {
                 story = recorder.finish();
                 prints = recorder.prints();
                 recorded = recorder.calls();
+                state = counts && failure.outcome() == Outcome.FAILED ? recorder.state() : Optional.empty();
             }
             recorder.restart();
         }

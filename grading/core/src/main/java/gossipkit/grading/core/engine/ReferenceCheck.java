@@ -10,9 +10,12 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Message;
+import gossipkit.grading.core.search.Subject;
+import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
@@ -109,6 +112,31 @@ public final class ReferenceCheck {
         } catch (Ungradable why) {
             why.requireSubjectAtFault();
             return List.of(Loss.of(why.reason()));
+        }
+    }
+
+    /**
+     * A check that throws on a subject blames it only if the reference passes that check. A handout has no reference,
+     * and relies on the teacher's kit.
+     *
+     * @throws GraderFault if the reference does not pass it
+     */
+    static void requirePass(CheckInfo check, long seed, LoadedSubject blamed, CheckCatalogue checks) {
+        Subjects subjects = new Subjects();
+        Subject reference = subjects.reference(check.lab());
+        if (blamed.name().equals(reference.argument())
+                || !Files.isDirectory(subjects.kit().solution(check.lab()))) {
+            return;
+        }
+        try (LoadedSubject loaded = Ungradable.orFault(() -> subjects.load(reference.sources()))) {
+            CheckResult result = new Suite(checks, SuiteSettings.outcomesOnly())
+                    .run(loaded, seed, List.of(check), Progress.NONE)
+                    .checks()
+                    .get(0);
+            result.failure().ifPresent(failure -> {
+                throw new GraderFault(
+                        "the check " + check.id() + " crashed, and fails on the reference too: " + failure.found());
+            });
         }
     }
 

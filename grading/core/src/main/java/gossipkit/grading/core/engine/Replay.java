@@ -109,12 +109,15 @@ public final class Replay {
         try (RunRecorder recorder = new RunRecorder(statesFrom)) {
             if (check.isPlain()) {
                 PlainRun run = new PlainRun(check, SuiteSettings.explaining().shrinkTriesMax(), recorder);
+                if (!arguments.isEmpty() && check.isOfJqwik()) {
+                    run.tryOnly(token.sample());
+                }
                 Optional<Diagnosis> diagnosis = run.on(subject, token.seed(), killSwitch);
                 if (diagnosis.filter(RunKind.of(check.lab())::losesCalls).isPresent()) {
                     return diagnosis.get().resultOf(check).withToken(token);
                 }
                 Run story = run.story().orElseGet(recorder::finish);
-                return result(check, new Ran(diagnosis, story, run.prints(), run.calls(), Optional.empty()))
+                return result(check, new Ran(diagnosis, story, run.prints(), run.calls(), run.state()))
                         .withToken(token);
             }
             subject.prepareFor(check.hidden());
@@ -168,17 +171,19 @@ public final class Replay {
     /** One run of a check, for the worker thread. */
     static Optional<Diagnosis> invoke(CheckInfo check, List<Object> arguments) {
         RunState.current().takeNull();
+        long callsBefore = GuardedObject.calls();
         try {
             Constructor<?> constructor = check.type().getDeclaredConstructor();
             constructor.setAccessible(true);
             Method method = check.method();
             method.setAccessible(true);
-            Object verdict = method.invoke(constructor.newInstance(), arguments.toArray());
+            Object verdict = method.invoke(
+                    constructor.newInstance(), DiagnosedTry.copyOf(arguments).toArray());
             return Boolean.FALSE.equals(verdict)
                     ? Optional.of(Diagnosis.of(new AssertionError("the property is false"), check))
                     : Optional.empty();
         } catch (InvocationTargetException e) {
-            return Optional.of(Diagnosis.of(e.getCause(), check));
+            return Optional.of(TestFailure.ofTry(e.getCause(), check, GuardedObject.calls() > callsBefore));
         } catch (ReflectiveOperationException e) {
             throw new GraderFault("the check " + check.id() + " cannot be called: " + e.getMessage(), e);
         }

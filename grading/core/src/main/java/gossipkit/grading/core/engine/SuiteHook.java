@@ -15,8 +15,8 @@ import net.jqwik.api.lifecycle.TryLifecycleContext;
 /** Hands each property and each try to the run that is under way. Outside the grader it does nothing. */
 public final class SuiteHook implements AroundPropertyHook, AroundTryHook {
 
-    /** The kill switch times a try as close to the check's method as it can. */
-    private static final int INNERMOST = 1_000;
+    /** A try includes its lifecycle methods and the hooks of the check, which may call the subject too. */
+    private static final int OUTERMOST = -1_000_000;
 
     @Override
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
@@ -30,7 +30,7 @@ public final class SuiteHook implements AroundPropertyHook, AroundTryHook {
     public TryExecutionResult aroundTry(TryLifecycleContext context, TryExecutor executor, List<Object> sample) {
         Optional<PlainRun> plain = PlainRun.current();
         if (plain.isPresent()) {
-            return plain.get().tryOnce(executor, sample);
+            return plain.get().tryOnce(context.targetMethod(), executor, sample);
         }
         Optional<SuiteRun> suite = SuiteRun.running(context.targetMethod());
         return suite.isEmpty()
@@ -40,7 +40,7 @@ public final class SuiteHook implements AroundPropertyHook, AroundTryHook {
 
     @Override
     public int aroundTryProximity() {
-        return INNERMOST;
+        return OUTERMOST;
     }
 
     @Override

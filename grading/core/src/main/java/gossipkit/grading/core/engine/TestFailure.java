@@ -15,6 +15,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.opentest4j.AssertionFailedError;
 
 /** What something thrown out of an ordinary test means. */
 public final class TestFailure {
@@ -22,6 +23,9 @@ public final class TestFailure {
     /** Skipped or aborted is not passed. */
     public static final Diagnosis SKIPPED =
             new Diagnosis(Outcome.NOT_RUN, Failure.of("the check was skipped or gave up"), "aborted", Optional.empty());
+
+    /** Begins the kind of a failure in which the test itself has thrown an exception. */
+    static final String TEST_THREW = "the test threw ";
 
     private static final int CHARS_MAX = 2_000;
     private static final int LINES_AT_EACH_END = 20;
@@ -104,13 +108,32 @@ public final class TestFailure {
         return nameAndHash.group().matches(".*@\\d{1,7}|[^A-Z]*@\\d+") ? "$0" : "$1@1";
     }
 
+    /** The failure of a property that is called directly. The kit's own checks must cope with any answer. */
+    static Diagnosis ofTry(Throwable thrown, CheckInfo check, boolean subjectWasCalled) {
+        Diagnosis found = Diagnosis.of(thrown, check);
+        return found.fault().isEmpty() || check.isReleased()
+                ? found
+                : of(thrown, check, "", check.type().getName()::equals, subjectWasCalled);
+    }
+
+    /** jqwik wraps what an action or an invariant throws, in an error that lists all actions. The diagram has those. */
+    private static Throwable unwrapped(Throwable thrown) {
+        boolean isWrapper = thrown instanceof AssertionFailedError
+                && thrown.getCause() != null
+                && Stream.of(thrown.getStackTrace())
+                        .limit(1)
+                        .anyMatch(frame -> frame.getClassName().startsWith("net.jqwik."));
+        return isWrapper ? unwrapped(thrown.getCause()) : thrown;
+    }
+
     /**
      * @param which names the case of a test that has several; or empty
      * @param isOfTest whether a class belongs to the test
      * @param subjectWasCalled if not, the subject cannot be to blame for an exception
      */
     static Diagnosis of(
-            Throwable thrown, CheckInfo check, String which, Predicate<String> isOfTest, boolean subjectWasCalled) {
+            Throwable reported, CheckInfo check, String which, Predicate<String> isOfTest, boolean subjectWasCalled) {
+        Throwable thrown = unwrapped(reported);
         Throwable meant = thrown instanceof AssertionError
                 ? thrown
                 : Thrown.chainOf(thrown)
@@ -128,7 +151,7 @@ public final class TestFailure {
             return found;
         }
         String what = crashed
-                ? "the test threw " + Thrown.of(meant).text()
+                ? TEST_THREW + Thrown.of(meant).text()
                 : Objects.requireNonNullElse(meant.getMessage(), "an assertion failed");
 
         Optional<String> line = Stream.of(meant.getStackTrace())
@@ -143,6 +166,10 @@ public final class TestFailure {
             return where.isEmpty() ? ofRule : ofRule.withNote(text("", where).strip());
         }
         Failure failure = Failure.of(text(what, where)).shownAs(display(what, TextDifference.of(meant), where));
-        return new Diagnosis(Outcome.FAILED, failure, found.kind() + " " + line.orElse(""), Optional.empty());
+        return new Diagnosis(
+                Outcome.FAILED,
+                failure,
+                (crashed ? TEST_THREW : "") + found.kind() + " " + line.orElse(""),
+                Optional.empty());
     }
 }

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.imported;
 
+import gossipkit.grading.core.base.ClassFiles;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,8 +14,6 @@ import java.util.TreeMap;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.commons.ClassRemapper;
-import org.objectweb.asm.commons.Remapper;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InnerClassNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -103,13 +102,7 @@ public final class Declarations {
     private void reachTypesIn(ClassNode type) {
         List<InnerClassNode> inner = type.innerClasses;
         type.innerClasses = List.of();
-        type.accept(new ClassRemapper(new ClassNode(), new Remapper(Opcodes.ASM9) {
-            @Override
-            public String map(String internalName) {
-                reach(internalName);
-                return internalName;
-            }
-        }));
+        ClassFiles.namedIn(type).forEach(this::reach);
         type.innerClasses = inner;
     }
 }

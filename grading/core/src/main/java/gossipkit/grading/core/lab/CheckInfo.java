@@ -124,10 +124,20 @@ public record CheckInfo(
      * token holds the seed alone, and a replay runs all of it.
      */
     public boolean isPlain() {
-        return lab.isImported()
-                || !nested.isEmpty()
-                || !method.isAnnotationPresent(Check.class)
-                || !isOfJqwik() && AnnotationSupport.isAnnotated(method, Testable.class);
+        return !isMarkedProperty() || isOfJqwik() && !DirectCalls.areAllowed(type, method);
+    }
+
+    /** Whether it is a property or an example with {@link Check}, directly in its class of checks. */
+    public boolean isMarkedProperty() {
+        return !lab.isImported()
+                && nested.isEmpty()
+                && method.isAnnotationPresent(Check.class)
+                && (isOfJqwik() || !AnnotationSupport.isAnnotated(method, Testable.class));
+    }
+
+    /** Whether the kit ships it. Any other check is a teacher's. */
+    public boolean isReleased() {
+        return DirectCalls.isReleased(method);
     }
 
     /** Whether it is about a guarantee, and so decides the pass but no points. */

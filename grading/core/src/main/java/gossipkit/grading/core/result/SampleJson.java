@@ -27,6 +27,9 @@ import java.util.Optional;
  */
 public final class SampleJson {
 
+    /** The sample of a token that holds only a seed. */
+    public static final String NONE = "[]";
+
     private static final ObjectMapper MAPPER = JsonMapper.builder()
             .annotationIntrospector(new NamedSteps())
             .disable(MapperFeature.AUTO_DETECT_GETTERS, MapperFeature.AUTO_DETECT_IS_GETTERS)
@@ -50,9 +53,9 @@ public final class SampleJson {
         }
     }
 
-    /** As {@link #read(String, Method)}. An ordinary test makes its own arguments. */
+    /** As {@link #read(String, Method)}. An ordinary test makes its own arguments, unless an older token has them. */
     public static List<Object> read(String sample, CheckInfo check) {
-        return check.isPlain() ? List.of() : read(sample, check.method());
+        return check.isPlain() && sample.equals(NONE) ? List.of() : read(sample, check.method());
     }
 
     /**

@@ -58,6 +58,17 @@ class FailedAssertionTest {
                         () -> assertEquals("Node@1 a.LRU@1 [I@1", "Node$1@1 A$$Lambda$2/0x1f@1 LRU@5e0b7c"),
                         "the value to be Node a.LRU [I",
                         "Node$1 A$$Lambda LRU@1"),
+                reads(
+                        () -> assertThat(List.of(1, 5, 6))
+                                .allSatisfy(
+                                        size -> assertThat(size).as("a size").isLessThan(2)),
+                        "a size to be less than 2",
+                        "5"),
+                reads(
+                        () -> assertThat(List.of(5))
+                                .allSatisfy(size -> assertThat(size).isEqualTo(2)),
+                        "the value to be 2",
+                        "5"),
                 reads(() -> assertEquals(1, 2), "the value to be 1", "2"),
                 reads(
                         () -> assertThat(1).withFailMessage("two\nPings").isZero(),

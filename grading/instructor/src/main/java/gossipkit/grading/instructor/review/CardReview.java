@@ -87,7 +87,7 @@ final class CardReview {
                         part.items().stream().flatMap(item -> checks.of(item).stream()),
                         checks.guarantees().stream().filter(check -> part.equals(lab.exercise())))
                 .toList();
-        deciding = deciding.stream().filter(check -> !check.isPlain()).toList();
+        deciding = deciding.stream().filter(CheckInfo::isMarkedProperty).toList();
         double falseAlarm = deciding.stream()
                 .mapToDouble(check -> falseAlarmInAGrade(check.method()))
                 .sum();
@@ -108,7 +108,7 @@ final class CardReview {
     }
 
     private double falseAlarmInAGrade(Method check) {
-        if (tries(check) < 1) {
+        if (tries(check) < 1 && falseAlarm(check) > 0) {
             flaws.add(CheckClasses.flawIn(kit, check, "say how often it runs: @Property(tries = ...)"));
         }
         if (falseAlarm(check) < 0) {

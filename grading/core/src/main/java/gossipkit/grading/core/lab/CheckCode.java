@@ -1,0 +1,30 @@
+package gossipkit.grading.core.lab;
+
+import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.base.Reachable;
+import java.util.Collection;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** Finds the code that belongs to a class of checks: what it uses of its own package, and of any lab's checks. */
+public final class CheckCode {
+
+    private CheckCode() {}
+
+    /** The class files of those classes and of the code that they use, by binary name. */
+    public static SortedMap<String, byte[]> usedBy(Collection<String> names, Class<?> checks) {
+        String packages = "gossipkit/tests/(" + String.join("|", Labs.names()) + ")/([\\w/]+/)?|"
+                + Pattern.quote(checks.getPackageName().replace('.', '/') + "/");
+        Pattern own = Pattern.compile("(" + packages + ")[^/]+");
+        SortedMap<String, byte[]> found = new TreeMap<>();
+        Reachable.from(names, name -> {
+            found.put(name, ClassFiles.read(checks.getClassLoader(), name));
+            return ClassFiles.namedIn(ClassFiles.parse(found.get(name))).stream()
+                    .filter(own.asMatchPredicate())
+                    .map(path -> path.replace('/', '.'))
+                    .toList();
+        });
+        return found;
+    }
+}

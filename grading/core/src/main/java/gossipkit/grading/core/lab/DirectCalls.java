@@ -1,0 +1,132 @@
+package gossipkit.grading.core.lab;
+
+import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.base.Reachable;
+import gossipkit.grading.core.base.Resource;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Parameter;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.jqwik.api.ArbitrarySupplier;
+import net.jqwik.api.ForAll;
+import org.apache.commons.lang3.ClassUtils;
+
+/**
+ * Decides whether the kit may repeat a try of a property by calling its method, with the arguments from a token. That
+ * short cut lets it shorten histories. It is allowed only where jqwik does nothing but choose the arguments.
+ */
+final class DirectCalls {
+
+    /** What works only inside jqwik's engine. In a class file, the length of a name precedes it. */
+    private static final Pattern NEEDS_ENGINE = Pattern.compile(
+            "net/jqwik/api/(lifecycle|statistics|footnotes|domains|sessions|state|stateful)/|\\x06sample|\\x0csampleStream");
+
+    private static final Set<String> RELEASED =
+            Resource.text(DirectCalls.class, "released-checks.txt").lines().collect(Collectors.toSet());
+
+    private static final Map<Method, Boolean> ALLOWED = new ConcurrentHashMap<>();
+    private static final Map<Scan, Boolean> SCANS = new ConcurrentHashMap<>();
+
+    /** The kit's harness is known to need no engine, and reading all of it would delay each grade. */
+    private record Scan(Class<?> checks, boolean withHarness) {
+
+        boolean needsEngine() {
+            Collection<byte[]> files = withHarness
+                    ? CheckCode.usedBy(List.of(checks.getName()), checks).values()
+                    : List.of(ClassFiles.read(checks.getClassLoader(), checks.getName()));
+            return files.stream()
+                    .map(file -> new String(file, StandardCharsets.ISO_8859_1))
+                    .anyMatch(text -> text.contains("net/jqwik/")
+                            && NEEDS_ENGINE.matcher(text).find());
+        }
+    }
+
+    private DirectCalls() {}
+
+    static boolean areAllowed(Class<?> checks, Method property) {
+        return property.getDeclaringClass() == checks && ALLOWED.computeIfAbsent(property, DirectCalls::decide);
+    }
+
+    static boolean isReleased(Method check) {
+        return RELEASED.contains(Stream.of(check.getParameterTypes())
+                .map(Class::getSimpleName)
+                .collect(Collectors.joining(
+                        ",", check.getDeclaringClass().getName() + "#" + check.getName() + "(", ")")));
+    }
+
+    private static boolean decide(Method property) {
+        Class<?> checks = property.getDeclaringClass();
+        boolean released = isReleased(property);
+        return isStateless(checks)
+                && (released || Stream.of(property.getParameters()).allMatch(DirectCalls::fitsToken))
+                && !SCANS.computeIfAbsent(new Scan(checks, !released), Scan::needsEngine);
+    }
+
+    /** jqwik uses one instance for all tries, and closes it at the end. */
+    private static boolean isStateless(Class<?> checks) {
+        return !AutoCloseable.class.isAssignableFrom(checks)
+                && Stream.<Class<?>>iterate(checks, type -> type != null, Class::getSuperclass)
+                        .flatMap(type -> Stream.of(type.getDeclaredFields()))
+                        .allMatch(field ->
+                                Modifier.isStatic(field.getModifiers()) && Modifier.isFinal(field.getModifiers()));
+    }
+
+    /** A history, or a scalar from jqwik's own generators. A teacher's generator of anything else may call the subject. */
+    private static boolean fitsToken(Parameter parameter) {
+        ForAll source = parameter.getAnnotation(ForAll.class);
+        if (source == null) {
+            return false;
+        }
+        boolean isDefault = source.value().isEmpty() && source.supplier() == ArbitrarySupplier.NONE.class;
+        return isDefault && isScalar(parameter.getType()) || isHistory(parameter.getParameterizedType());
+    }
+
+    private static boolean isHistory(Type type) {
+        return isList(type)
+                && partsOf(type).get(0).getTypeName().startsWith("gossipkit.")
+                && Reachable.from(List.of(type), DirectCalls::partsOf).stream().allMatch(DirectCalls::isData);
+    }
+
+    private static List<Type> partsOf(Type type) {
+        if (type instanceof ParameterizedType generic) {
+            return List.of(generic.getActualTypeArguments());
+        }
+        if (type instanceof Class<?> record && record.isRecord()) {
+            return Stream.of(record.getRecordComponents())
+                    .map(RecordComponent::getGenericType)
+                    .toList();
+        }
+        return isSealedInterface(type) ? List.of(((Class<?>) type).getPermittedSubclasses()) : List.of();
+    }
+
+    /** Whether {@code SampleJson} reads back what it writes of that type, provided that it does so for the parts. */
+    private static boolean isData(Type type) {
+        if (isSealedInterface(type)) {
+            return partsOf(type).stream().allMatch(kind -> ((Class<?>) kind).isRecord() || isSealedInterface(kind));
+        }
+        return isList(type) || type instanceof Class<?> raw && (raw.isRecord() || isScalar(raw));
+    }
+
+    private static boolean isSealedInterface(Type type) {
+        return type instanceof Class<?> raw && raw.isInterface() && raw.isSealed();
+    }
+
+    private static boolean isList(Type type) {
+        return type instanceof ParameterizedType generic && generic.getRawType() == List.class;
+    }
+
+    private static boolean isScalar(Class<?> type) {
+        return ClassUtils.isPrimitiveOrWrapper(type) || type == String.class || type.isEnum();
+    }
+}
