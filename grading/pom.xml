@@ -199,6 +199,8 @@
             </goals>
             <configuration>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <!-- It would warn of each jar that it replaces. -->
+              <silent>true</silent>
               <includeScope>runtime</includeScope>
             </configuration>
           </execution>

@@ -33,7 +33,7 @@ final class WatchSpecimens {
             Leave.class,
             FanoutLimit.class);
 
-    /** How often the run that most items share was played. */
+    /** How often the run that two items share was played. An inherited check runs alone, with its own counter. */
     static final AtomicInteger PLAYS = new AtomicInteger();
 
     private WatchSpecimens() {}
@@ -93,10 +93,30 @@ final class WatchSpecimens {
     }
 
     @Checks("ping_ack")
-    static final class PingAck extends Constructed {}
+    static final class PingAck extends Constructed {
+        @Check(rules = "J1")
+        @Swim.Told(
+                essential = true,
+                hints = {"1", "2", "3"})
+        @Example
+        @Override
+        void canBeMade() {
+            super.canBeMade();
+        }
+    }
 
     @Checks("suspicion_timeout")
-    static final class SuspicionTimeout extends Constructed {}
+    static final class SuspicionTimeout extends Constructed {
+        @Check(rules = "J1")
+        @Swim.Told(
+                essential = true,
+                hints = {"1", "2", "3"})
+        @Example
+        @Override
+        void canBeMade() {
+            super.canBeMade();
+        }
+    }
 
     @Checks("indirect_probe")
     static final class IndirectProbe extends Constructed {}

@@ -54,7 +54,6 @@ final class TapeRecorder implements Suite.Interceptor {
     private static final Set<Class<?>> VIEWS = Set.of(Iterator.class, ListIterator.class, Set.class, Collection.class);
 
     private final Tapes tapes;
-    private final Map<Class<?>, Boolean> independent = new HashMap<>();
     private final Map<Object, Set<Tape>> bySharedRun = new HashMap<>();
     private Tape current = unusedTape();
 
@@ -74,18 +73,14 @@ final class TapeRecorder implements Suite.Interceptor {
         current = new Tape();
         try {
             TryExecutionResult result = real.execute(sample);
-            if (result.isSatisfied() && independent.computeIfAbsent(check.type(), TapeRecorder::hasIndependentTries)) {
+            // A course's check may judge all its tries together, through a static collection.
+            if (result.isSatisfied() && !ActiveCourse.has(check.type())) {
                 tapes.put(check, sample, current);
             }
             return result;
         } finally {
             current = unusedTape();
         }
-    }
-
-    /** With jqwik's statistics and hooks, a check can judge all its tries together. A course's may do so in any way. */
-    private static boolean hasIndependentTries(Class<?> checks) {
-        return !ActiveCourse.has(checks);
     }
 
     @Override

@@ -2,20 +2,15 @@ package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.diagram.Print;
-import gossipkit.grading.core.diagram.RecordedCall;
 import gossipkit.grading.core.lab.CheckCode;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.linking.Instrumentation;
-import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.SampleJson;
-import gossipkit.grading.core.result.StateTable;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.remote.testrunner.LinkedClasses;
 import gossipkit.grading.remote.testrunner.RepeatableJdk;
 import gossipkit.grading.remote.testrunner.SeedHook;
 import gossipkit.grading.remote.testrunner.TestLoader;
-import gossipkit.tests.Run;
 import gossipkit.tests.RunState;
 import gossipkit.tests.Subject;
 import java.io.IOException;
@@ -24,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import net.jqwik.api.lifecycle.PropertyAttributes;
 import net.jqwik.api.lifecycle.TryExecutionResult;
 import net.jqwik.api.lifecycle.TryExecutor;
@@ -36,6 +32,9 @@ import org.junit.platform.launcher.TestIdentifier;
 public final class PlainRun implements TestExecutionListener {
 
     private static final Map<Class<?>, Map<String, byte[]>> PACKAGES = new HashMap<>();
+    /** Describes a failure without calls of its own, such as that of a coverage check. */
+    private static final String OUTSIDE_TRIES = "outside the tries, of which the first is shown";
+
     private static volatile PlainRun current;
 
     private final CheckInfo check;
@@ -57,10 +56,7 @@ public final class PlainRun implements TestExecutionListener {
     private boolean held;
     private boolean gaveUp;
     private Diagnosis failure;
-    private Run story;
-    private Optional<StateTable> state = Optional.empty();
-    private List<Print> prints = List.of();
-    private List<RecordedCall> recorded = List.of();
+    private Optional<Replay.Ran> shown = Optional.empty();
 
     /**
      * @param shrinkTriesMax how many tries a failing property gets to find a smaller sample
@@ -132,24 +128,9 @@ public final class PlainRun implements TestExecutionListener {
         }
     }
 
-    /** The calls of the try that failed, or else of the first. */
-    Optional<Run> story() {
-        return Optional.ofNullable(story);
-    }
-
-    /** What the calls of {@link #story} printed. */
-    List<Print> prints() {
-        return prints;
-    }
-
-    /** The calls of {@link #story}. */
-    List<RecordedCall> calls() {
-        return recorded;
-    }
-
-    /** What the member held at the end of {@link #story}, if a rule was broken. */
-    Optional<StateTable> state() {
-        return state;
+    /** The record of the smallest try that failed, or else of the first. */
+    Optional<Replay.Ran> shown() {
+        return shown;
     }
 
     private boolean launch() {
@@ -188,12 +169,16 @@ public final class PlainRun implements TestExecutionListener {
             failure = null;
         }
         if (failure == null) {
-            boolean isOneOfMany = test.isTest()
-                    && test.getUniqueIdObject().getLastSegment().getValue().startsWith("#");
-            ended(
-                    aborted ? null : result.getThrowable().orElse(null),
-                    isOneOfMany ? "in the case " + test.getDisplayName() : "");
+            ended(aborted ? null : result.getThrowable().orElse(null), occasionOf(test));
         }
+    }
+
+    private String occasionOf(TestIdentifier test) {
+        if (test.isTest()
+                && test.getUniqueIdObject().getLastSegment().getValue().startsWith("#")) {
+            return "in the case " + test.getDisplayName();
+        }
+        return check.isOfJqwik() && shown.isPresent() && GuardedObject.calls() == callsBeforeTry ? OUTSIDE_TRIES : "";
     }
 
     /** A property is about to run. It keeps a seed that it names. */
@@ -248,11 +233,7 @@ public final class PlainRun implements TestExecutionListener {
     private Optional<Diagnosis> ended(Throwable thrown, String which) {
         stopwatch.lap();
         int calls = (int) (GuardedObject.calls() - callsBeforeTry);
-        Optional<Throwable> stop = RunState.current()
-                .takeStop()
-                // The harness of a lab may put up with a later task: in a property with any error, else with its TODO.
-                .filter(any -> !check.isMarkedProperty())
-                .filter(error -> thrown != null || !(error instanceof UnsupportedOperationException));
+        Optional<Throwable> stop = RunState.current().takeStop().filter(error -> decides(error, thrown));
         Optional<Diagnosis> found = stop.map(Diagnosis::of)
                 .or(() -> Optional.ofNullable(thrown)
                         .map(one -> TestFailure.of(
@@ -265,15 +246,28 @@ public final class PlainRun implements TestExecutionListener {
         callsAtFailure = failure == null ? GuardedObject.calls() : callsAtFailure;
         failure = counts ? found.get() : failure;
         if (recorder != null) {
-            if (counts || story == null) {
-                story = recorder.finish();
-                prints = recorder.prints();
-                recorded = recorder.calls();
-                state = counts && failure.outcome() == Outcome.FAILED ? recorder.state() : Optional.empty();
+            if (counts && !which.equals(OUTSIDE_TRIES) || shown.isEmpty()) {
+                shown = Optional.of(Replay.Ran.of(found, recorder));
             }
             recorder.restart();
         }
         callsBeforeTry = GuardedObject.calls();
         return found;
+    }
+
+    /**
+     * Whether an error or a TODO of the subject fails the try, whatever the test made of it. The harness of a lab may put
+     * up with those of a later task, so a marked property decides itself, unless a fixture has replaced its result.
+     */
+    private boolean decides(Throwable stop, Throwable thrown) {
+        if (!check.isMarkedProperty()) {
+            return thrown != null || !(stop instanceof UnsupportedOperationException);
+        }
+        return thrown instanceof AssertionError
+                && !Thrown.comesFromSubject(thrown)
+                && Stream.of(thrown.getStackTrace())
+                        .noneMatch(frame ->
+                                frame.getMethodName().equals(check.method().getName()))
+                && check.method().getReturnType() == void.class;
     }
 }

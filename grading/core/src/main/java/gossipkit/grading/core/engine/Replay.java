@@ -116,8 +116,8 @@ public final class Replay {
                 if (diagnosis.filter(RunKind.of(check.lab())::losesCalls).isPresent()) {
                     return diagnosis.get().resultOf(check).withToken(token);
                 }
-                Run story = run.story().orElseGet(recorder::finish);
-                return result(check, new Ran(diagnosis, story, run.prints(), run.calls(), run.state()))
+                Ran shown = run.shown().orElseGet(() -> Ran.of(Optional.empty(), recorder));
+                return result(check, new Ran(diagnosis, shown.run(), shown.prints(), shown.calls(), shown.state()))
                         .withToken(token);
             }
             subject.prepareFor(check.hidden());
@@ -133,7 +133,7 @@ public final class Replay {
     }
 
     /** What went wrong, if anything did, and what had happened. */
-    private record Ran(
+    record Ran(
             Optional<Diagnosis> diagnosis,
             Run run,
             List<Print> prints,

@@ -89,12 +89,17 @@ final class DirectCalls {
             return false;
         }
         boolean isDefault = source.value().isEmpty() && source.supplier() == ArbitrarySupplier.NONE.class;
-        return isDefault && isScalar(parameter.getType()) || isHistory(parameter.getParameterizedType());
+        return isDefault && isScalar(parameter.getType()) || isHistory(parameter);
     }
 
-    private static boolean isHistory(Type type) {
+    /** The steps of a history are types of the checks, and not of the JDK or the lab's API. */
+    private static boolean isHistory(Parameter parameter) {
+        Type type = parameter.getParameterizedType();
+        String ownPackage =
+                parameter.getDeclaringExecutable().getDeclaringClass().getPackageName() + ".";
         return isList(type)
-                && partsOf(type).get(0).getTypeName().startsWith("gossipkit.")
+                && Stream.of("gossipkit.tests.", ownPackage)
+                        .anyMatch(partsOf(type).get(0).getTypeName()::startsWith)
                 && Reachable.from(List.of(type), DirectCalls::partsOf).stream().allMatch(DirectCalls::isData);
     }
 

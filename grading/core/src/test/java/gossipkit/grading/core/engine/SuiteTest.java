@@ -13,6 +13,7 @@ import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.Message;
 import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.core.result.SampleJson;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.sim.TraceEvent;
@@ -56,7 +57,7 @@ class SuiteTest {
     void shrinksToTheSmallestSampleAndTellsItsRun() {
         CheckResult result = result(Specimen.idle(), "refutation.no-claim-above100");
 
-        assertThat(result.token().map(Token::sample)).contains("[[[[\"SUSPECT\",101]],true,\"\"]]");
+        assertThat(result.token().map(Token::sample)).contains(SampleJson.NONE);
         assertThat(CheckReport.of(result).message().map(Message::text).orElse(""))
                 .startsWith("rule S1: a member refutes a claim that it is SUSPECT")
                 .endsWith("\nexpected: at most 100\nfound: 101");

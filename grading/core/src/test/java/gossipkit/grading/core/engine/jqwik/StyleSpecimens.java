@@ -20,13 +20,9 @@ import net.jqwik.api.constraints.NotEmpty;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Assertions;
 
-/** Checks that change their arguments, keep state, or fail without an assertion. */
+/** Checks that change their arguments, or fail without an assertion. */
 @Checks("overwrite")
 public class StyleSpecimens {
-
-    private static int calls;
-
-    private final Register field = Claim.register();
 
     @Property(tries = 10)
     @Check(rules = "V1")
@@ -70,12 +66,6 @@ public class StyleSpecimens {
 
     @Property(tries = 10)
     @Check(rules = "V1")
-    void subjectInField(@ForAll int n) {
-        Claim.checkOn(field, n);
-    }
-
-    @Property(tries = 10)
-    @Check(rules = "V1")
     void subjectInGenerator(@ForAll("subjectInGeneratorValues") Register value) {
         Claim.checkOn(value, "new");
     }
@@ -94,13 +84,6 @@ public class StyleSpecimens {
     @Provide
     Arbitrary<List<Bytes>> writeInGeneratorValues() {
         return Arbitraries.integers().between(1, 99).map(n -> Claim.overwrite(Claim.register(), n));
-    }
-
-    @Property(tries = 10)
-    @Check(rules = "V1")
-    void staticCounter(@ForAll int n) {
-        calls++;
-        Claim.check(n, calls);
     }
 
     @Property(tries = 10)

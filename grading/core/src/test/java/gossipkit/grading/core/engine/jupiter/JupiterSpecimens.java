@@ -12,6 +12,7 @@ import gossipkit.tests.Checks;
 import gossipkit.tests.Subject;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
@@ -66,7 +67,7 @@ public final class JupiterSpecimens {
 
         @Test
         void crashesOnAWrongAnswer() {
-            member.tick().iterator().next();
+            member.bootstrap(List.of(Address.parse("10.0.0.2:7946"))).iterator().next();
         }
 
         @Test
