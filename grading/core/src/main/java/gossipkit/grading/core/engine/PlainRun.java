@@ -19,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import net.jqwik.api.lifecycle.PropertyAttributes;
 import net.jqwik.api.lifecycle.TryExecutionResult;
 import net.jqwik.api.lifecycle.TryExecutor;
@@ -263,11 +262,6 @@ public final class PlainRun implements TestExecutionListener {
         if (!check.isMarkedProperty()) {
             return thrown != null || !(stop instanceof UnsupportedOperationException);
         }
-        return thrown instanceof AssertionError
-                && !Thrown.comesFromSubject(thrown)
-                && Stream.of(thrown.getStackTrace())
-                        .noneMatch(frame ->
-                                frame.getMethodName().equals(check.method().getName()))
-                && check.method().getReturnType() == void.class;
+        return thrown != null && TestFailure.isFromAfterTry(thrown);
     }
 }

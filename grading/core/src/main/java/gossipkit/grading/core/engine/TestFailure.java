@@ -49,6 +49,9 @@ public final class TestFailure {
     private static final Pattern CLASS_NAME =
             Pattern.compile("([A-Z][a-z][^\\[]{0,200}|[.$][A-Z\\d]{1,200}|\\[[A-Z]|;)$");
 
+    /** How jqwik introduces a failure in a stateful property. */
+    private static final Pattern ACTIONS = Pattern.compile("^.* failed after (the )?following actions:");
+
     private TestFailure() {}
 
     /** A message and its place, without what differs between processes. It is one line, since AssertJ's first says nothing. */
@@ -116,13 +119,19 @@ public final class TestFailure {
                 : of(thrown, check, "", check.type().getName()::equals, subjectWasCalled);
     }
 
+    /** jqwik lets a failure in an {@code @AfterTry} method replace that of the try. */
+    static boolean isFromAfterTry(Throwable thrown) {
+        return !Thrown.comesFromSubject(thrown)
+                && Stream.of(thrown.getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().startsWith("net.jqwik.")
+                                && frame.getMethodName().equals("afterTry"));
+    }
+
     /** jqwik wraps what an action or an invariant throws, in an error that lists all actions. The diagram has those. */
     private static Throwable unwrapped(Throwable thrown) {
         boolean isWrapper = thrown instanceof AssertionFailedError
                 && thrown.getCause() != null
-                && Stream.of(thrown.getStackTrace())
-                        .limit(1)
-                        .anyMatch(frame -> frame.getClassName().startsWith("net.jqwik."));
+                && ACTIONS.matcher(thrown.getMessage()).find();
         return isWrapper ? unwrapped(thrown.getCause()) : thrown;
     }
 

@@ -118,6 +118,9 @@ class JqwikFeaturesTest {
                     .map(WireText::of)
                     .containsExactlyElementsOf(local.stream().map(WireText::of).toList());
             assertThat(local)
+                    .map(check -> check.message().orElseThrow().found())
+                    .noneMatch(text -> text.contains("following actions"));
+            assertThat(local)
                     .filteredOn(check -> check.outcome() == Outcome.FAILED)
                     .filteredOn(check ->
                             check.message().orElseThrow().failure().rule().isEmpty())
