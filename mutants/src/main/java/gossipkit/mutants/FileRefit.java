@@ -35,14 +35,37 @@ final class FileRefit {
 
     /**
      * A low cost for lost lines finds the right place after a line has changed, and a high cost after many were added.
-     * Nothing tells which edit was made, so both must agree.
+     * Unless the edit is clearly an insertion, both must agree.
      */
     private TreeMap<Integer, Hunk> placeChanges(Hunk hunk) {
+        if (isSplitByInsertion(hunk.before())) {
+            return placeChanges(hunk, file.size());
+        }
         TreeMap<Integer, Hunk> placed = placeChanges(hunk, LOW_COST_OF_LOST_LINE);
         if (!placed.equals(placeChanges(hunk, file.size()))) {
             throw new BrokenMutant("resembles several places");
         }
         return placed;
+    }
+
+    /** Whether the file has all those lines, in two pieces around one block that repeats none of their statements. */
+    private boolean isSplitByInsertion(List<String> lines) {
+        for (int cut = 1; cut < lines.size(); cut++) {
+            List<String> head = lines.subList(0, cut);
+            List<String> tail = lines.subList(cut, lines.size());
+            // One piece may be as common as a closing brace. Its occurrence next to the other piece counts.
+            int searchFrom = occursTwice(tail) ? Collections.indexOfSubList(file, head) + cut : 0;
+            int offset = Collections.indexOfSubList(file.subList(Math.min(searchFrom, file.size()), file.size()), tail);
+            int end = searchFrom + offset;
+            int start = offset < 0 ? -1 : Collections.lastIndexOfSubList(file.subList(0, end), head);
+            if (start >= 0
+                    && !(occursTwice(head) && occursTwice(tail))
+                    && file.subList(start + cut, end).stream()
+                            .noneMatch(line -> line.matches(".*\\w.*") && lines.contains(line))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Each change gets its own place, since the lines between two changes may have been edited. */

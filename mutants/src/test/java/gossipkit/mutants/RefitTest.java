@@ -82,6 +82,7 @@ class RefitTest {
             instead of inner context  | '-a,+A, b,-c,+C'    | a,new,c             | A,new,C
             with a similar place      | ' a, b,-c,+C, d'    | a,b,new,c,d,x,b,c,d | a,b,new,C,d,x,b,c,d
             where context must grow   | ' a, b,-c,+C'       | a,x,b,c,y,x,b,c     | a,x,b,C,y,x,b,c
+            in a long block           | ' a, b,-c,+C, d'    | a,b,1,2,3,4,5,6,7,8,c,d | a,b,1,2,3,4,5,6,7,8,C,d
             close to an addition      | ' a, b,+B, c, d'    | a,b,c,new,d         | a,b,B,c,new,d
             """)
     void aNewLineStaysAndTheChangesKeepTheirPlaces(String where, String hunk, String file, String mutated) {
