@@ -60,7 +60,6 @@ final class SourceMutations {
     /** What is returned instead, by how PIT's description names it. */
     private static final Pattern RETURNED = Pattern.compile(" with (?:Boolean\\.)?(\"\"|[\\w.]+) for ");
 
-    private final String file;
     private final JavaText source;
 
     /**
@@ -73,11 +72,10 @@ final class SourceMutations {
      */
     record Mutation(String file, int line, String kind, String what, String method, String text) {}
 
-    private record Change(String kind, String what, Function<TreePath, Optional<Edit>> edit) {}
+    record Change(String kind, String what, Function<TreePath, Optional<Edit>> edit) {}
 
-    private SourceMutations(String file, String text) {
-        this.file = file;
-        this.source = JavaText.parse(text).orElseThrow();
+    SourceMutations(JavaText source) {
+        this.source = source;
     }
 
     /** For each mutation of PIT's default mutators, the edits that may stand for it. */
@@ -87,7 +85,9 @@ final class SourceMutations {
                 method -> true,
                 Mutator.newDefaults());
         Map<String, SourceMutations> files = new HashMap<>();
-        sources.files().forEach((file, text) -> files.put(file, new SourceMutations(file, text)));
+        sources.files()
+                .forEach((file, text) ->
+                        files.put(file, new SourceMutations(JavaText.parse(text).orElseThrow())));
         List<List<Mutation>> all = new ArrayList<>();
         compiled.writtenClasses().stream()
                 .flatMap(name -> pit.findMutations(ClassName.fromString(name)).stream())
@@ -96,7 +96,7 @@ final class SourceMutations {
                         .thenComparing(MutationDetails::getMutator))
                 .forEach(details -> {
                     String file = compiled.fileOf(details.getClassName().asJavaName());
-                    List<Mutation> edits = files.get(file).asEdits(details);
+                    List<Mutation> edits = files.get(file).asEdits(file, details);
                     // PIT also replaces "return true" with itself.
                     List<Mutation> real = edits.stream()
                             .filter(one -> !one.text().equals(sources.files().get(one.file())))
@@ -109,8 +109,9 @@ final class SourceMutations {
     }
 
     /** PIT tells only a line, and javac may give an operator any line of its statement. So each place there that fits is taken. */
-    private List<Mutation> asEdits(MutationDetails details) {
-        Change change = changeOf(details);
+    private List<Mutation> asEdits(String file, MutationDetails details) {
+        String mutator = details.getMutator().substring(details.getMutator().lastIndexOf('.') + 1);
+        Change change = changeOf(mutator, details.getDescription(), details.getMethod());
         return source.nodes().stream()
                 .filter(node -> isAt(node, details.getLineNumber()))
                 .flatMap(node -> change.edit().apply(node).stream()
@@ -134,16 +135,15 @@ final class SourceMutations {
                 .isPresent();
     }
 
-    private static <T> Optional<T> around(TreePath node, Class<T> kind) {
+    static <T> Optional<T> around(TreePath node, Class<T> kind) {
         return StreamSupport.stream(node.spliterator(), false)
                 .filter(kind::isInstance)
                 .map(kind::cast)
                 .findFirst();
     }
 
-    private Change changeOf(MutationDetails details) {
-        String description = details.getDescription();
-        return switch (details.getMutator().substring(details.getMutator().lastIndexOf('.') + 1)) {
+    Change changeOf(String mutator, String description, String method) {
+        return switch (mutator) {
             case "ConditionalsBoundaryMutator" ->
                 new Change("boundary", "a boundary is off by one", node -> operator(node.getLeaf(), BOUNDARIES));
             case "NegateConditionalsMutator" -> new Change("condition", "a condition is negated", this::negation);
@@ -153,7 +153,11 @@ final class SourceMutations {
                 new Change("sign", "a minus sign is missing", node -> without(Tree.Kind.UNARY_MINUS, node.getLeaf()));
             case "VoidMethodCallMutator" ->
                 new Change("call", "a call is missing", node -> withoutCall(node, description));
-            default -> new Change("result", "a result is replaced", node -> result(node, details));
+            default ->
+                new Change(
+                        "result",
+                        "a result is replaced",
+                        node -> result(node, description, method.contains("lambda$")));
         };
     }
 
@@ -193,7 +197,7 @@ final class SourceMutations {
         return node.getKind() == Tree.Kind.CONDITIONAL_AND || node.getKind() == Tree.Kind.CONDITIONAL_OR;
     }
 
-    private boolean isCondition(TreePath expression) {
+    boolean isCondition(TreePath expression) {
         Tree parent = expression.getParentPath().getLeaf();
         return switch (parent.getKind()) {
             case IF, WHILE_LOOP, DO_WHILE_LOOP, FOR_LOOP -> true;
@@ -231,9 +235,8 @@ final class SourceMutations {
         return Optional.of(source.replacing(parent instanceof ExpressionStatementTree ? parent : call, "{}"));
     }
 
-    private Optional<Edit> result(TreePath node, MutationDetails details) {
-        Matcher value = RETURNED.matcher(details.getDescription());
-        boolean ofLambda = details.getMethod().startsWith("lambda$");
+    private Optional<Edit> result(TreePath node, String description, boolean ofLambda) {
+        Matcher value = RETURNED.matcher(description);
         Tree result = null;
         if (node.getLeaf() instanceof ReturnTree statement
                 && (!ofLambda || around(node, LambdaExpressionTree.class).isPresent())) {
@@ -248,7 +251,7 @@ final class SourceMutations {
         String text = named.contains(".empty")
                 ? (named.startsWith("Stream") ? "java.util.stream." : "java.util.") + named + "()"
                 : named.toLowerCase(Locale.ROOT);
-        String boxed = details.getDescription().split(" ")[1];
+        String boxed = description.split(" ")[1];
         return Optional.of(source.replacing(
                 result, Map.of("Double", "0.0", "Float", "0f", "Long", "0L").getOrDefault(boxed, text)));
     }
