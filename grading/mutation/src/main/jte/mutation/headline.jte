@@ -6,6 +6,6 @@
 @for(String sentence : InstructorReport.headline(reports))
 <p>${sentence}</p>
 @endfor
-@for(var problem : reports.stream().flatMap(report -> report.pit().problems().stream()).distinct().toList())
-<p><strong>${problem.toString()}</strong></p>
+@for(String problem : InstructorReport.problems(reports))
+<p><strong>${problem}</strong></p>
 @endfor

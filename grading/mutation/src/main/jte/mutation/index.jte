@@ -32,6 +32,7 @@
 !{String link = report.lab().id() + "/report.html";}
 <tr>
 <th scope="row"><a href="${link}">${report.lab().id()}</a></th>
+@if(report.matrix().hasScore())
 <td>@template.mutation.score(score = report.score(), origins = report.provenance().mutants())</td>
 <td>@template.mutation.outcome(outcome = report.pit().reference())</td>
 <td>@template.mutation.variants(pit = report.pit())</td>
@@ -40,13 +41,16 @@
 <td><a href="${link}#changes">${report.changesText()}</a></td>
 <td><a href="${link}#first-failures">${report.matrix().firstFailures().toString()}</a></td>
 <td><a href="${link}#first-failures">${report.matrix().suspects().toString()}</a></td>
+@else
+<td colspan="8"><span class="badge bad">no score</span> The reference fails a check.</td>
+@endif
 </tr>
 @endfor
 </tbody>
 </table>
 </div>
 <p>Each lab's page has the commands that run its recorded and cached results again.</p>
-@if(!page.reports().stream().allMatch(report -> report.pit().isComplete() || report.pit().variantsPending()))
+@if(page.reports().stream().anyMatch(InstructorReport::lacksPit))
 <p>Some of PIT's results are missing, or stale: the code or the checks have changed since PIT ran. To run it, add <code>--with-pit</code> to <code>kit report</code>.</p>
 @endif
 </section>

@@ -20,7 +20,7 @@
 @endfor
 </tr></thead>
 <tbody>
-@for(MutantResult result : page.report().matrix().mutants())
+@for(MutantResult result : page.report().matrix().compiled())
 !{String id = result.mutant().id();}
 <tr>
 <th scope="row"><a href="${page.link(result)}" title="${result.mutant().title()}">${id}</a></th>

@@ -12,6 +12,17 @@
 @template.piece.course()
 </header>
 <main class="stack">
+@for(String error : report.matrix().errors())
+<p class="card error"><strong>${error}</strong></p>
+@endfor
+@if(!report.matrix().hasScore())
+@for(var check : reference.allFailures())
+<section class="card stack">
+<h2>${check.id()}</h2>
+@template.piece.failure(check = check, run = @``)
+</section>
+@endfor
+@else
 @if(report.suggested().isPresent())
 @template.mutation.suggested(suggested = report.suggested().get(), lab = report.lab())
 @endif
@@ -79,7 +90,7 @@
 @template.piece.fold(id = "legend", summary = @`<h2>Legend</h2>`, content = @`
 <div class="stack">
 <dl class="facts">
-<dt>written mutant</dt><dd>The reference with one deliberate bug. It is killed when a check fails on it with every seed.</dd>
+<dt>written mutant</dt><dd>The reference with one deliberate bug. It is killed when, with every seed, a check fails on it or stops it at a limit.</dd>
 <dt>PIT</dt><dd>A tool that makes small automatic changes of the reference, and of the variants, which are other correct solutions.</dd>
 <dt>points and verdict</dt><dd>What a learner with that bug gets. With several seeds, the points are the best, and the verdict is that of the first seed.</dd>
 <dt>record and cache</dt><dd>Results of earlier runs of the same code and checks. The record is in the lab's <span class="mono">mutants/failures</span>. The cache is on the machine that wrote this report.</dd>
@@ -88,6 +99,7 @@
 </div>
 `)
 </section>
+@endif
 </main>
 <footer class="page-foot"><p>Beside this page: report.md, mutants.json, mutation-report.html and mutation-report.json.</p></footer>
 `)

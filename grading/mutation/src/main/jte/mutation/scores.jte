@@ -10,7 +10,7 @@
 <div class="meters">
 <div>
 <h2>Written mutants killed</h2>
-@if(report.score().of() == 0)
+@if(report.score().of() == 0 && report.matrix().errors().isEmpty())
 <span class="badge">none written</span>
 @else
 @template.mutation.score(score = report.score(), origins = report.provenance().mutants())

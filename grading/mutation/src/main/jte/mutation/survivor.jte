@@ -4,10 +4,15 @@
 @param Survivor survivor
 
 !{var mutation = survivor.mutation();}
+!{var changed = survivor.changedLine();}
 <div class="survivor stack">
-<p><span class="mono">${mutation.method()}</span>, line ${mutation.line()}: ${survivor.description()}
+<p><span class="mono">${mutation.method()}</span>, line ${mutation.line()}${changed.isPresent() ? "" : ": " + survivor.description()}
 @template.piece.badge(text = mutation.exclusion().map(one -> one.kind().label()).orElse("open"), tone = mutation.isOpen() ? Tone.BAD : mutation.leavesDenominator() ? Tone.PLAIN : Tone.WARN)</p>
+@if(changed.isPresent())
+<pre class="diff" tabindex="0" role="group" aria-label="The line before and after"><span class="removed">- ${mutation.source()}</span><span class="added">+ ${changed.get()}</span></pre>
+@else
 <p class="line"><code>${mutation.source()}</code></p>
+@endif
 <dl class="parts">
 @if(!mutation.isOpen())
 <div class="part"><dt>reason</dt><dd>${mutation.exclusion().get().reason()}</dd></div>
@@ -19,18 +24,18 @@
 <div class="part"><dt>mutant</dt><dd class="quoted mono">${answers.found()}</dd></div>
 @endif
 </dl>
+@if(!mutation.coveredBy().isEmpty())
+<details open="${mutation.coveredBy().size() <= 5}"><summary>Checks that reach it: ${mutation.coveredBy().size()}</summary><p class="mono">${String.join(", ", mutation.coveredBy())}</p></details>
+@endif
 @if(survivor.run().flatMap(run -> run.diagram()).isPresent())
 <p class="soft">${survivor.runHeading()}:</p>
 <pre class="quoted" tabindex="0" role="group" aria-label="${survivor.runHeading()}">${survivor.run().get().diagram().get()}</pre>
 @endif
 @if(mutation.isOpen())
-<p><strong>If it breaks a rule,</strong>
+<p>
 @if(survivor.killer().isPresent())
-add <a href="#suggested-${survivor.killer().getAsInt()}">suggested test ${survivor.killer().getAsInt()}</a>.
-@else
-${survivor.remedy()}
-@endif
-@if(mutation.witness().isPresent() && survivor.killer().isEmpty())
+It is killed by <a href="#suggested-${survivor.killer().getAsInt()}">suggested test ${survivor.killer().getAsInt()}</a>.
+@elseif(mutation.witness().isPresent())
 Start from the check <span class="mono">${mutation.witness().get().check()}</span>, which is <span class="mono">${mutation.witness().get().method()}</span>.
 @endif
 @if(survivor.replay().isPresent())
@@ -40,7 +45,7 @@ This command repeats the run on the original:
 @if(survivor.replay().isPresent())
 @template.piece.command(line = survivor.replay().get())
 @endif
-<p><strong>If no check can kill it,</strong> add this line to <span class="mono">${survivor.target().exclusionsFile()}</span>. Below it, indented by four spaces, write <code>equivalent:</code>, <code>unspecified:</code> or <code>not tested:</code>, and the reason.</p>
+<p>Its exclusion, for <span class="mono">${survivor.target().exclusionsFile()}</span>:</p>
 @template.piece.command(line = mutation.entry())
 @endif
 </div>

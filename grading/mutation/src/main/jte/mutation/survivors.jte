@@ -1,19 +1,21 @@
 @import gossipkit.grading.report.html.Tone
 @import gossipkit.grading.mutation.report.InstructorPage
 @import gossipkit.grading.mutation.MutantResult
+@import gossipkit.grading.mutation.Survivor
 @import gossipkit.grading.mutation.UnmutatedMethod
 
 @param InstructorPage page
 
 !{var pit = page.report().pit();}
+!{String written = page.report().matrix().errors().isEmpty() ? "written mutant" : "written mutant that compiles";}
 <section class="card stack" id="survivors">
 <h2>Survivors</h2>
 @if(page.report().openSurvivors() > 0)
 <p><span class="badge bad">${page.report().openSurvivors()} open</span> No check kills these, and they have no valid exclusion. A witness is a run in which a mutant of PIT answers differently from its original.</p>
 @elseif(pit.isComplete())
-<p><span class="badge good">none open</span> Every written mutant is killed. Each mutant of PIT is killed, or has an exclusion.</p>
+<p><span class="badge good">none open</span> Every ${written} is killed. Each mutant of PIT is killed, or has an exclusion.</p>
 @else
-<p><span class="badge good">none known</span> Every written mutant is killed.</p>
+<p><span class="badge good">none known</span> Every ${written} is killed.</p>
 @endif
 @if(pit.hasExclusions())
 <p><a href="#exclusions">The survivors with an exclusion</a> are at the end of this page.</p>
@@ -35,6 +37,11 @@ PIT is a tool that generates more mutants. To see which of them survive, add <co
 @for(MutantResult result : page.report().matrix().survivors())
 <p><a class="mono" href="${page.link(result)}">${result.mutant().id()}</a> ${result.mutant().title()} @template.piece.badge(text = result.status().name(), tone = Tone.BAD)</p>
 @endfor
+@if(pit.openSurvivors() > 0)
+<p><strong>If a mutant of PIT breaks a rule,</strong> ${Survivor.remedy(page.report().lab())}
+<strong>If no check can kill it,</strong> add its exclusion to the file that is named with it. Below that line, indented by four spaces, write <code>equivalent:</code>, <code>unspecified:</code> or <code>not tested:</code>, and the reason.</p>
+<p class="soft">PIT changes bytecode, so a replaced expression still has its side effects. Where the changed line is not certain, you see PIT's own words, in which a condition may be negated.</p>
+@endif
 @template.mutation.mutations(report = page.report(), open = true)
 @if(!pit.unmutated().isEmpty())
 <p id="unmutated">${UnmutatedMethod.HEADING}</p>

@@ -12,7 +12,7 @@
 <section class="card stack" id="tasks">
 <h2>Kills by task</h2>
 <table class="chart">
-<thead><tr><th scope="col">task</th><th scope="col">of ${matrix.mutants().size()} ${matrix.kinds()}</th>@if(pit.isPresent())<th scope="col">of PIT's ${pit.get().score().of()} on the reference</th>@endif</tr></thead>
+<thead><tr><th scope="col">task</th><th scope="col">of ${matrix.compiled().size()} ${matrix.kinds()}</th>@if(pit.isPresent())<th scope="col">of PIT's ${pit.get().score().of()} on the reference</th>@endif</tr></thead>
 <tbody>
 @for(TaskKills kills : tasks)
 <tr>

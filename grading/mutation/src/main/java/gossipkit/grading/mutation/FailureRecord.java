@@ -126,7 +126,7 @@ public final class FailureRecord {
 
     /** The ids of the checks that it fails. Grades it if it is missing. */
     public List<String> failed(KnownMutant mutant) {
-        return get(mutant).killers();
+        return get(mutant).failed();
     }
 
     /** Which of those checks the mutant fails. Only these are run. */
@@ -136,6 +136,6 @@ public final class FailureRecord {
                         run.codeHash(mutant),
                         MutantFailures.class,
                         () -> run.check(mutant, some, seed))
-                .killers();
+                .failed();
     }
 }

@@ -7,9 +7,7 @@ import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.mutation.MutantJob.Kind;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -46,16 +44,15 @@ public final class IncrementalMatrix {
      * Finds out what becomes of each mutant. Only those that survive their earlier killers meet all checks.
      *
      * @param otherWork is done in this process while the other cores begin
+     * @return results of which only the status is final
      */
-    public Map<KnownMutant, MutantResult.Status> decide(Runnable otherWork, Progress progress) {
+    public List<MutantResult> decide(Runnable otherWork, Progress progress) {
         MutantQueue queue = new MutantQueue(run, progress);
         rows.stream().filter(Row::isUndecided).forEach(row -> row.queueEarlierKillers(queue));
         queue.drainAfter(otherWork);
         rows.stream().filter(Row::isUndecided).forEach(row -> row.queueRest(queue));
         queue.drain();
-        Map<KnownMutant, MutantResult.Status> statuses = new LinkedHashMap<>();
-        results().forEach(result -> statuses.put(result.mutant(), result.status()));
-        return statuses;
+        return results();
     }
 
     public boolean isComplete() {

@@ -1,5 +1,6 @@
 package gossipkit.grading.mutation;
 
+import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import java.util.List;
 import java.util.function.Predicate;
@@ -11,13 +12,53 @@ import java.util.stream.Stream;
  * @param seed the first seed
  * @param seeds with how many seeds in a row
  * @param reference the reference's report with the first seed, or with the first at which a check did not pass
- * @param mutants one result for each, in the catalogue's order
+ * @param mutants one result for each, in the catalogue's order; none if the reference fails a check
  */
 public record KillMatrix(long seed, int seeds, GradeReport reference, List<MutantResult> mutants) {
 
+    /** Drops the results if the reference fails a check, since that check would seem to kill every mutant. */
+    public KillMatrix {
+        mutants = reference.allFailures().isEmpty() ? mutants : List.of();
+    }
+
+    /** The ids of the checks that the reference does not pass. */
+    public List<String> referenceFails() {
+        return reference.allFailures().stream().map(CheckReport::id).toList();
+    }
+
+    /** Whether the lab has a mutation score. */
+    public boolean hasScore() {
+        return referenceFails().isEmpty();
+    }
+
+    /** A message for each fault of the lab: a failing reference, or a mutant that does not compile. */
+    public List<String> errors() {
+        if (!hasScore()) {
+            return List.of("error: " + reference.lab() + " has no mutation score, because its reference does not pass "
+                    + String.join(", ", referenceFails()) + " with seed "
+                    + reference.header().seed().orElse(seed) + ". Correct the checks or the reference.");
+        }
+        return with(MutantResult.Status.NOT_COMPILED).stream()
+                .map(result -> "error: " + result.mutant().argument()
+                        + " does not compile, so it counts in no score."
+                        + " Grade it to see the compiler's message.")
+                .toList();
+    }
+
+    /** The mutants on which the checks have run. */
+    public List<MutantResult> compiled() {
+        return mutants.stream()
+                .filter(result -> result.status() != MutantResult.Status.NOT_COMPILED)
+                .toList();
+    }
+
+    private List<MutantResult> with(MutantResult.Status status) {
+        return mutants.stream().filter(result -> result.status() == status).toList();
+    }
+
     /** How many were killed. */
     public int killed() {
-        return mutants.size() - survivors().size();
+        return with(MutantResult.Status.KILLED).size();
     }
 
     /** The seeds, in words. */
@@ -32,7 +73,7 @@ public record KillMatrix(long seed, int seeds, GradeReport reference, List<Mutan
 
     /** What to call its mutants: an import generates some. */
     public String kinds() {
-        if (written().size() == mutants.size()) {
+        if (written().size() == compiled().size()) {
             return "written mutants";
         }
         return written().isEmpty() ? "generated mutants" : "written and generated mutants";
@@ -40,7 +81,9 @@ public record KillMatrix(long seed, int seeds, GradeReport reference, List<Mutan
 
     /** Those that count for a mutation score. */
     public List<MutantResult> written() {
-        return mutants.stream().filter(result -> !result.mutant().isGenerated()).toList();
+        return compiled().stream()
+                .filter(result -> !result.mutant().isGenerated())
+                .toList();
     }
 
     /** The share of the written mutants that is killed. */
@@ -54,9 +97,7 @@ public record KillMatrix(long seed, int seeds, GradeReport reference, List<Mutan
 
     /** The mutants that no check caught. */
     public List<MutantResult> survivors() {
-        return mutants.stream()
-                .filter(result -> result.status() != MutantResult.Status.KILLED)
-                .toList();
+        return with(MutantResult.Status.SURVIVED);
     }
 
     /** The share of the mutants whose first failure names the rule in their header. */
@@ -66,12 +107,12 @@ public record KillMatrix(long seed, int seeds, GradeReport reference, List<Mutan
 
     /** Those of an imported lab may name none. */
     private Stream<MutantResult> withRule() {
-        return mutants.stream().filter(result -> !result.mutant().rule().isEmpty());
+        return compiled().stream().filter(result -> !result.mutant().rule().isEmpty());
     }
 
     /** The share of the mutants with a changed line among their suspects, if their grades have explained failures. */
     public Score suspects() {
-        return score(mutants, MutantResult::leadsToItsLine);
+        return score(compiled(), MutantResult::leadsToItsLine);
     }
 
     /** The mutants whose first failure does not name their rule. */
@@ -91,6 +132,6 @@ public record KillMatrix(long seed, int seeds, GradeReport reference, List<Mutan
      * Whether the reference passed everything, the bonus too, and each mutant was killed by the item that it declares.
      */
     public boolean isAsDeclared() {
-        return reference.isPerfect() && mutants.stream().allMatch(MutantResult::isKilledAsDeclared);
+        return hasScore() && reference.isPerfect() && mutants.stream().allMatch(MutantResult::isKilledAsDeclared);
     }
 }

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
  * Gives each new mutant its line in {@code mutants/kills.txt}, and takes those away that are no mutants any more.
  * Mutants of the bonus have none, and neither have those of a lab without any number in the table: they are all worth
  * the same. The other lines stay as they are: what a learner's test is worth must not move because a check was added.
+ * A mutant that is only stopped at a limit gets no line either.
  */
 public final class KillsRefresh {
 
@@ -59,14 +60,20 @@ public final class KillsRefresh {
         old.checks().keySet().stream()
                 .filter(id -> !checks.containsKey(id))
                 .forEach(id -> result.changes().add("- " + id));
-        for (MutantResult mutant : run.results(without(old, mutants), progress)) {
-            String id = mutant.mutant().id();
-            if (mutant.status() == MutantResult.Status.KILLED) {
-                checks.put(id, mutant.killedBy().size());
-                result.changes().add("+ " + id + " " + mutant.killedBy().size());
-            } else {
-                result.refused().add(id + " " + mutant.status());
+        List<KnownMutant> added = without(old, mutants);
+        for (KnownMutant mutant : added) {
+            List<MutantFailures> runs = run.grade(mutant, run.seeds());
+            MutantResult.Status status =
+                    MutantResult.of(mutant, runs, run.catalogue()).status();
+            if (status != MutantResult.Status.KILLED) {
+                result.refused().add(mutant.id() + " " + status);
+            } else if (runs.stream().noneMatch(one -> one.failed().isEmpty())) {
+                List<String> failed = new ArrayList<>(runs.get(0).failed());
+                runs.forEach(one -> failed.retainAll(one.failed()));
+                checks.put(mutant.id(), failed.size());
+                result.changes().add("+ " + mutant.id() + " " + failed.size());
             }
+            progress.ended(added.indexOf(mutant) + 1, added.size());
         }
         if (!checks.equals(old.checks())) {
             OutputFolder.writeFile(file, new KillsTable(old.remarks(), checks).text());

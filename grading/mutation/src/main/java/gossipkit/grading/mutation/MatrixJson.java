@@ -25,6 +25,9 @@ public final class MatrixJson {
         matrix.checks().forEach(check -> fill(checks.addObject(), check));
         root.put("killed", matrix.killed());
         root.put("total", matrix.mutants().size());
+        if (!matrix.hasScore()) {
+            root.putPOJO("referenceFails", matrix.referenceFails());
+        }
         return JsonText.of(root);
     }
 

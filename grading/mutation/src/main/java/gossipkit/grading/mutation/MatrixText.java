@@ -19,6 +19,9 @@ public final class MatrixText {
 
     /** The whole matrix. */
     public static String of(KillMatrix matrix, Paint paint) {
+        if (!matrix.hasScore()) {
+            return errors(matrix, paint);
+        }
         int width = matrix.mutants().stream()
                 .mapToInt(result -> result.mutant().id().length())
                 .max()
@@ -105,7 +108,7 @@ public final class MatrixText {
 
     static String summary(KillMatrix matrix, Paint paint) {
         Score score = matrix.score();
-        int generated = matrix.mutants().size() - score.of();
+        int generated = matrix.compiled().size() - score.of();
         String killed = score.killed() + " of " + score.of() + " killed";
         if (generated > 0) {
             killed = "generated mutants: " + generated + ", kept because the tests killed them; no longer killed: "
@@ -119,6 +122,10 @@ public final class MatrixText {
                 + matrix.reference().bonusMax();
         String line =
                 "  " + killed + "; " + reference + (matrix.reference().lab().isImported() ? "" : bonus);
-        return (matrix.isAsDeclared() ? paint.good(line) : paint.bad(line)) + "\n";
+        return (matrix.isAsDeclared() ? paint.good(line) : paint.bad(line)) + "\n" + errors(matrix, paint);
+    }
+
+    private static String errors(KillMatrix matrix, Paint paint) {
+        return matrix.errors().stream().map(error -> paint.bad(error) + "\n").collect(Collectors.joining());
     }
 }

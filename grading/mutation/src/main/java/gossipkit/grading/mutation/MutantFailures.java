@@ -58,13 +58,14 @@ public record MutantFailures(
         return new MutantFailures(both, first, notCompiled);
     }
 
-    /** The ids of the checks that it fails or crashes in. */
+    /** The ids of the checks that it fails, crashes in, or exceeds a limit in. */
     List<String> killers() {
-        return idsWith(Outcome.FAILED, Outcome.CRASHED);
+        return idsWith(Outcome.FAILED, Outcome.CRASHED, Outcome.TIMED_OUT);
     }
 
-    boolean timedOut() {
-        return !idsWith(Outcome.TIMED_OUT).isEmpty();
+    /** The killers without those that stop it at a limit. Only these affect the points for learners' tests. */
+    List<String> failed() {
+        return idsWith(Outcome.FAILED, Outcome.CRASHED);
     }
 
     private List<String> idsWith(Outcome... outcomes) {

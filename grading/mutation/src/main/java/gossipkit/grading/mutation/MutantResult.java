@@ -58,8 +58,7 @@ public record MutantResult(
                         BinaryOperator.maxBy(Comparator.naturalOrder())));
         List<String> killers = new ArrayList<>(runs.get(0).killers());
         runs.forEach(run -> killers.retainAll(run.killers()));
-        Status notKilled = runs.stream().anyMatch(MutantFailures::timedOut) ? Status.TIMED_OUT : Status.SURVIVED;
-        Status status = runs.stream().anyMatch(run -> run.killers().isEmpty()) ? notKilled : Status.KILLED;
+        Status status = runs.stream().anyMatch(run -> run.killers().isEmpty()) ? Status.SURVIVED : Status.KILLED;
         Optional<Points> bonus = Optional.of(best(grades, true)).filter(points -> mutant.bonus());
         return new MutantResult(
                 mutant,
@@ -83,13 +82,13 @@ public record MutantResult(
 
     /** What can become of a mutant. */
     public enum Status {
-        /** With every seed, a check failed. */
+        /** With every seed, a check failed, or stopped it at a limit. */
         KILLED,
         /** With some seed, every check passed. */
         SURVIVED,
-        /** It is no Java any more. */
+        /** An error in the mutant, which counts in no score. */
         NOT_COMPILED,
-        /** It was stopped by the clock, and failed no check with some seed. */
+        /** Only in histories from before 1.7.0, when a limit did not kill a mutant. */
         TIMED_OUT
     }
 

@@ -62,10 +62,9 @@ public record PitFindings(
 
     private static List<String> survivorLines(PitOutcome outcome) {
         return outcome.survivors().stream()
-                .map(Survivor::mutation)
-                .filter(PitMutation::isOpen)
-                .map(one -> one.status() + " in the " + outcome.name() + ": " + one.file() + ":" + one.line() + ", "
-                        + one.description())
+                .filter(one -> one.mutation().isOpen())
+                .map(one -> one.mutation().status() + " in the " + outcome.name() + ": "
+                        + one.mutation().file() + ":" + one.mutation().line() + ", " + one.change())
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 import gossipkit.grading.core.analysis.MutationAnalysis;
 import gossipkit.grading.core.analysis.Witness;
 import gossipkit.grading.core.result.Outcome;
+import gossipkit.grading.importer.MutatedLine;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import org.pitest.mutationtest.engine.MutationDetails;
  * @param killedBy the id of the first check that noticed; in a result from a file, maybe those of others too
  * @param exclusion why no check noticed; empty if one did, or if that is open. Older caches have it under its alias
  * @param witness how a survivor compares with its original; empty if the result is from a file
+ * @param coveredBy the ids of the checks that reach a survivor; empty if none does, or if they are unknown
  */
 public record PitMutation(
         String file,
@@ -36,11 +38,18 @@ public record PitMutation(
         String status,
         List<String> killedBy,
         @JsonAlias("proof") Optional<Exclusion> exclusion,
-        Optional<Witness> witness) {
+        Optional<Witness> witness,
+        List<String> coveredBy)
+        implements MutatedLine.Mutant {
 
     static final String NO_COVERAGE = "NO_COVERAGE";
 
     private static final List<String> UNNOTICED = List.of("SURVIVED", NO_COVERAGE);
+
+    /** Older caches lack {@code coveredBy}. */
+    public PitMutation {
+        coveredBy = coveredBy == null ? List.of() : coveredBy;
+    }
 
     /** One from PIT's own report, which comes without class files. */
     public static PitMutation of(MutationDetails details, SortedMap<String, String> sources) {
@@ -75,7 +84,8 @@ public record PitMutation(
                 "NOT_STARTED",
                 List.of(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     public PitMutation with(MutationAnalysis.Fate fate) {
@@ -84,16 +94,36 @@ public record PitMutation(
             return with(how, List.of(killed.check().id()), Optional.empty());
         }
         MutationAnalysis.Survived survived = (MutationAnalysis.Survived) fate;
-        return with(survived.reached() ? "SURVIVED" : NO_COVERAGE, List.of(), Optional.of(survived.witness()));
+        return with(
+                        survived.reachedBy().isEmpty() ? NO_COVERAGE : "SURVIVED",
+                        List.of(),
+                        Optional.of(survived.witness()))
+                .reachedBy(survived.reachedBy());
     }
 
     PitMutation withResultOf(PitMutation other) {
-        return with(other.status, other.killedBy, other.witness);
+        return with(other.status, other.killedBy, other.witness).reachedBy(other.coveredBy);
+    }
+
+    PitMutation reachedBy(List<String> checks) {
+        return new PitMutation(
+                file, line, source, method, mutator, place, description, status, killedBy, exclusion, witness, checks);
     }
 
     public PitMutation with(String result, List<String> killers, Optional<Witness> evidence) {
         return new PitMutation(
-                file, line, source, method, mutator, place, description, result, killers, exclusion, evidence);
+                file,
+                line,
+                source,
+                method,
+                mutator,
+                place,
+                description,
+                result,
+                killers,
+                exclusion,
+                evidence,
+                coveredBy);
     }
 
     /** Whether no check noticed. */
@@ -118,7 +148,7 @@ public record PitMutation(
 
     PitMutation at(int number, Optional<Exclusion> found) {
         return new PitMutation(
-                file, line, source, method, mutator, number, description, status, killedBy, found, witness);
+                file, line, source, method, mutator, number, description, status, killedBy, found, witness, coveredBy);
     }
 
     /** Its name by what stays when lines move. Those of one mutator in one line share it. */

@@ -59,7 +59,7 @@ public record PitOutcome(
     public List<Survivor> survivors() {
         return target.stream()
                 .flatMap(one -> results.orElseThrow().survivors().stream()
-                        .map(mutation -> new Survivor(one, mutation, Optional.empty())))
+                        .map(mutation -> new Survivor(one, mutation, results.get(), Optional.empty())))
                 .toList();
     }
 

@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.pitest.classinfo.ClassName;
 import org.pitest.mutationtest.engine.Location;
 import org.pitest.mutationtest.engine.MutationDetails;
@@ -43,10 +44,11 @@ final class PitXml {
      *
      * @param sources the text of the mutated files, by name
      * @param checks the checks that may be named as killers
-     * @return empty if a mutation is in a line that has no code: then PIT has seen other sources
+     * @return empty if a mutation is in a line that has no code, or only deleted checks killed it: then PIT has
+     *     seen other sources
      */
     static Optional<PitResults> results(PitFile file, SortedMap<String, String> sources, CheckCatalogue checks) {
-        Map<String, String> checkIds = checks.checks().stream()
+        Map<String, String> checkIds = Stream.concat(checks.checks().stream(), checks.guarantees().stream())
                 .collect(Collectors.toMap(
                         check -> testName(
                                 check.type().getSimpleName(),
@@ -61,11 +63,16 @@ final class PitXml {
         entries.sort(Comparator.comparingInt(PitFile.Entry::index));
         for (PitFile.Entry entry : entries) {
             PitMutation mutation = PitMutation.of(details(entry), sources);
-            if (NO_CODE.matcher(mutation.source()).matches()) {
+            // PIT writes the second field in place of the first if it stops at one killer.
+            String tests = entry.text("killingTests") + entry.text("killingTest");
+            List<String> killers = checksIn(tests, checkIds);
+            boolean killersAreGone = killers.isEmpty() && tests.contains("[class:gossipkit.tests.");
+            if (killersAreGone || NO_CODE.matcher(mutation.source()).matches()) {
                 return Optional.empty();
             }
+            List<String> reaching = checksIn(entry.text("succeedingTests"), checkIds);
             mutations.add(
-                    mutation.with(entry.status(), killers(entry.text("killingTests"), checkIds), Optional.empty()));
+                    mutation.with(entry.status(), killers, Optional.empty()).reachedBy(reaching));
         }
         mutations.sort(Comparator.comparing(PitMutation::file)
                 .thenComparingInt(PitMutation::line)
@@ -81,7 +88,7 @@ final class PitXml {
     }
 
     /** The ids of the checks in a list of tests that PIT separates by bars, sorted. */
-    private static List<String> killers(String tests, Map<String, String> checkIds) {
+    private static List<String> checksIn(String tests, Map<String, String> checkIds) {
         return Arrays.stream(tests.split("\\|"))
                 .map(TEST::matcher)
                 .filter(Matcher::find)

@@ -2,6 +2,9 @@ package gossipkit.grading.mutation;
 
 import gossipkit.grading.core.analysis.Witness;
 import gossipkit.grading.core.base.KitCommand;
+import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.importer.MutatedLine;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -9,9 +12,25 @@ import java.util.OptionalInt;
 /**
  * A mutant of PIT that no check kills, in the words of a report.
  *
+ * @param results all mutations of its class
  * @param suggested present if tests were searched for in its class
  */
-public record Survivor(PitTarget target, PitMutation mutation, Optional<SuggestedTests> suggested) {
+public record Survivor(PitTarget target, PitMutation mutation, PitResults results, Optional<SuggestedTests> suggested) {
+
+    /** Its line with the mutation in it, if the place of the change is certain. */
+    public Optional<String> changedLine() {
+        List<PitMutation> inFile = results.mutations().stream()
+                .filter(one -> one.file().equals(mutation.file()))
+                .toList();
+        return MutatedLine.of(target.sources().files().get(mutation.file()), mutation, inFile);
+    }
+
+    /** The line before and after, or else PIT's words. */
+    String change() {
+        return changedLine()
+                .map(line -> "`" + mutation.source() + "` becomes `" + line + "`")
+                .orElseGet(this::description);
+    }
 
     /** What PIT has changed, and at which place if the line has several of that kind. */
     public String description() {
@@ -62,9 +81,9 @@ public record Survivor(PitTarget target, PitMutation mutation, Optional<Suggeste
                         .orElse("");
     }
 
-    /** What to do if it breaks a rule. */
-    public String remedy() {
-        return target.lab().isImported()
+    /** What to do if a survivor in that lab breaks a rule. */
+    public static String remedy(Lab lab) {
+        return lab.isImported()
                 ? "add an assertion or a test."
                 : "let the lab's model judge that, or let its generator produce such runs.";
     }

@@ -94,7 +94,9 @@ class IncrementalMatrixTest {
     void theScoreNeedsOnlyTheCheapestEarlierKiller() {
         IncrementalMatrix matrix = matrix(run(Strong.class, Costly.class, Added.class));
 
-        assertThat(matrix.decide(() -> {}, Progress.NONE).values()).containsExactly(Status.KILLED);
+        assertThat(matrix.decide(() -> {}, Progress.NONE))
+                .extracting(MutantResult::status)
+                .containsExactly(Status.KILLED);
         assertThat(RAN).containsExactly("strong");
         assertThat(matrix.isComplete()).isFalse();
     }
@@ -130,7 +132,9 @@ class IncrementalMatrixTest {
         IncrementalMatrix matrix = matrix(run);
 
         assertThat(fromNothing).extracting(MutantResult::status).containsExactly(expected);
-        assertThat(matrix.decide(() -> {}, Progress.NONE).values()).containsExactly(expected);
+        assertThat(matrix.decide(() -> {}, Progress.NONE))
+                .extracting(MutantResult::status)
+                .containsExactly(expected);
         assertThat(matrix.complete(Progress.NONE)).isEqualTo(fromNothing);
     }
 

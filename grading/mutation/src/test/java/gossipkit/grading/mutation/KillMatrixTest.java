@@ -79,6 +79,14 @@ class KillMatrixTest {
     }
 
     @Test
+    void aLimitKillsButDoesNotCountForLearnersTests() {
+        MutantFailures loops = new MutantFailures(Map.of("leave.ends", "TIMED_OUT"), Optional.empty(), false);
+
+        assertThat(loops.killers()).containsExactly("leave.ends");
+        assertThat(loops.failed()).isEmpty();
+    }
+
+    @Test
     void aMutantOfTheBonusMustCostNothingElse() {
         assertThat(bonus(Swim.item("anti_entropy")).isKilledAsDeclared()).isTrue();
         assertThat(bonus(Swim.item("leave")).isKilledAsDeclared()).isFalse();

@@ -24,7 +24,6 @@ class PitLookupTest {
 
     private static final String REGISTER = "solution/src/main/java/gossipkit/solution/versions/VersionedRegister.java";
 
-    private final List<String> warnings = new ArrayList<>();
     private final List<String> progress = new ArrayList<>();
 
     @TempDir
@@ -39,11 +38,11 @@ class PitLookupTest {
 
     @Test
     void realResultsOfTwoLabsAreToldApartByPackage() throws IOException {
-        copy.mavenHasMutated();
+        Path file = copy.mavenHasMutated();
 
         List<PitMutation> versions =
-                reference("versions").results().orElseThrow().mutations();
-        List<PitMutation> seal = reference("seal").results().orElseThrow().mutations();
+                reference("versions", file).results().orElseThrow().mutations();
+        List<PitMutation> seal = reference("seal", file).results().orElseThrow().mutations();
 
         assertThat(versions)
                 .extracting(PitMutation::file)
@@ -52,18 +51,25 @@ class PitLookupTest {
         assertThat(seal).extracting(PitMutation::file).contains("Gate.java").doesNotContain("VersionedRegister.java");
         assertThat(seal).flatExtracting(PitMutation::killedBy).contains("forged.the-forged-farewell");
         assertThat(seal).filteredOn(PitMutation::survived).isNotEmpty().noneMatch(PitMutation::isOpen);
-        assertThat(reference("seal").origins()).containsOnly(Origin.PIT_FILE);
-        assertThat(reference("sets").text()).isEqualTo("not run");
-        assertThat(find("seal").variantsText()).isEqualTo("not run");
+        assertThat(reference("seal", file).origins()).containsOnly(Origin.PIT_FILE);
+        assertThat(reference("sets", file).text()).isEqualTo("not run");
+        assertThat(find("seal", file).variantsText()).isEqualTo("not run");
     }
 
     @Test
-    void mavensRunOnAPartOfTheReferenceGivesNoScore() throws IOException {
-        Path file = copy.mavenHasMutated();
-        Files.writeString(
-                file, Files.readString(file).replaceAll("<mutation .*<mutatedMethod>merge<.*</mutation>", ""));
+    void mavensFileIsNotUsedUnasked() throws IOException {
+        copy.mavenHasMutated();
 
         assertThat(reference("versions").text()).isEqualTo("not run");
+    }
+
+    @Test
+    void aFileWithAKillByADeletedCheckIsStale() throws IOException {
+        Path file = copy.mavenHasMutated();
+        String killer = "<killingTest>[class:gossipkit.tests.versions.GoneChecks]/[property:gone()]</killingTest>";
+        Files.writeString(file, Files.readString(file).replaceAll("<killingTests>[^<]+</killingTests>", killer));
+
+        assertThat(reference("versions", file).text()).isEqualTo("stale");
     }
 
     @Test
@@ -71,30 +77,29 @@ class PitLookupTest {
         Path file = copy.mavenHasMutated();
         copy.edit(REGISTER, KitCopy.EDITED);
 
-        assertThat(reference("versions")).isEqualTo(PitOutcome.missing("reference", true));
         assertThat(reference("versions", file).text()).isEqualTo("stale");
         assertThat(reference("seal", file).results()).isPresent();
     }
 
     @Test
     void aLaterEditOfChecksMakesTheLabsStaleThatUseThem() throws IOException {
-        copy.mavenHasMutated();
+        Path file = copy.mavenHasMutated();
 
         copy.edit("tests/src/main/java/gossipkit/tests/seal/ForgedChecks.java", KitCopy.EDITED);
         copy.edit("exercise/src/main/java/gossipkit/exercise/versions/VersionedRegister.java", KitCopy.EDITED);
-        assertThat(reference("seal").stale()).isTrue();
-        assertThat(reference("versions").stale()).isFalse();
+        assertThat(reference("seal", file).stale()).isTrue();
+        assertThat(reference("versions", file).stale()).isFalse();
 
         copy.edit("tests/src/main/java/gossipkit/tests/Demands.java", KitCopy.EDITED);
-        assertThat(reference("versions").stale()).isTrue();
+        assertThat(reference("versions", file).stale()).isTrue();
     }
 
     @Test
     void aNewFileAboutOtherSourcesIsStale() throws IOException {
-        copy.mavenHasMutated();
+        Path file = copy.mavenHasMutated();
         copy.write(REGISTER, "\n".repeat(500) + Files.readString(folder.resolve(REGISTER)), KitCopy.SAVED);
 
-        assertThat(reference("versions").text()).isEqualTo("stale");
+        assertThat(reference("versions", file).text()).isEqualTo("stale");
     }
 
     @Test
@@ -112,7 +117,6 @@ class PitLookupTest {
         assertThat(progress).isEmpty();
         assertThat(firstLineOfRegister()).isEqualTo(line + 1);
 
-        copy.mavenHasMutated();
         copy.write(REGISTER, source.replace("List.copyOf(", "new java.util.ArrayList<>("), KitCopy.SAVED);
         assertThat(reference("versions").text()).isEqualTo("stale");
     }
@@ -177,7 +181,7 @@ class PitLookupTest {
         Files.writeString(file, Files.readString(file).substring(0, 5_000));
 
         assertThat(reference("versions").text()).isEqualTo("not run");
-        assertThat(warnings).singleElement().asString().contains("ignored", "mutations.xml");
+
         assertThatThrownBy(() -> lookup(file)).isInstanceOf(UsageError.class).hasMessageContaining("not a complete");
     }
 
@@ -249,6 +253,6 @@ class PitLookupTest {
     }
 
     private PitLookup lookup(Path... files) {
-        return new PitLookup(copy.kit(), List.of(files), warnings::add);
+        return new PitLookup(copy.kit(), List.of(files));
     }
 }

@@ -69,6 +69,15 @@ class PitRunTest {
     }
 
     @Test
+    void aSurvivorNamesTheChecksThatReachIt() {
+        assertThat(results.survivors())
+                .filteredOn(one -> one.status().equals("SURVIVED"))
+                .isNotEmpty()
+                .allSatisfy(one -> assertThat(one.coveredBy())
+                        .contains(one.witness().orElseThrow().check()));
+    }
+
+    @Test
     void codeThatNoRunReachesIsNotCovered() {
         assertThat(results.mutations())
                 .filteredOn(mutation -> mutation.method().endsWith(".unused"))

@@ -128,7 +128,8 @@ public final class SmallReport {
                 status,
                 List.of(killers),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     private static PitOutcome pit() {

@@ -116,8 +116,8 @@ public final class Grader {
     }
 
     /**
-     * Runs the checks one by one, and returns the first that the subject fails or crashes in. To learn whether a mutant
-     * is killed, this costs a fraction of a grade.
+     * Runs the checks one by one, and returns the first that the subject fails, crashes or loops in. To learn whether a
+     * mutant is killed, this costs a fraction of a grade.
      *
      * @throws GraderFault if a check crashed, through no fault of the subject
      */
@@ -127,7 +127,7 @@ public final class Grader {
         for (CheckInfo check : checks) {
             SuiteResult result = suite.runMore(subject, seed, List.of(check), Progress.NONE);
             Outcome outcome = result.checks().get(0).outcome();
-            if (outcome == Outcome.FAILED || outcome == Outcome.CRASHED) {
+            if (outcome == Outcome.FAILED || outcome == Outcome.CRASHED || outcome == Outcome.TIMED_OUT) {
                 return Optional.of(check);
             }
         }

@@ -41,7 +41,8 @@ import picocli.CommandLine.Option;
         },
         exitCodeList = {
             "0:each mutant is killed by the task that it declares, and the reference passes",
-            "1:a mutant survives that task, or the reference fails; with --refresh, a diff no longer fits",
+            "1:a mutant survives that task or does not compile, or the reference fails;"
+                    + " with --refresh, a diff no longer fits",
             "2:wrong usage",
             "4:the grader itself failed"
         })
@@ -184,7 +185,9 @@ final class MutantsCommand extends Subcommand {
             terminal.print(MatrixJson.of(matrix));
         } else {
             terminal.print(
-                    only.isEmpty() ? MatrixText.of(matrix, paint) : VerdictText.of(matrix, explain(matrix), paint));
+                    only.isEmpty() || !matrix.hasScore()
+                            ? MatrixText.of(matrix, paint)
+                            : VerdictText.of(matrix, explain(matrix), paint));
         }
     }
 

@@ -42,7 +42,8 @@ import picocli.CommandLine.Option;
         },
         exitCodeList = {
             "0:written",
-            "1:written, but a lab does not reach --min-score, or an exclusion is wrong",
+            "1:written, but a lab does not reach --min-score, its reference fails a check, a mutant does not compile,"
+                    + " or an exclusion is wrong",
             "2:wrong usage",
             "4:the grader itself failed"
         })
@@ -74,7 +75,7 @@ final class ReportCommand extends Subcommand {
             names = "--pit",
             paramLabel = "FILE",
             description = "PIT's mutations.xml for the references of any labs; can be repeated (default: the results of"
-                    + " the last --with-pit or mvn -Pmutation verify).")
+                    + " the last --with-pit, or of mvn -Pmutation verify on all modules).")
     private List<Path> pitFiles = List.of();
 
     @Option(
@@ -102,7 +103,7 @@ final class ReportCommand extends Subcommand {
         suggest.requireFit(labs, out);
         KitFolder kit = equipment.kit();
         List<KnownMutant> mutants = new KnownMutants(kit).list();
-        PitLookup pit = new PitLookup(kit, pitFiles, terminal.err()::println);
+        PitLookup pit = new PitLookup(kit, pitFiles);
         InstructorFolder folder = new InstructorFolder(out);
         Cohort cohort;
         try (ProgressLine progress = terminal.progress("grading submissions")) {
@@ -117,7 +118,7 @@ final class ReportCommand extends Subcommand {
         List<InstructorReport> reports = new ArrayList<>();
         for (InstructorReport report : folder.compared(stages.run(analyses))) {
             show(report, folder);
-            reports.add(suggest.isGiven() ? withSuggestions(report, cohort) : report);
+            reports.add(suggest.isGiven() && report.matrix().hasScore() ? withSuggestions(report, cohort) : report);
         }
         folder.write(reports);
         List<String> shortfalls = minimum.stream()
@@ -127,7 +128,9 @@ final class ReportCommand extends Subcommand {
         boolean refuted = reports.stream()
                 .flatMap(report -> report.pit().problems().stream())
                 .anyMatch(ExclusionProblem::isError);
-        return shortfalls.isEmpty() && !refuted ? ExitStatus.OK : ExitStatus.BELOW;
+        boolean faulty =
+                reports.stream().anyMatch(report -> !report.matrix().errors().isEmpty());
+        return shortfalls.isEmpty() && !refuted && !faulty ? ExitStatus.OK : ExitStatus.BELOW;
     }
 
     private List<Lab> labs() {
@@ -171,8 +174,12 @@ final class ReportCommand extends Subcommand {
 
     private void show(InstructorReport report, InstructorFolder folder) {
         terminal.println(report.lab());
+        if (!report.matrix().hasScore()) {
+            report.matrix().errors().forEach(error -> terminal.println("  " + error + "\n"));
+            return;
+        }
         Stream.of(
-                        folder.describe(WrittenScore.of(report.matrix())),
+                        folder.describe(new WrittenScore(report.matrix())),
                         killedByDroppedChecks(report),
                         report.pit().referenceLines(),
                         report.pit().variantLines(),
@@ -218,7 +225,7 @@ final class ReportCommand extends Subcommand {
         if (reports.stream().anyMatch(report -> report.pit().isStale())) {
             terminal.println("stale: the code or the checks have changed since PIT ran.");
         }
-        if (!reports.stream().allMatch(report -> report.pit().isComplete())) {
+        if (reports.stream().anyMatch(InstructorReport::lacksPit)) {
             terminal.println("To run PIT, add --with-pit.");
         }
         Labs.settings().terms().course().ifPresent(name -> terminal.println("course: " + name));

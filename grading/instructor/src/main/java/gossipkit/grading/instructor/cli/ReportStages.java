@@ -35,6 +35,16 @@ record ReportStages(
                 early.put(lab.lab(), new ArrayList<>(folder.describe(lab.score(progress))));
             }
         }
+        List<Lab> scored = labs.stream()
+                .filter(LabAnalysis::hasScore)
+                .map(LabAnalysis::lab)
+                .toList();
+        List<CheckCatalogue> passing =
+                mutated.stream().filter(checks -> scored.contains(checks.lab())).toList();
+        return new ReportStages(terminal, folder, page, pit, passing).afterScores(labs, early);
+    }
+
+    private List<InstructorReport> afterScores(List<LabAnalysis> labs, Map<Lab, List<String>> early) {
         boolean matrixFollows = !labs.stream().allMatch(LabAnalysis::isComplete);
         if (matrixFollows || !mutated.stream().allMatch(pit::hasReference)) {
             early.forEach(this::show);

@@ -29,6 +29,7 @@ class CourseReportTest {
 
     private static KitCopy copy;
     private static String home;
+    private static Path pitFile;
     private static KitFolder real;
 
     @TempDir
@@ -38,7 +39,7 @@ class CourseReportTest {
     static void useACopyOfTheKit() throws IOException {
         real = KitFolder.find();
         copy = new KitCopy(root);
-        copy.mavenHasMutated();
+        pitFile = copy.mavenHasMutated();
         home = System.setProperty(InheritedSettings.HOME, root.toString());
     }
 
@@ -55,7 +56,8 @@ class CourseReportTest {
     @Tag("exhaustive")
     @Tag("weekly")
     void eachLabHasARowAndAPageThatNamesIt() {
-        String screen = report("--lab", "seal,versions", "--min-score", "100").ending(0);
+        String screen = report("--lab", "seal,versions", "--pit", pitFile, "--min-score", "100")
+                .ending(0);
 
         assertThat(screen).containsSubsequence("versions", "PIT on the reference: ", "100.0 %", "seal", "index.html");
         for (String lab : List.of("versions", "seal")) {
@@ -162,7 +164,7 @@ class CourseReportTest {
         Path instructions = root.resolve("exercise/seal/README.md");
         String text = Files.readString(instructions);
         Files.writeString(instructions, "Nothing is free.");
-        KitRun run = report("--lab", "seal");
+        KitRun run = report("--lab", "seal", "--pit", pitFile);
         Files.writeString(instructions, text);
 
         assertThat(run.ending(1))

@@ -34,6 +34,9 @@ final class CourseMarkdown {
     }
 
     private static String row(InstructorReport report) {
+        if (!report.matrix().hasScore()) {
+            return MarkdownText.row(report.lab().id(), "no score");
+        }
         return MarkdownText.row(
                 report.lab().id(),
                 report.score(),

@@ -50,7 +50,9 @@ public final class InstructorFolder {
     public List<InstructorReport> write(List<InstructorReport> reports) {
         List<InstructorReport> compared = compared(reports);
         for (InstructorReport report : reports) {
-            histories.compute(report.lab(), (lab, history) -> history.with(Snapshot.of(report)));
+            if (report.matrix().hasScore()) {
+                histories.compute(report.lab(), (lab, history) -> history.with(Snapshot.of(report)));
+            }
         }
         // Of all labs, because the history at the top is about to be replaced.
         histories.forEach((lab, history) ->

@@ -27,7 +27,11 @@ public final class InstructorMarkdown {
     /** The whole text. */
     public static String of(InstructorReport report) {
         GradeReport reference = report.matrix().reference();
-        return "# How good the checks are: " + report.lab() + "\n\n"
+        String title = "# How good the checks are: " + report.lab() + "\n\n";
+        if (!report.matrix().hasScore()) {
+            return title + headline(List.of(report));
+        }
+        return title
                 + report.suggested()
                         .map(tests -> suggested(tests) + "## Scores\n\n")
                         .orElse("")
@@ -55,10 +59,8 @@ public final class InstructorMarkdown {
     }
 
     static String headline(List<InstructorReport> reports) {
-        List<String> problems = reports.stream()
-                .flatMap(report -> report.pit().problems().stream())
-                .map(problem -> MarkdownText.escape(problem.toString()))
-                .distinct()
+        List<String> problems = InstructorReport.problems(reports).stream()
+                .map(MarkdownText::escape)
                 .toList();
         return InstructorReport.headline(reports).stream()
                         .map(line -> line + "\n\n")

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How good the checks of one lab are.
@@ -59,6 +60,7 @@ public record InstructorReport(
                 .map(one -> new Survivor(
                         one.target(),
                         one.mutation(),
+                        one.results(),
                         suggested.filter(any -> one.target().isReference())))
                 .toList();
     }
@@ -94,6 +96,21 @@ public record InstructorReport(
                     "Mutants that an import generated are in no mutation score: it kept only those that the tests kill.");
         }
         return sentences;
+    }
+
+    /** What is wrong with the references, mutants and exclusions of those labs. */
+    public static List<String> problems(List<InstructorReport> reports) {
+        return reports.stream()
+                .flatMap(report -> Stream.concat(
+                        report.matrix.errors().stream(),
+                        report.pit.problems().stream().map(Object::toString)))
+                .distinct()
+                .toList();
+    }
+
+    /** Whether {@code --with-pit} would add results. */
+    public boolean lacksPit() {
+        return matrix.hasScore() && !pit.isComplete() && !pit.variantsPending();
     }
 
     /** Whose checks they are. */

@@ -17,6 +17,7 @@ import gossipkit.grading.mutation.MutantRun;
 import gossipkit.grading.mutation.MutantVerdict;
 import gossipkit.grading.mutation.Origin;
 import gossipkit.grading.mutation.PitFindings;
+import gossipkit.grading.mutation.PitOutcome;
 import gossipkit.grading.mutation.ResultStore;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,23 +59,30 @@ public final class LabAnalysis {
 
     /** Runs only what the score needs. That includes the reference: a check that fails it kills every mutant. */
     public WrittenScore score(Progress progress) {
-        Map<KnownMutant, MutantResult.Status> statuses = kills.decide(this::gradeReference, progress);
-        return new WrittenScore(grade.result(), statuses);
+        List<MutantResult> decided = kills.decide(this::gradeReference, progress);
+        return new WrittenScore(run.matrix(grade.result(), decided));
+    }
+
+    /** Whether the reference passes all checks. Otherwise neither the matrix nor PIT is worth running. */
+    public boolean hasScore() {
+        gradeReference();
+        return grade.result().allFailures().isEmpty();
     }
 
     /** Whether the report will follow the score at once. What outdates the reference's grade outdates the verdicts too. */
     public boolean isComplete() {
-        return kills.isComplete() && grade.origin() == Origin.CACHE;
+        return !hasScore() || kills.isComplete() && grade.origin() == Origin.CACHE;
     }
 
     /** Completes the matrix. */
-    public InstructorReport report(PitFindings pit, Progress progress) {
-        gradeReference();
-        KillMatrix matrix = run.matrix(grade.result(), kills.complete(progress));
+    public InstructorReport report(PitFindings found, Progress progress) {
+        List<MutantResult> results = hasScore() ? kills.complete(progress) : List.of();
+        PitFindings pit = hasScore() ? found : new PitFindings(PitOutcome.missing("reference", false), List.of());
+        KillMatrix matrix = run.matrix(grade.result(), results);
         ResultStore verdicts = reports("classic mutants");
         List<ExplainedMutant> classics = new ArrayList<>();
         List<Origin> ofClassics = new ArrayList<>();
-        for (MutantResult result : ClassicMutants.among(matrix.mutants(), lab)) {
+        for (MutantResult result : ClassicMutants.among(matrix.compiled(), lab)) {
             String inputs = run.files(result.mutant()) + " " + run.seeds() + ClassicMutants.killerOf(result);
             Found<MutantVerdict> verdict =
                     cached(verdicts, result.mutant().id(), inputs, MutantVerdict.class, () -> run.verdict(result));

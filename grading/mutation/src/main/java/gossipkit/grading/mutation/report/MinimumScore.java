@@ -31,9 +31,12 @@ public record MinimumScore(BigDecimal percent, Predicate<Lab> needsWrittenMutant
      * does not reach it. The variants count once PIT has mutated them: Maven alone can mutate only references.
      */
     public List<String> shortfalls(InstructorReport report) {
+        if (!report.matrix().hasScore()) {
+            return List.of(report.lab() + ": no score, because the reference fails a check");
+        }
         List<String> found = new ArrayList<>();
-        if (!report.matrix().reference().failures().isEmpty()) {
-            found.add("the reference fails a check, so every mutant seems killed");
+        if (!report.matrix().errors().isEmpty()) {
+            found.add("a mutant does not compile");
         }
         if (report.score().of() > 0 || needsWrittenMutants.test(report.lab())) {
             compare("written mutants", report.score(), found);

@@ -48,6 +48,9 @@ public final class SchemaJson {
         report.matrix()
                 .checks()
                 .forEach(check -> tests.addObject().put("id", check.check()).put("name", check.check()));
+        if (!report.matrix().hasScore()) {
+            root.putPOJO("referenceFails", report.matrix().referenceFails());
+        }
         return root;
     }
 
@@ -117,10 +120,14 @@ public final class SchemaJson {
         mutant.put("description", mutation.description());
         mutant.put("status", mutation.leavesDenominator() ? "Ignored" : status(mutation));
         if (mutation.survived()) {
-            String evidence = new Survivor(target, mutation, Optional.empty()).evidenceWithAnswers();
+            Survivor survivor = new Survivor(target, mutation, outcome.results().orElseThrow(), Optional.empty());
+            survivor.changedLine().ifPresent(line -> mutant.put("replacement", line));
+            if (!mutation.coveredBy().isEmpty()) {
+                mutant.putPOJO("coveredBy", mutation.coveredBy());
+            }
             mutant.put(
                     "statusReason",
-                    mutation.exclusion().map(Exclusion::toString).orElse(evidence));
+                    mutation.exclusion().map(Exclusion::toString).orElseGet(survivor::evidenceWithAnswers));
         }
         List<String> lines =
                 target.sources().files().get(mutation.file()).lines().toList();

@@ -1,55 +1,47 @@
 package gossipkit.grading.mutation.report;
 
 import gossipkit.grading.core.lab.Lab;
-import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.mutation.KillMatrix;
+import gossipkit.grading.mutation.MutantResult;
 import gossipkit.grading.mutation.MutantResult.Status;
 import gossipkit.grading.mutation.Score;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
  * What becomes of a lab's written mutants. This is known long before the whole matrix.
  *
- * @param statuses in the order of the catalogue, with the mutants that an import has generated
+ * @param matrix may be incomplete, except for each mutant's status
  */
-public record WrittenScore(GradeReport reference, Map<KnownMutant, Status> statuses) {
-
-    public static WrittenScore of(KillMatrix matrix) {
-        Map<KnownMutant, Status> statuses = new LinkedHashMap<>();
-        matrix.mutants().forEach(result -> statuses.put(result.mutant(), result.status()));
-        return new WrittenScore(matrix.reference(), statuses);
-    }
+public record WrittenScore(KillMatrix matrix) {
 
     public Lab lab() {
-        return reference.lab();
+        return matrix.reference().lab();
     }
 
     public Score score() {
-        List<Status> written = statuses.keySet().stream()
-                .filter(mutant -> !mutant.isGenerated())
-                .map(statuses::get)
-                .toList();
-        return new Score((int) written.stream().filter(Status.KILLED::equals).count(), written.size());
+        return matrix.score();
     }
 
     /** The score, how it has changed since that report, and each survivor. */
     List<String> lines(Optional<Snapshot> last) {
-        List<String> lines = new ArrayList<>(
-                List.of(score().of() == 0 ? "no written mutants" : "written mutants killed: " + score()));
-        reference.allFailures().stream()
-                .findFirst()
-                .ifPresent(check -> lines.add("WARNING: the reference fails " + check.id()
-                        + ", so mutants may only seem killed. Correct that check or the reference"));
+        if (!matrix.hasScore()) {
+            return matrix.errors();
+        }
+        List<String> lines = new ArrayList<>(List.of(
+                score().of() == 0 && matrix.errors().isEmpty()
+                        ? "no written mutants"
+                        : "written mutants killed: " + score()));
+        lines.addAll(matrix.errors());
         last.map(this::scoreIn)
                 .filter(before -> !before.equals(score()))
                 .ifPresent(before ->
                         lines.add("since the last complete report: " + count(before) + ", now " + count(score())));
-        statuses.forEach((mutant, status) -> {
+        for (MutantResult result : matrix.compiled()) {
+            KnownMutant mutant = result.mutant();
+            Status status = result.status();
             Optional<Status> before =
                     last.map(report -> report.mutants().get(mutant.id())).map(Snapshot.Fate::status);
             if (status != Status.KILLED) {
@@ -57,13 +49,14 @@ public record WrittenScore(GradeReport reference, Map<KnownMutant, Status> statu
             } else if (before.orElse(status) != status) {
                 lines.add("killed now: " + mutant.id());
             }
-        });
+        }
         return lines;
     }
 
     /** Null if an old report has no such score, and its mutants may include generated ones. */
     private Score scoreIn(Snapshot report) {
-        boolean allAreWritten = statuses.keySet().stream().noneMatch(KnownMutant::isGenerated);
+        boolean allAreWritten =
+                matrix.mutants().stream().map(MutantResult::mutant).noneMatch(KnownMutant::isGenerated);
         return report.written() == null && allAreWritten ? report.scoreOfAll() : report.written();
     }
 

@@ -128,9 +128,9 @@ class InstructorReportTest {
         folder.write(List.of(before));
         String id = before.matrix().survivors().get(0).mutant().id();
 
-        folder.writeEarly(new EarlyPage(Map.of(after.lab(), folder.describe(WrittenScore.of(after.matrix())))));
+        folder.writeEarly(new EarlyPage(Map.of(after.lab(), folder.describe(new WrittenScore(after.matrix())))));
 
-        assertThat(folder.describe(WrittenScore.of(before.matrix())))
+        assertThat(folder.describe(new WrittenScore(before.matrix())))
                 .anyMatch(line -> line.startsWith("SURVIVED: " + id));
         for (String page : List.of("report.html", "index.html", "swim/report.html")) {
             assertThat(out.resolve(page)).content().contains("incomplete", "0 of 2, now 2 of 2", "killed now: " + id);

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LabAnalysisTest {
 
     private static final List<Long> GRADED = new ArrayList<>();
+    private static boolean failing;
 
     private final Subjects subjects = new Subjects();
     private final Grader grader = new Grader(Swim.checks(Noting.class), SuiteSettings.explaining());
@@ -51,12 +52,13 @@ class LabAnalysisTest {
         @Check(rules = {"R1", "L1", "L2"})
         void breaksOneOfItsRules() {
             GRADED.add(Subject.seed());
-            Demands.demand("L1", false, "another seed", Subject.seed());
+            Demands.demand("L1", !failing, "another seed", Subject.seed());
         }
     }
 
     @BeforeEach
     void recordTheFirstMutant(@TempDir Path root) {
+        failing = false;
         kit = new KitFolder(root);
         FailureRecord.committed(kit.failures(Swim.LAB), run(1)).update(mutants.subList(0, 1), Progress.NONE);
     }
@@ -97,8 +99,13 @@ class LabAnalysisTest {
     }
 
     @Test
-    void aRecordedMutantHasThePointsOfItsGrade() throws Ungradable {
+    void aRecordedMutantHasThePointsOfItsGrade() throws IOException, Ungradable {
+        failing = true;
+        Files.delete(kit.failures(Swim.LAB));
+        FailureRecord.committed(kit.failures(Swim.LAB), run(1)).update(mutants.subList(0, 1), Progress.NONE);
         GradeReport report = grader.grade(subjects.load(mutants.get(0).argument()), 1, Optional.empty());
+        // Only a lab whose reference passes has a matrix.
+        failing = false;
 
         assertThat(matrix(mutants.subList(0, 1), 1).mutants().get(0).score())
                 .isEqualTo(report.score())
