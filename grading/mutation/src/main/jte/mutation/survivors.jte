@@ -40,7 +40,7 @@ PIT is a tool that generates more mutants. To see which of them survive, add <co
 @if(pit.openSurvivors() > 0)
 <p><strong>If a mutant of PIT breaks a rule,</strong> ${Survivor.remedy(page.report().lab())}
 <strong>If no check can kill it,</strong> add its exclusion to the file that is named with it. Below that line, indented by four spaces, write <code>equivalent:</code>, <code>unspecified:</code> or <code>not tested:</code>, and the reason.</p>
-<p class="soft">PIT changes bytecode, so a replaced expression still has its side effects. Where the changed line is not certain, you see PIT's own words, in which a condition may be negated.</p>
+<p class="soft">PIT changes bytecode, so a replaced condition or result is still evaluated. Where the changed line is not certain, you see PIT's own words, in which a condition may be negated.</p>
 @endif
 @template.mutation.mutations(report = page.report(), open = true)
 @if(!pit.unmutated().isEmpty())
