@@ -50,7 +50,7 @@ final class PitCache {
     }
 
     /** Compiles the class, and finds its mutations. */
-    private PitRun untried(PitTarget target) {
+    PitRun untried(PitTarget target) {
         return Ungradable.orFault(() -> new PitRun(new Subjects(kit), target.sources()));
     }
 

@@ -18,26 +18,36 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Finds PIT's results for a lab: in files that the user names, or in the cache. Results in the cache are current if the
- * code has the same fingerprint. A file of PIT does not say which checks ran, so it is never used unasked.
+ * Finds PIT's results for a lab: in files that the user names, in the cache, or in the file of Maven's last run. Results
+ * in the cache are current if the code has the same fingerprint. A file of PIT has none, so its time and the
+ * checks that it names decide.
  */
 public final class PitLookup {
+
+    private static final String OF_MAVEN = "solution/target/pit-reports/mutations.xml";
 
     private final KitFolder kit;
     private final PitCache cache;
     private final List<PitFile> named = new ArrayList<>();
+    private final Optional<PitFile> ofMaven;
     private final Set<Path> writtenNow = new HashSet<>();
+    private final Set<String> warnedOf = new HashSet<>();
+    private final Consumer<String> warnings;
 
     /**
      * @param files results of PIT for the references of any labs
+     * @param warnings told if Maven's file is passed over
      * @throws UsageError if a named file cannot be read, or is about no lab
      */
-    public PitLookup(KitFolder kit, List<Path> files) {
+    public PitLookup(KitFolder kit, List<Path> files, Consumer<String> warnings) {
         this.kit = kit;
+        this.warnings = warnings;
         this.cache = new PitCache(kit);
         for (Path file : files) {
             PitFile xml = PitFile.read(file);
@@ -48,6 +58,17 @@ public final class PitLookup {
             named.add(xml);
         }
         named.sort(Comparator.comparing(PitFile::written).reversed());
+        ofMaven = readIfComplete(kit.root().resolve(OF_MAVEN), warnings);
+    }
+
+    /** An interrupted build leaves half a file, which must not stand in the way of a new run. */
+    private static Optional<PitFile> readIfComplete(Path file, Consumer<String> warnings) {
+        try {
+            return Optional.of(file).filter(Files::exists).map(PitFile::read);
+        } catch (UsageError e) {
+            warnings.accept("ignored: " + e.getMessage());
+            return Optional.empty();
+        }
     }
 
     /** The results that there are. */
@@ -65,7 +86,8 @@ public final class PitLookup {
     }
 
     /**
-     * Runs PIT on each reference of those labs that has no current results.
+     * Runs PIT on each reference of those labs that has no current results. Maven's file does not count, since it has
+     * no witnesses.
      *
      * @param progress told about each mutant that is done
      */
@@ -99,24 +121,51 @@ public final class PitLookup {
     }
 
     private PitOutcome outcome(PitTarget target, CheckCatalogue checks) {
-        boolean isNamed = about(target).isPresent();
+        boolean isNamed = about(target, named).isPresent();
         Optional<PitResults> cached = isNamed ? Optional.empty() : cache.find(target);
         if (cached.isPresent()) {
             Origin origin = writtenNow.contains(cache.file(target)) ? Origin.NOW : Origin.CACHE;
             return PitOutcome.current(target, cached.get(), target.exclusions(kit), origin);
         }
-        boolean hasRun = isNamed || Files.exists(cache.file(target));
-        return namedFile(target, checks)
-                .map(found -> PitOutcome.current(target, found, target.exclusions(kit), Origin.PIT_FILE))
+        Optional<PitResults> results = isNamed ? namedFile(target, checks) : mavensFile(target, checks);
+        boolean hasRun = isNamed
+                || Files.exists(cache.file(target))
+                || about(target, ofMaven.stream().toList())
+                        .filter(xml -> ifCurrent(xml, target, checks).isEmpty())
+                        .isPresent();
+        return results.map(found -> PitOutcome.current(target, found, target.exclusions(kit), Origin.PIT_FILE))
                 .orElse(PitOutcome.missing(target.name(), hasRun));
     }
 
     private Optional<PitResults> namedFile(PitTarget target, CheckCatalogue checks) {
-        return about(target).flatMap(xml -> ifCurrent(xml, target, checks));
+        return about(target, named).flatMap(xml -> ifCurrent(xml, target, checks));
     }
 
-    private Optional<PitFile> about(PitTarget target) {
-        return named.stream()
+    /** If the cache was written later, it knows better: a restored source may have an old time. */
+    private Optional<PitResults> mavensFile(PitTarget target, CheckCatalogue checks) {
+        long cachedMillis = cache.file(target).toFile().lastModified();
+        return about(target, ofMaven.stream().toList())
+                .filter(xml -> xml.written().toMillis() > cachedMillis)
+                .flatMap(xml -> ifCurrent(xml, target, checks))
+                .filter(results -> coversEachMethod(results, target));
+    }
+
+    /** After {@code -DtargetClasses}, Maven's score is that of a part. Lambdas are left out: each JDK numbers them anew. */
+    private boolean coversEachMethod(PitResults results, PitTarget target) {
+        Set<String> mutated =
+                results.mutations().stream().map(PitMutation::method).collect(Collectors.toSet());
+        Optional<String> missing = cache.untried(target).mutations().stream()
+                .map(PitMutation::method)
+                .filter(method -> !mutated.contains(method) && !method.contains("lambda$"))
+                .findFirst();
+        missing.filter(warnedOf::add)
+                .ifPresent(method -> warnings.accept("ignored: " + OF_MAVEN + " covers only a part of " + target.lab()
+                        + ": it has no mutant of " + method));
+        return missing.isEmpty();
+    }
+
+    private static Optional<PitFile> about(PitTarget target, List<PitFile> files) {
+        return files.stream()
                 .filter(xml -> target.isReference() && PitXml.covers(xml, target.lab()))
                 .findFirst();
     }
@@ -141,8 +190,12 @@ public final class PitLookup {
                     .filter(file -> !PathOrder.nameIn(folder, file).matches(foreign))
                     .forEach(files::add);
         }
+        // The time of a folder shows that a source was deleted or renamed. A named file need only be newer
+        // than the sources themselves.
+        boolean isUnasked = ofMaven.filter(file -> file == xml).isPresent();
         return files.stream()
                 .filter(file -> file.toString().endsWith(".java"))
+                .flatMap(file -> isUnasked ? Stream.of(file, file.getParent()) : Stream.of(file))
                 .anyMatch(file -> file.toFile().lastModified() > xml.written().toMillis());
     }
 }

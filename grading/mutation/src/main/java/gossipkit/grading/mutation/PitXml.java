@@ -66,7 +66,14 @@ final class PitXml {
             // PIT writes the second field in place of the first if it stops at one killer.
             String tests = entry.text("killingTests") + entry.text("killingTest");
             List<String> killers = checksIn(tests, checkIds);
-            boolean killersAreGone = killers.isEmpty() && tests.contains("[class:gossipkit.tests.");
+            boolean killersAreGone = killers.isEmpty()
+                    && tests.contains("[class:gossipkit.tests.")
+                    // A property in a group of jqwik is recognised only by its name.
+                    && checks.checks().stream()
+                            .noneMatch(
+                                    check -> check.method().getDeclaringClass().isMemberClass()
+                                            && tests.contains(
+                                                    ":" + check.method().getName() + "("));
             if (killersAreGone || NO_CODE.matcher(mutation.source()).matches()) {
                 return Optional.empty();
             }

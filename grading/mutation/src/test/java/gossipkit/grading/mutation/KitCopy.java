@@ -69,6 +69,8 @@ public final class KitCopy {
     public Path write(String path, String text, FileTime time) throws IOException {
         Path file = root.resolve(path);
         Files.createDirectories(file.getParent());
-        return Files.setLastModifiedTime(Files.writeString(file, text), time);
+        Files.writeString(file, text);
+        Files.setLastModifiedTime(file.getParent(), SAVED);
+        return Files.setLastModifiedTime(file, time);
     }
 }

@@ -24,6 +24,7 @@ class PitLookupTest {
 
     private static final String REGISTER = "solution/src/main/java/gossipkit/solution/versions/VersionedRegister.java";
 
+    private final List<String> warnings = new ArrayList<>();
     private final List<String> progress = new ArrayList<>();
 
     @TempDir
@@ -38,11 +39,11 @@ class PitLookupTest {
 
     @Test
     void realResultsOfTwoLabsAreToldApartByPackage() throws IOException {
-        Path file = copy.mavenHasMutated();
+        copy.mavenHasMutated();
 
         List<PitMutation> versions =
-                reference("versions", file).results().orElseThrow().mutations();
-        List<PitMutation> seal = reference("seal", file).results().orElseThrow().mutations();
+                reference("versions").results().orElseThrow().mutations();
+        List<PitMutation> seal = reference("seal").results().orElseThrow().mutations();
 
         assertThat(versions)
                 .extracting(PitMutation::file)
@@ -51,16 +52,28 @@ class PitLookupTest {
         assertThat(seal).extracting(PitMutation::file).contains("Gate.java").doesNotContain("VersionedRegister.java");
         assertThat(seal).flatExtracting(PitMutation::killedBy).contains("forged.the-forged-farewell");
         assertThat(seal).filteredOn(PitMutation::survived).isNotEmpty().noneMatch(PitMutation::isOpen);
-        assertThat(reference("seal", file).origins()).containsOnly(Origin.PIT_FILE);
-        assertThat(reference("sets", file).text()).isEqualTo("not run");
-        assertThat(find("seal", file).variantsText()).isEqualTo("not run");
+        assertThat(reference("seal").origins()).containsOnly(Origin.PIT_FILE);
+        assertThat(reference("sets").text()).isEqualTo("not run");
+        assertThat(find("seal").variantsText()).isEqualTo("not run");
     }
 
     @Test
-    void mavensFileIsNotUsedUnasked() throws IOException {
-        copy.mavenHasMutated();
+    void mavensRunOnAPartOfTheReferenceGivesNoScore() throws IOException {
+        Path file = copy.mavenHasMutated();
+        Files.writeString(
+                file, Files.readString(file).replaceAll("<mutation .*<mutatedMethod>merge<.*</mutation>", ""));
 
         assertThat(reference("versions").text()).isEqualTo("not run");
+    }
+
+    @Test
+    void aDeletedFileOfChecksMakesMavensResultsStale() throws IOException {
+        copy.mavenHasMutated();
+
+        Files.delete(folder.resolve("tests/src/main/java/gossipkit/tests/seal/ForgedChecks.java"));
+
+        assertThat(reference("seal").stale()).isTrue();
+        assertThat(reference("versions").results()).isPresent();
     }
 
     @Test
@@ -69,6 +82,7 @@ class PitLookupTest {
         String killer = "<killingTest>[class:gossipkit.tests.versions.GoneChecks]/[property:gone()]</killingTest>";
         Files.writeString(file, Files.readString(file).replaceAll("<killingTests>[^<]+</killingTests>", killer));
 
+        assertThat(reference("versions").text()).isEqualTo("stale");
         assertThat(reference("versions", file).text()).isEqualTo("stale");
     }
 
@@ -77,29 +91,30 @@ class PitLookupTest {
         Path file = copy.mavenHasMutated();
         copy.edit(REGISTER, KitCopy.EDITED);
 
+        assertThat(reference("versions")).isEqualTo(PitOutcome.missing("reference", true));
         assertThat(reference("versions", file).text()).isEqualTo("stale");
         assertThat(reference("seal", file).results()).isPresent();
     }
 
     @Test
     void aLaterEditOfChecksMakesTheLabsStaleThatUseThem() throws IOException {
-        Path file = copy.mavenHasMutated();
+        copy.mavenHasMutated();
 
         copy.edit("tests/src/main/java/gossipkit/tests/seal/ForgedChecks.java", KitCopy.EDITED);
         copy.edit("exercise/src/main/java/gossipkit/exercise/versions/VersionedRegister.java", KitCopy.EDITED);
-        assertThat(reference("seal", file).stale()).isTrue();
-        assertThat(reference("versions", file).stale()).isFalse();
+        assertThat(reference("seal").stale()).isTrue();
+        assertThat(reference("versions").stale()).isFalse();
 
         copy.edit("tests/src/main/java/gossipkit/tests/Demands.java", KitCopy.EDITED);
-        assertThat(reference("versions", file).stale()).isTrue();
+        assertThat(reference("versions").stale()).isTrue();
     }
 
     @Test
     void aNewFileAboutOtherSourcesIsStale() throws IOException {
-        Path file = copy.mavenHasMutated();
+        copy.mavenHasMutated();
         copy.write(REGISTER, "\n".repeat(500) + Files.readString(folder.resolve(REGISTER)), KitCopy.SAVED);
 
-        assertThat(reference("versions", file).text()).isEqualTo("stale");
+        assertThat(reference("versions").text()).isEqualTo("stale");
     }
 
     @Test
@@ -117,6 +132,7 @@ class PitLookupTest {
         assertThat(progress).isEmpty();
         assertThat(firstLineOfRegister()).isEqualTo(line + 1);
 
+        copy.mavenHasMutated();
         copy.write(REGISTER, source.replace("List.copyOf(", "new java.util.ArrayList<>("), KitCopy.SAVED);
         assertThat(reference("versions").text()).isEqualTo("stale");
     }
@@ -181,7 +197,7 @@ class PitLookupTest {
         Files.writeString(file, Files.readString(file).substring(0, 5_000));
 
         assertThat(reference("versions").text()).isEqualTo("not run");
-
+        assertThat(warnings).singleElement().asString().contains("ignored", "mutations.xml");
         assertThatThrownBy(() -> lookup(file)).isInstanceOf(UsageError.class).hasMessageContaining("not a complete");
     }
 
@@ -253,6 +269,6 @@ class PitLookupTest {
     }
 
     private PitLookup lookup(Path... files) {
-        return new PitLookup(copy.kit(), List.of(files));
+        return new PitLookup(copy.kit(), List.of(files), warnings::add);
     }
 }

@@ -23,7 +23,7 @@ final class PitCommand extends Subcommand {
     @Override
     protected ExitStatus execute() {
         KitFolder kit = equipment.kit();
-        PitLookup pit = new PitLookup(kit, List.of());
+        PitLookup pit = new PitLookup(kit, List.of(), terminal.err()::println);
         List<Lab> chosen = lab.equals("*") ? Labs.all() : List.of(Labs.of(lab));
         List<CheckCatalogue> labs = chosen.stream().map(equipment.checks()).toList();
         try (ProgressLine progress = terminal.progress("PIT on references")) {

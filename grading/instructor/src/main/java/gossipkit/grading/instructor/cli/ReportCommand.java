@@ -75,7 +75,7 @@ final class ReportCommand extends Subcommand {
             names = "--pit",
             paramLabel = "FILE",
             description = "PIT's mutations.xml for the references of any labs; can be repeated (default: the results of"
-                    + " the last --with-pit, or of mvn -Pmutation verify on all modules).")
+                    + " the last --with-pit or mvn -Pmutation verify).")
     private List<Path> pitFiles = List.of();
 
     @Option(
@@ -103,7 +103,7 @@ final class ReportCommand extends Subcommand {
         suggest.requireFit(labs, out);
         KitFolder kit = equipment.kit();
         List<KnownMutant> mutants = new KnownMutants(kit).list();
-        PitLookup pit = new PitLookup(kit, pitFiles);
+        PitLookup pit = new PitLookup(kit, pitFiles, terminal.err()::println);
         InstructorFolder folder = new InstructorFolder(out);
         Cohort cohort;
         try (ProgressLine progress = terminal.progress("grading submissions")) {

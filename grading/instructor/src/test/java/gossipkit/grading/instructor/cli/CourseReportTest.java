@@ -29,7 +29,6 @@ class CourseReportTest {
 
     private static KitCopy copy;
     private static String home;
-    private static Path pitFile;
     private static KitFolder real;
 
     @TempDir
@@ -39,7 +38,7 @@ class CourseReportTest {
     static void useACopyOfTheKit() throws IOException {
         real = KitFolder.find();
         copy = new KitCopy(root);
-        pitFile = copy.mavenHasMutated();
+        copy.mavenHasMutated();
         home = System.setProperty(InheritedSettings.HOME, root.toString());
     }
 
@@ -56,8 +55,7 @@ class CourseReportTest {
     @Tag("exhaustive")
     @Tag("weekly")
     void eachLabHasARowAndAPageThatNamesIt() {
-        String screen = report("--lab", "seal,versions", "--pit", pitFile, "--min-score", "100")
-                .ending(0);
+        String screen = report("--lab", "seal,versions", "--min-score", "100").ending(0);
 
         assertThat(screen).containsSubsequence("versions", "PIT on the reference: ", "100.0 %", "seal", "index.html");
         for (String lab : List.of("versions", "seal")) {
@@ -164,7 +162,7 @@ class CourseReportTest {
         Path instructions = root.resolve("exercise/seal/README.md");
         String text = Files.readString(instructions);
         Files.writeString(instructions, "Nothing is free.");
-        KitRun run = report("--lab", "seal", "--pit", pitFile);
+        KitRun run = report("--lab", "seal");
         Files.writeString(instructions, text);
 
         assertThat(run.ending(1))

@@ -1,5 +1,6 @@
 package gossipkit.grading.mutation.report;
 
+import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.CheckCatalogue;
@@ -59,7 +60,15 @@ public final class LabAnalysis {
 
     /** Runs only what the score needs. That includes the reference: a check that fails it kills every mutant. */
     public WrittenScore score(Progress progress) {
-        List<MutantResult> decided = kills.decide(this::gradeReference, progress);
+        List<MutantResult> decided = List.of();
+        try {
+            decided = kills.decide(this::gradeReference, progress);
+        } catch (GraderFault fault) {
+            // A check that throws on the reference too cannot grade a mutant. The score names that check.
+            if (grade == null || hasScore()) {
+                throw fault;
+            }
+        }
         return new WrittenScore(run.matrix(grade.result(), decided));
     }
 

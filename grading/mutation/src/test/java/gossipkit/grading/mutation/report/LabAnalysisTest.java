@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import net.jqwik.api.Example;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LabAnalysisTest {
 
     private static final List<Long> GRADED = new ArrayList<>();
-    private static boolean failing;
+    private static final AtomicBoolean FAILING = new AtomicBoolean();
 
     private final Subjects subjects = new Subjects();
     private final Grader grader = new Grader(Swim.checks(Noting.class), SuiteSettings.explaining());
@@ -52,13 +53,13 @@ class LabAnalysisTest {
         @Check(rules = {"R1", "L1", "L2"})
         void breaksOneOfItsRules() {
             GRADED.add(Subject.seed());
-            Demands.demand("L1", !failing, "another seed", Subject.seed());
+            Demands.demand("L1", !FAILING.get(), "another seed", Subject.seed());
         }
     }
 
     @BeforeEach
     void recordTheFirstMutant(@TempDir Path root) {
-        failing = false;
+        FAILING.set(false);
         kit = new KitFolder(root);
         FailureRecord.committed(kit.failures(Swim.LAB), run(1)).update(mutants.subList(0, 1), Progress.NONE);
     }
@@ -100,12 +101,12 @@ class LabAnalysisTest {
 
     @Test
     void aRecordedMutantHasThePointsOfItsGrade() throws IOException, Ungradable {
-        failing = true;
+        FAILING.set(true);
         Files.delete(kit.failures(Swim.LAB));
         FailureRecord.committed(kit.failures(Swim.LAB), run(1)).update(mutants.subList(0, 1), Progress.NONE);
         GradeReport report = grader.grade(subjects.load(mutants.get(0).argument()), 1, Optional.empty());
         // Only a lab whose reference passes has a matrix.
-        failing = false;
+        FAILING.set(false);
 
         assertThat(matrix(mutants.subList(0, 1), 1).mutants().get(0).score())
                 .isEqualTo(report.score())
