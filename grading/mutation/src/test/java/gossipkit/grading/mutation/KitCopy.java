@@ -70,7 +70,9 @@ public final class KitCopy {
         Path file = root.resolve(path);
         Files.createDirectories(file.getParent());
         Files.writeString(file, text);
-        Files.setLastModifiedTime(file.getParent(), SAVED);
+        for (Path folder = file.getParent(); !folder.equals(root); folder = folder.getParent()) {
+            Files.setLastModifiedTime(folder, SAVED);
+        }
         return Files.setLastModifiedTime(file, time);
     }
 }

@@ -58,11 +58,12 @@ final class DirectCalls {
         return property.getDeclaringClass() == checks && ALLOWED.computeIfAbsent(property, DirectCalls::decide);
     }
 
+    /** The list has no full package names, or each lab's fingerprint would depend on all labs. */
     static boolean isReleased(Method check) {
+        String checks = check.getDeclaringClass().getName().replace("gossipkit.tests.", "");
         return RELEASED.contains(Stream.of(check.getParameterTypes())
                 .map(Class::getSimpleName)
-                .collect(Collectors.joining(
-                        ",", check.getDeclaringClass().getName() + "#" + check.getName() + "(", ")")));
+                .collect(Collectors.joining(",", checks + "#" + check.getName() + "(", ")")));
     }
 
     private static boolean decide(Method property) {

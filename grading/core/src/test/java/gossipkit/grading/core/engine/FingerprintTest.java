@@ -2,15 +2,19 @@ package gossipkit.grading.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.CardNode;
 import gossipkit.grading.core.lab.Labs;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +79,23 @@ class FingerprintTest {
                                 .filter(key -> !before.get(key).equals(after.get(key)))
                                 .toList()))
                 .isEqualTo(affected);
+    }
+
+    @Test
+    @Tag("long")
+    void aNewCheckOfOneRealLabLeavesAnUnrelatedLabAlone(@TempDir Path copy) throws IOException {
+        for (String module : List.of("exercise", "tests", "grading/remote", "grading/core")) {
+            String sources = module + "/src/main";
+            CodeSources.write(CodeSources.contents(Checkout.path(sources), any -> true), copy.resolve(sources));
+        }
+        Map<String, String> before = SourceHashes.of(copy);
+
+        Files.writeString(
+                copy.resolve("tests/src/main/java/gossipkit/tests/seal/NewChecks.java"), "class NewChecks {}");
+
+        assertThat(SourceHashes.of(copy))
+                .containsEntry("versions", before.get("versions"))
+                .doesNotContainEntry("seal", before.get("seal"));
     }
 
     @Test
