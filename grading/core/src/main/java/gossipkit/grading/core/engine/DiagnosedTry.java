@@ -3,6 +3,7 @@ package gossipkit.grading.core.engine;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.tests.RunState;
 import java.util.ArrayList;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -34,7 +35,8 @@ record DiagnosedTry(TryExecutionResult result, Optional<Diagnosis> diagnosis) {
     /** A check may change a list that jqwik has generated, but the token needs the list as it was. */
     static List<Object> copyOf(List<?> sample) {
         return sample.stream()
-                .map(value -> value instanceof ArrayList<?> list ? copyOf(list) : value)
+                .map(value ->
+                        value instanceof ArrayList || value instanceof LinkedList ? copyOf((List<?>) value) : value)
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 

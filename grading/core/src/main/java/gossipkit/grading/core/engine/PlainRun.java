@@ -1,5 +1,6 @@
 package gossipkit.grading.core.engine;
 
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.CheckCode;
@@ -218,6 +219,11 @@ public final class PlainRun implements TestExecutionListener {
         return stopped ? DiagnosedTry.falsified(failure) : result;
     }
 
+    /** A failure is placed in the check's own code, and not in the harness below it. */
+    private boolean isBesideCheck(String className) {
+        return ClassFiles.packageName(className).equals(check.type().getPackageName());
+    }
+
     private boolean mayShrinkOnceMore() {
         return !costly
                 && GuardedObject.calls() - callsAtFailure < CheckRun.SHRINK_CALLS_MAX
@@ -236,7 +242,7 @@ public final class PlainRun implements TestExecutionListener {
         Optional<Diagnosis> found = stop.map(Diagnosis::of)
                 .or(() -> Optional.ofNullable(thrown)
                         .map(one -> TestFailure.of(
-                                one, check, which, loader::defines, GuardedObject.calls() > callsBefore)))
+                                one, check, which, this::isBesideCheck, GuardedObject.calls() > callsBefore)))
                 .map(diagnosis -> diagnosis.after(calls));
         costly |= found.filter(Diagnosis::isCostly).isPresent();
         stopped |= stop.isPresent() || costly || thrown instanceof VirtualMachineError;

@@ -3,6 +3,7 @@ package gossipkit.grading.core.lab;
 import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.Reachable;
 import gossipkit.grading.core.base.Resource;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
@@ -70,7 +71,9 @@ final class DirectCalls {
         Class<?> checks = property.getDeclaringClass();
         boolean released = isReleased(property);
         return isStateless(checks)
-                && (released || Stream.of(property.getParameters()).allMatch(DirectCalls::fitsToken))
+                && (released
+                        || Stream.of(property.getParameters()).allMatch(DirectCalls::fitsToken)
+                                && !mayHoldSubject(checks))
                 && !SCANS.computeIfAbsent(new Scan(checks, !released), Scan::needsEngine);
     }
 
@@ -81,6 +84,13 @@ final class DirectCalls {
                         .flatMap(type -> Stream.of(type.getDeclaredFields()))
                         .allMatch(field ->
                                 Modifier.isStatic(field.getModifiers()) && Modifier.isFinal(field.getModifiers()));
+    }
+
+    /** An object of the subject, or a harness around one, would outlive the try that has made it. */
+    private static boolean mayHoldSubject(Class<?> checks) {
+        return Stream.of(checks.getDeclaredFields())
+                .map(Field::getType)
+                .anyMatch(type -> type.getName().startsWith("gossipkit.") && !type.isRecord() && !type.isEnum());
     }
 
     /** A history, or a scalar from jqwik's own generators. A teacher's generator of anything else may call the subject. */

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.jqwik.AfterTrySpecimens;
+import gossipkit.grading.core.engine.jqwik.BeforePropertySpecimens;
 import gossipkit.grading.core.engine.teacher.TeacherSpecimens;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
@@ -95,6 +97,22 @@ class TeachersPropertyTest {
                             .checks())
                     .singleElement()
                     .matches(result -> result.failure().flatMap(Failure::todo).isPresent());
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("long")
+    void theStateAfterAStackOverflowIsNotTakenForNondeterminism() throws Ungradable {
+        SortedMap<String, String> files = new TreeMap<>(referenceWith("").files());
+        files.replaceAll((name, text) -> text.replace("living.put(event, value);", "write(seen, value);"));
+        CheckCatalogue checks = new CheckCatalogue(LAB, List.of(BeforePropertySpecimens.class), List.of());
+        try (IsolatedSubjects sandbox = IsolatedSubjects.start();
+                LoadedSubject recursive = sandbox.loadUnguarded(new SubjectSources("ada", LAB, files))) {
+            assertThat(new Grader(checks, SuiteSettings.explaining())
+                            .grade(recursive, 1, LAB.item("overwrite"))
+                            .verdict())
+                    .isEqualTo(Verdict.GRADED);
         }
     }
 

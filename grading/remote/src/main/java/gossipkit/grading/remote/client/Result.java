@@ -28,8 +28,9 @@ record Result<T>(T value, Throwable thrown) {
         };
     }
 
+    /** Where the stack ends is chance, and so is the state that the call leaves behind. */
     boolean wasStopped() {
-        return thrown instanceof EndlessCall;
+        return thrown instanceof EndlessCall || thrown instanceof StackOverflowError;
     }
 
     T orThrow() {
