@@ -1,8 +1,6 @@
 package gossipkit.grading.mutation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatNoException;
-import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.analysis.Tapes;
@@ -21,11 +19,8 @@ import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.sets.SetReplica;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
-import gossipkit.tests.Subject;
-import java.util.Iterator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -47,45 +42,12 @@ class TapesTest {
     private final Equipment kit = Equipment.ofKit();
     private final Subjects subjects = kit.subjects();
 
-    /** Checks that see more than the values that calls return. */
-    @Checks("one_replica")
-    static class Observant {
-
-        private static SetReplica replicaWithX() {
-            SetReplica replica = Subject.make(SetReplica.class, "a");
-            replica.add("x");
-            return replica;
-        }
-
-        @Example
-        @Check(rules = "R1")
-        void message() {
-            assertThatNullPointerException()
-                    .isThrownBy(() -> replicaWithX().add(null))
-                    .withMessage("element");
-        }
-
-        @Example
-        @Check(rules = "R1")
-        void lookup() {
-            assertThat(replicaWithX().elements().contains("X")).isFalse();
-        }
-
-        @Example
-        @Check(rules = "R1")
-        void removal() {
-            Iterator<String> elements = replicaWithX().elements().iterator();
-            elements.next();
-            assertThatNoException().isThrownBy(elements::remove);
-        }
-    }
-
     @Checks("one_replica")
     static class Counting {
         @Example
         @Check(rules = "R1")
         void statistics() {
-            Statistics.collect(Observant.replicaWithX().counter());
+            Statistics.collect(ObservantSpecimens.replicaWithX().counter());
         }
     }
 
@@ -98,7 +60,7 @@ class TapesTest {
             """)
     void aTryIsSparedOnlyIfItsCheckCannotSeeTheChange(String code, String changed, String spared) throws Ungradable {
         Lab lab = Labs.of("sets");
-        CheckCatalogue checks = new CheckCatalogue(lab, List.of(Observant.class, Counting.class), List.of());
+        CheckCatalogue checks = new CheckCatalogue(lab, List.of(ObservantSpecimens.class, Counting.class), List.of());
         SubjectSources sources = subjects.reference(lab).sources();
         SortedMap<String, String> files = new TreeMap<>(sources.files());
         files.replaceAll((name, text) -> text.replace(code, changed));
