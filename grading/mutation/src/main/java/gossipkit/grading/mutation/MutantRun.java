@@ -129,10 +129,11 @@ public final class MutantRun {
     }
 
     public GradeReport reference() {
+        Grader ofReference = new Grader(catalogue(), SuiteSettings.forReference());
         try (LoadedSubject solution =
                 subjects.load(subjects.reference(grader.lab()).sources())) {
             List<GradeReport> reports = seeds().stream()
-                    .map(one -> graded(grader.grade(solution, one, Optional.empty())))
+                    .map(one -> graded(ofReference.grade(solution, one, Optional.empty())))
                     .toList();
             return reports.stream()
                     .filter(report -> !report.isPerfect())

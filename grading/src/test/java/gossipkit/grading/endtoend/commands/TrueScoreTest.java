@@ -33,6 +33,16 @@ class TrueScoreTest {
                     void nobodyPasses() {
                         throw new AssertionError("wrong");
                     }
+
+                    @net.jqwik.api.Example
+                    @gossipkit.tests.Check(rules = "V1")
+                    void crashes() {
+                        java.util.List.of().get(0);
+                    }
+
+                    @net.jqwik.api.Property
+                    @gossipkit.tests.Check(rules = "V1")
+                    void lacksAGenerator(@net.jqwik.api.ForAll Thread thread) {}
                 }
                 """);
 
@@ -40,13 +50,17 @@ class TrueScoreTest {
 
         assertThat(List.of(screen, read("report.md"), read("report.html"), read("index.html")))
                 .allSatisfy(text -> assertThat(text)
-                        .contains("no mutation score", "overwrite.nobody-passes")
+                        .contains(
+                                "no mutation score",
+                                "overwrite.nobody-passes",
+                                "overwrite.crashes",
+                                "overwrite.lacks-a-generator")
                         .doesNotContain("100.0 %", "0 / 0", "--with-pit", "Every written mutant"));
         for (String name : List.of("mutants", "mutation-report")) {
             String json = read(name + ".json");
             Schemas.assertValid(name, json);
             assertThat(json)
-                    .containsPattern("referenceFails\\W+overwrite.nobody-passes")
+                    .containsPattern("referenceFails[^\\]]+overwrite.nobody-passes")
                     .doesNotContain("killedBy");
         }
         assertThat(read("history.json")).doesNotContain("nobody-passes");

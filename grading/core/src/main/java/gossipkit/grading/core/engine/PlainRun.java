@@ -52,6 +52,7 @@ public final class PlainRun implements TestExecutionListener {
     /** Whether a limit or an error has ended a try. No hook can excuse that. */
     private boolean stopped;
 
+    private boolean keepsObjects;
     private boolean costly;
     private boolean held;
     private boolean gaveUp;
@@ -111,6 +112,13 @@ public final class PlainRun implements TestExecutionListener {
             current = null;
         }
         subject.endRun();
+        if (binding.objects().freedTooEarly()) {
+            PlainRun again = new PlainRun(check, shrinkTriesMax, recorder);
+            again.keepsObjects = true;
+            Optional<Diagnosis> found = again.inGrader(subject, seed, killSwitch);
+            shown = again.shown;
+            return found;
+        }
         binding.requireNoFault();
         return Optional.ofNullable(failure)
                 .or(() -> held && !gaveUp ? Optional.empty() : Optional.of(TestFailure.SKIPPED));
@@ -205,8 +213,8 @@ public final class PlainRun implements TestExecutionListener {
                 : null;
         Optional<Diagnosis> found = ended(thrown, "");
         held |= onlySample.isPresent() && found.isEmpty();
-        if (failure == null && check.isMarkedProperty()) {
-            binding.objects().endTry(check.id());
+        if (failure == null && check.isMarkedProperty() && !keepsObjects) {
+            binding.objects().endTry();
         }
         if (found.isEmpty()) {
             return result;

@@ -107,7 +107,7 @@ public final class ReferenceCheck {
     public static List<Loss> grade(
             Ungradable.Attempt<LoadedSubject> reference, CheckCatalogue checks, Seed seed, Progress progress) {
         try (LoadedSubject subject = reference.run()) {
-            return lossesIn(new Grader(checks, SuiteSettings.outcomesOnly())
+            return lossesIn(new Grader(checks, SuiteSettings.forReference())
                     .grade(subject, seed.value(), Optional.empty(), progress));
         } catch (Ungradable why) {
             why.requireSubjectAtFault();
@@ -129,7 +129,7 @@ public final class ReferenceCheck {
             return;
         }
         try (LoadedSubject loaded = Ungradable.orFault(() -> subjects.load(reference.sources()))) {
-            CheckResult result = new Suite(checks, SuiteSettings.outcomesOnly())
+            CheckResult result = new Suite(checks, SuiteSettings.forReference())
                     .run(loaded, seed, List.of(check), Progress.NONE)
                     .checks()
                     .get(0);

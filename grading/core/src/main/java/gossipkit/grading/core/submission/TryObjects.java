@@ -3,35 +3,30 @@ package gossipkit.grading.core.submission;
 import gossipkit.grading.core.base.GraderFault;
 import java.lang.reflect.InvocationHandler;
 
-/**
- * Frees the objects of a property's earlier tries, since a thousand tries could fill the sandbox with correct objects.
- * It frees nothing once the property has used one object in two tries.
- */
+/** Frees the objects of a property's earlier tries, since a thousand tries could fill the sandbox with correct objects. */
 public final class TryObjects {
 
     private static final int OBJECTS_KEPT = 50;
 
     private final LoadedSubject subject;
-    private String check;
     private int currentTry;
     private int tryOfLastObject;
     private int firstKeptTry;
     private int kept;
-    private boolean isShared;
+    private boolean freedTooEarly;
 
     public TryObjects(LoadedSubject subject) {
         this.subject = subject;
     }
 
-    /** A try of the check with that id has passed. */
-    public void endTry(String id) {
-        check = id;
+    /** A try has passed. Without this call, nothing is freed. */
+    public void endTry() {
         currentTry++;
     }
 
-    /** Call this before each constructor. It waits for two tries, so that a shared object can show itself. */
+    /** Call this before each constructor. */
     public void makeRoom() {
-        if (!isShared && kept >= OBJECTS_KEPT && currentTry > Math.max(1, tryOfLastObject)) {
+        if (kept >= OBJECTS_KEPT && currentTry > tryOfLastObject) {
             subject.endRun();
             firstKeptTry = currentTry;
             kept = 0;
@@ -40,15 +35,19 @@ public final class TryObjects {
         kept++;
     }
 
-    /** Wraps a new object. Once that is freed, a call is a fault of the check, with and without a sandbox. */
+    /** Whether the property has called a freed object, so that its result means nothing. */
+    public boolean freedTooEarly() {
+        return freedTooEarly;
+    }
+
+    /** Wraps a new object. Once that is freed, a call ends the property, with and without a sandbox. */
     public InvocationHandler watch(InvocationHandler object) {
         int ownTry = currentTry;
         return (proxy, method, arguments) -> {
             if (ownTry < firstKeptTry) {
-                throw new GraderFault("the check " + check + " calls an object of an earlier try, which the kit has"
-                        + " freed: keep its answers instead, or call it in each try");
+                freedTooEarly = true;
+                throw new GraderFault("a check has called an object that was freed");
             }
-            isShared |= ownTry != currentTry;
             return object.invoke(proxy, method, arguments);
         };
     }

@@ -68,10 +68,9 @@ class TeachersPropertyTest {
     }
 
     @Test
-    void aCallOfAFreedObjectIsAFaultOfTheCheck() {
-        assertThatThrownBy(() -> run(correctCode(), "calls-the-first-object-at-the-end"))
-                .isInstanceOf(GraderFault.class)
-                .hasMessageContaining("calls-the-first-object-at-the-end calls an object of an earlier try");
+    void anObjectOfTheFirstTryStillAnswersInTheLast() throws Ungradable {
+        assertThat(run(correctCode(), "calls-the-first-object-at-the-end").passed())
+                .isTrue();
     }
 
     @Test
@@ -80,6 +79,9 @@ class TeachersPropertyTest {
     void earlierTriesDoNotFillTheSandboxAndASharedObjectStays() throws Ungradable {
         SubjectSources large = referenceWith("private final byte[] buffer = new byte[500_000];");
         try (IsolatedSubjects sandbox = IsolatedSubjects.start()) {
+            assertThat(run(sandbox.loadUnguarded(referenceWith("")), "calls-the-first-object-at-the-end")
+                            .failure())
+                    .isEmpty();
             assertThat(run(sandbox.loadUnguarded(large), "makes-many-objects").failure())
                     .isEmpty();
             assertThat(run(sandbox.loadUnguarded(large), "calls-the-first-object-in-each-try")

@@ -171,10 +171,12 @@ public final class ReferenceGuard {
                 .flatMap(loss -> loss.check().flatMap(checks::check).stream())
                 .filter(check -> ActiveCourse.has(check.type()))
                 .toList();
-        added.stream()
-                .map(check -> check.hidden() ? "checks/" : "visible-checks/")
-                .distinct()
-                .forEach(folder -> remedies.add("Correct or remove the check in the course's folder " + folder + lab));
+        if (!added.isEmpty()) {
+            remedies.add(added.stream()
+                    .map(check -> (check.hidden() ? "checks/" : "visible-checks/") + lab)
+                    .distinct()
+                    .collect(Collectors.joining(" or ", "Correct or remove the check in the course's folder ", "")));
+        }
         if (differsFromRecord()) {
             remedies.add(
                     kit.isInstalled()
