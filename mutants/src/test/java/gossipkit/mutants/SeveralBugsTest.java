@@ -76,7 +76,7 @@ class SeveralBugsTest {
         GradeReport report = grade(new SubjectSources(name, lab, files), SuiteSettings.explaining());
 
         assertThat(report.verdict()).as("%s: %s", name, report.reason()).isEqualTo(Verdict.GRADED);
-        FailureGroup first = report.diagnosis().firstFailure().orElseThrow();
+        FailureGroup first = report.diagnosis().groups().get(0);
         assertThat(isCausedByOneOf(applied, first))
                 .as("%s leads with %s", name, first.first().message())
                 .isTrue();
@@ -108,9 +108,7 @@ class SeveralBugsTest {
         }
         for (KnownMutant mutant : mutants) {
             GradeReport alone = grade(SUBJECTS.mutant(mutant).sources(), SuiteSettings.outcomesOnly());
-            if (FailureGroup.withLaterTasks(alone.items()).stream()
-                    .map(FailureGroup::rule)
-                    .anyMatch(failure.rule()::equals)) {
+            if (FailureGroup.of(alone.items()).stream().map(FailureGroup::rule).anyMatch(failure.rule()::equals)) {
                 return true;
             }
         }

@@ -370,8 +370,7 @@ public final class Gradebook {
     public String summary(Path out) {
         List<LearnerResult> results = results();
         Optional<String> steps = uploadOf(results).map(upload -> upload.steps(out));
-        return new MarksSummary(roster, scheme.work(), importFile.map(ImportFile::column), results, sheet(), steps)
-                .text(out);
+        return new MarksSummary(roster, scheme, importFile.map(ImportFile::column), results, sheet(), steps).text(out);
     }
 
     private Optional<PlatformUpload> uploadOf(List<LearnerResult> results) {

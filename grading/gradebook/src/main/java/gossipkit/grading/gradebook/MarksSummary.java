@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.gradebook.handin.Notice;
 import gossipkit.grading.gradebook.marking.Mark;
+import gossipkit.grading.gradebook.marking.MarkingScheme;
 import gossipkit.grading.gradebook.marking.MarkingScheme.Work;
 import gossipkit.grading.gradebook.platform.MarkColumn;
 import gossipkit.grading.gradebook.platform.Roster;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
  */
 record MarksSummary(
         Roster roster,
-        Work work,
+        MarkingScheme scheme,
         Optional<MarkColumn> column,
         List<LearnerResult> results,
         MarkSheet sheet,
@@ -41,7 +42,7 @@ record MarksSummary(
         lines.add("");
         lines.addAll(notices());
         lines.add("");
-        if (work != Work.HUNT) {
+        if (scheme.work() != Work.HUNT) {
             lines.add("open the cohort report: " + out.resolve("class.html"));
         }
         if (sheet.upload() == MarkSheet.Upload.GRADEBOOK) {
@@ -97,8 +98,19 @@ record MarksSummary(
             List<String> all = notices.stream().map(MarksSummary::line).toList();
             // Learners have seen these marks already, so no change may go unseen.
             lines.addAll(kind == Notice.Kind.CHANGE ? all : shortened(all));
+            if (kind == Notice.Kind.NOT_PASSED && scheme.passMark() > 0 && keepsPassingPoints()) {
+                lines.add(
+                        "  to keep such marks below the pass mark, set this for the lab in course.yaml: maxIfNotPassed: "
+                                + (scheme.passMark() - 1));
+            }
         });
         return lines;
+    }
+
+    private boolean keepsPassingPoints() {
+        return scheme.cap()
+                .map(cap -> cap.compareTo(Points.of(scheme.passMark())) >= 0)
+                .orElse(true);
     }
 
     private static String line(ListedNotice listed) {

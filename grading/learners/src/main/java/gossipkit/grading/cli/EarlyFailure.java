@@ -73,11 +73,8 @@ final class EarlyFailure implements Progress {
         shown = Optional.of(result.check().id());
         line.close();
         Paint paint = terminal.paint();
-        // Only the whole grade can tell a classic mistake from an unfinished task.
-        CheckReport check = CheckReport.of(result)
-                .asOmission(result.check().lab(), true)
-                .withoutSeed()
-                .withoutDiagram();
+        CheckReport check = CheckReport.of(result).withoutSeed().withoutDiagram();
+
         terminal.err()
                 .append(paint.weak("Found so far (the full report follows):") + "\n")
                 .append(new FailureText(paint, "", hintSteps).full(check) + "\n")

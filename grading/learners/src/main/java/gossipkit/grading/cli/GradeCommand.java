@@ -220,7 +220,7 @@ final class GradeCommand extends Subcommand {
             terminal.print(
                     allFailures
                             ? TextReport.withAllFailures(report, paint, subject.argument(), hintSteps)
-                            : TextReport.focused(report, paint, subject.argument(), hintSteps));
+                            : TextReport.of(report, paint, subject.argument(), hintSteps));
         }
         if (report.verdict() != Verdict.GRADED) {
             terminal.notice(NotGraded.text(report));

@@ -6,6 +6,7 @@ import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.FailureGroup;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.GuaranteeReport;
 import gossipkit.grading.core.result.ItemReport;
@@ -159,7 +160,8 @@ public record LastGrades(Path file) {
                 tokensOf(Stream.of(
                                 report
                                         .diagnosis()
-                                        .withUnmetGuarantees(report.diagnosis().mistakes())
+                                        .withUnmetGuarantees(FailureGroup.checksOf(
+                                                report.diagnosis().currentGroups()))
                                         .stream(),
                                 ofFurtherRuns,
                                 ofBonus)

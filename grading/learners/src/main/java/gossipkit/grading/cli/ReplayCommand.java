@@ -174,12 +174,7 @@ final class ReplayCommand extends Subcommand {
     private Told told(LoadedSubject loaded, CheckResult result, String printed) {
         CheckResult shown =
                 html == null ? result : equipment.replay(subject.lab()).withStates(loaded, result);
-        boolean isOmission = CheckReport.of(result).showsClassicMistake()
-                && equipment
-                        .suite(subject.lab())
-                        .stageOf(loaded, result.token().orElseThrow().seed(), List.of(result))
-                        .isUnfinished(result.check().item());
-        return new Told(isOmission ? shown.asOmission() : shown, printed);
+        return new Told(shown, printed);
     }
 
     private void show(Told told, List<Told> runs, boolean seedIsHidden, int hintSteps) {

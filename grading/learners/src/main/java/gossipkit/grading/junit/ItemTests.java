@@ -7,7 +7,6 @@ import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.StepwiseGrader;
-import gossipkit.grading.core.engine.Suite;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
@@ -15,7 +14,6 @@ import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.CheckReport;
-import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.search.Subject;
@@ -195,7 +193,7 @@ public final class ItemTests {
         boolean inFull = red.isEmpty()
                 || !result.isUnwritten()
                         && red.values().stream().allMatch(CheckReport::isUnwritten)
-                        && !stopsBefore(check.item());
+                        && red.firstKey().item().equals(check.item());
         String next = red.isEmpty() && isNext(check.item()) ? "\n  Next: " + Result.nameOf(check.item()) : "";
         boolean skipped = !chosen && repeatsAFailure(check, result);
         red.put(check, result);
@@ -210,22 +208,6 @@ public final class ItemTests {
                 reason,
                 inFull ? "\n" + fullText(result).stripTrailing() + next : shortText(result, reason),
                 frame.stream().toArray(StackTraceElement[]::new));
-    }
-
-    /** As on the screen, a failure behind the end of the learner's work is folded. */
-    private boolean stopsBefore(Item task) throws Ungradable {
-        if (red.firstKey().item().compareTo(task) >= 0) {
-            return false;
-        }
-        List<CheckResult> known = red.entrySet().stream()
-                .map(failed -> CheckResult.of(failed.getKey(), failed.getValue().outcome()))
-                .toList();
-        // A copy, so that other tasks spend nothing of the budget of the one that is running.
-        try (LoadedSubject copy = LoadedSubject.from(compiled.orElseThrow())) {
-            return new Suite(grader.catalogue(), SuiteSettings.outcomesOnly())
-                    .stageOf(copy, SEED, known)
-                    .stopsBefore(task);
-        }
     }
 
     /** An editor may run a later task alone, so this is known only if all earlier checks have passed in this run. */

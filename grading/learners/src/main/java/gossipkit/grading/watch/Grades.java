@@ -6,7 +6,6 @@ import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.FailureGroup;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
-import gossipkit.grading.core.result.Stage;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -57,23 +56,21 @@ record Grades(Optional<GradeReport> newest, Set<Item> fresh, Optional<GradeRepor
 
     /** One failure for each cause: what is known of the newest sources comes first; then the order is that of a report. */
     List<CheckReport> failures() {
-        Map<Boolean, List<ItemReport>> byAge = items().stream()
-                .filter(item -> !new Stage(items()).stopsBefore(item.item()))
-                .collect(Collectors.partitioningBy(item -> fresh.contains(item.item())));
-        List<CheckReport> ofItems = Stream.of(byAge.get(true), byAge.get(false))
-                .flatMap(items -> FailureGroup.withLaterTasks(items).stream())
-                .map(FailureGroup::first)
-                .toList();
+        Map<Boolean, List<ItemReport>> byAge =
+                items().stream().collect(Collectors.partitioningBy(item -> fresh.contains(item.item())));
+        Stream<FailureGroup> ofFresh = newest.stream()
+                .flatMap(report -> report.with(byAge.get(true), "").diagnosis().currentGroups().stream());
+        Stream<FailureGroup> ofOld = newest.stream()
+                .flatMap(report -> report.diagnosis().currentGroups().stream())
+                .filter(group -> byAge.get(false).contains(group.item()));
+        List<CheckReport> ofItems =
+                Stream.concat(ofFresh, ofOld).map(FailureGroup::first).toList();
         return newest.map(report -> report.diagnosis().withUnmetGuarantees(ofItems))
                 .orElse(ofItems);
     }
 
     /** The item that a check belongs to. */
     Item itemOf(CheckReport check) {
-        return items().stream()
-                .filter(item -> item.checks().contains(check))
-                .findFirst()
-                .map(ItemReport::item)
-                .orElse(Item.GUARANTEES);
+        return newest.map(report -> report.taskOf(check)).orElse(Item.GUARANTEES);
     }
 }

@@ -3,7 +3,6 @@ package gossipkit.grading.watch;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.ItemReport;
-import gossipkit.grading.core.result.Stage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -47,6 +46,9 @@ record Plan(List<Item> items, boolean untilFailure) {
         Grades grades = standing.grades();
         return standing.shown()
                 .map(grades::itemOf)
-                .or(() -> new Stage(grades.items()).next().map(ItemReport::item));
+                .or(() -> grades.items().stream()
+                        .filter(task -> !task.isFull())
+                        .findFirst()
+                        .map(ItemReport::item));
     }
 }

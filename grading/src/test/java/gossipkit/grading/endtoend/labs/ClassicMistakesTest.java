@@ -43,6 +43,7 @@ class ClassicMistakesTest {
 
         assertThat(status).isOne();
         assertThat(out.toString().lines().findFirst().orElseThrow())
-                .matches("not passed: \\d\\d\\.\\d of 100, but it makes classic mistake " + letter + " \\([^()]+\\)");
+                .matches("not passed: \\d\\d\\.\\d of 100\\. Task \\d+ prevents a pass: [^()]+ \\(classic mistake "
+                        + letter + "\\)");
     }
 }

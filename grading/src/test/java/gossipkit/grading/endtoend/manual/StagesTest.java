@@ -117,14 +117,14 @@ class StagesTest {
                 .filteredOn(check -> check.outcome() == Outcome.FAILED)
                 .map(StagesTest::told)
                 .noneMatch(text -> text.contains("UnsupportedOperationException"));
-        assertThat(report.classicMistakes()).isEmpty();
+        LostPointsTest.assertExplained(report);
         // Some tasks need no new code, and have full points early.
         items.stream()
-                .filter(task -> !task.isFull())
+                .filter(task -> !task.isFull() && (report.passed() || !report.hasEnoughPoints()))
                 .findFirst()
                 .ifPresent(next -> assertThat(OpenTodos.text(report, Paint.PLAIN))
                         .containsPattern("Next: (task|TODO) " + next.item().task() + "\\b"));
-        if (report.hasEnoughPoints() && report.omittedTask().isEmpty()) {
+        if (report.hasEnoughPoints() && report.classicMistakes().isEmpty()) {
             assertThat(report.unmetGuarantees()).map(StagesTest::told).isEmpty();
         }
     }

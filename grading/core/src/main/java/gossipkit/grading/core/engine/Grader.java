@@ -14,7 +14,6 @@ import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.GradeHeader;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Outcome;
-import gossipkit.grading.core.result.Stage;
 import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.LoadedSubject;
@@ -177,10 +176,7 @@ public final class Grader {
                     subject.origin().map(origin -> origin.compiled().remarks()).orElse(List.of()));
             List<CheckResult> both =
                     Stream.concat(checks.stream(), ofBonus.stream()).toList();
-            Stage stage = item.isPresent() && !report.classicMistakes().isEmpty()
-                    ? suite.stageOf(subject, seed, checks)
-                    : report.stage();
-            GradeReport shown = states.addTo(report.at(stage), subject, both).at(stage);
+            GradeReport shown = states.addTo(report, subject, both);
             return suspects.addTo(shown, subject, both, all.passed());
         } catch (GraderFault fault) {
             String reason = told(fault);

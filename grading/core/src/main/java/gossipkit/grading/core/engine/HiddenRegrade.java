@@ -10,7 +10,6 @@ import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.FailureGroup;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
-import gossipkit.grading.core.result.Stage;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectLoader;
@@ -111,7 +110,7 @@ public final class HiddenRegrade {
         List<ItemReport> base = scored(grader.lab().exercise().items(), byId);
         List<ItemReport> bonus =
                 earlier.bonusItems().isEmpty() ? List.of() : scored(grader.lab().bonusItems(), byId);
-        return earlier.with(base, bonus).with(base, printed).at(new Stage(base));
+        return earlier.with(base, bonus).with(base, printed);
     }
 
     private List<ItemReport> scored(List<Item> items, Map<String, CheckReport> byId) {

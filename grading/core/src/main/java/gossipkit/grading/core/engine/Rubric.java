@@ -57,9 +57,8 @@ public final class Rubric {
      */
     public static GradeReport scoredAnew(GradeReport report) {
         Lab lab = report.lab();
-        GradeReport scored = report.with(scoredAnew(lab, report.items()), scoredAnew(lab, report.bonusItems()))
+        return report.with(scoredAnew(lab, report.items()), scoredAnew(lab, report.bonusItems()))
                 .withGuarantees(toldBy(lab, report.guarantees()));
-        return scored.at(scored.stage());
     }
 
     private static List<ItemReport> scoredAnew(Lab lab, List<ItemReport> items) {

@@ -22,7 +22,6 @@ import gossipkit.grading.core.suspects.Spectrum;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Finds the suspect lines of a report's first failure. It repeats the failing runs and some passing ones on a copy of the
@@ -80,12 +79,11 @@ final class SuspectSearch {
     }
 
     static List<FailureGroup> publicFailures(GradeReport report) {
-        return Stream.of(report.items(), report.bonusItems())
-                .map(items -> FailureGroup.of(
-                        items.stream().map(SuspectSearch::withoutHidden).toList()))
-                .filter(groups -> !groups.isEmpty())
-                .findFirst()
-                .orElse(List.of());
+        GradeReport visible = report.with(
+                report.items().stream().map(SuspectSearch::withoutHidden).toList(),
+                report.bonusItems().stream().map(SuspectSearch::withoutHidden).toList());
+        List<FailureGroup> groups = visible.diagnosis().currentGroups();
+        return groups.isEmpty() ? FailureGroup.of(visible.bonusItems()) : groups;
     }
 
     private static ItemReport withoutHidden(ItemReport item) {

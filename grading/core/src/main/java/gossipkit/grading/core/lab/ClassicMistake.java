@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Nobody passes with such a mistake, whatever the score. A class makes it if one of the checks sees its symptom.
+ * Nobody passes with such a mistake, whatever the score. The checks see only its symptom, which missing code may have too.
  *
  * @param letter its letter in the instructions
  * @param name in a few words

@@ -6,6 +6,7 @@ import gossipkit.grading.core.diagram.BeliefChart;
 import gossipkit.grading.core.diagram.Diagram;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.ClassicMistake;
+import gossipkit.grading.core.lab.Guarantee;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Rule;
@@ -154,24 +155,9 @@ public record CheckReport(
     }
 
     /** Whether it failed with the symptom of that mistake. */
-    boolean shows(ClassicMistake mistake) {
+    public boolean shows(ClassicMistake mistake) {
         return message.filter(told -> Message.shows(mistake, id, told.failure()))
                 .isPresent();
-    }
-
-    /** This check in a task that is unfinished, where a symptom names no classic mistake, or in one that is not. */
-    public CheckReport asOmission(Lab lab, boolean unfinished) {
-        if (lab.classicMistakes().stream().noneMatch(this::shows)) {
-            return this;
-        }
-        Optional<Message> anew =
-                message.map(told -> Message.of(lab, id, told.failure().asOmission(unfinished)));
-        return explainedBy(anew, hints, replay, diagram, suspects);
-    }
-
-    /** Whether its symptom only shows that its task is unfinished. */
-    boolean isOmission() {
-        return message.filter(told -> told.failure().omission()).isPresent();
     }
 
     /** The same in the words of that lab's card, which may have changed since the check ran. */
@@ -298,5 +284,24 @@ public record CheckReport(
     /** Whether it earned points. */
     public boolean passed() {
         return outcome == Outcome.PASSED;
+    }
+
+    /** What failures of one group share: a rule, a line, a compile error, or that calls do not end. */
+    Object cause() {
+        Optional<Failure> failure = message.map(Message::failure);
+        if (failure.isPresent() && (outcome == Outcome.TIMED_OUT || didNotRun())) {
+            return outcome;
+        }
+        return failure.<Object>flatMap(Failure::rule)
+                .or(() -> failure.flatMap(Failure::place))
+                .or(() -> failure.flatMap(Failure::compileError))
+                .orElse(id);
+    }
+
+    /** Whether it breaks a rule or a clause on which that guarantee depends. */
+    boolean endangers(Guarantee guarantee) {
+        return message.map(Message::failure).stream()
+                .flatMap(failure -> Stream.concat(failure.rule().stream(), failure.clause().stream()))
+                .anyMatch(guarantee.dependsOn()::contains);
     }
 }

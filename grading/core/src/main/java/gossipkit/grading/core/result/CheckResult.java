@@ -62,12 +62,6 @@ public record CheckResult(
                 check, outcome, failure.map(found -> found.after(count)), token, run, prints, calls, sample);
     }
 
-    /** This symptom, as that of an unfinished task. */
-    public CheckResult asOmission() {
-        return new CheckResult(
-                check, outcome, failure.map(found -> found.asOmission(true)), token, run, prints, calls, sample);
-    }
-
     /** This, with another account of the same run. */
     public CheckResult withRun(Run told) {
         return new CheckResult(check, outcome, failure, token, Optional.of(told), prints, calls, sample);

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.result;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Legible;
 import gossipkit.grading.core.base.ShortHashes;
@@ -21,7 +22,6 @@ import java.util.function.UnaryOperator;
  * @param calls how many calls the check made in the first try that failed; 0 if that is not known
  * @param state what the member held then, if the lab tells it
  * @param symptom whether the check has marked it as the symptom of a classic mistake
- * @param omission whether that symptom only shows that the check's task is {@linkplain Stage#isUnfinished unfinished}
  * @param clause the id of the clause that is broken, or of its rule if it has no clauses
  * @param awkward the unusual values of the run without which it does not fail in this way
  * @param exception the simple name of the exception that the submission threw, if it did
@@ -30,6 +30,8 @@ import java.util.function.UnaryOperator;
  * @param statement the source of the statement at which a visible test of an imported lab has failed
  * @param display what reports show in place of {@code found}, which identifies the answer for saved comments
  */
+// Cached grades of 1.6.0 have this field.
+@JsonIgnoreProperties("omission")
 public record Failure(
         Optional<String> rule,
         Optional<String> expected,
@@ -40,7 +42,6 @@ public record Failure(
         int calls,
         Optional<StateTable> state,
         boolean symptom,
-        boolean omission,
         Optional<String> clause,
         List<String> awkward,
         Optional<String> exception,
@@ -122,7 +123,6 @@ public record Failure(
                 0,
                 Optional.empty(),
                 false,
-                false,
                 clause,
                 List.of(),
                 Optional.empty(),
@@ -145,11 +145,6 @@ public record Failure(
     /** This, as the symptom of a classic mistake. */
     public Failure asSymptom() {
         return with(copy -> copy.symptom = true);
-    }
-
-    /** This failure in a task that is unfinished, or in one that is not. */
-    public Failure asOmission(boolean unfinished) {
-        return with(copy -> copy.omission = unfinished);
     }
 
     /** This, with a sentence added to what was found. */
@@ -210,7 +205,6 @@ public record Failure(
                 copy.calls,
                 copy.state,
                 copy.symptom,
-                copy.omission,
                 clause,
                 copy.awkward,
                 copy.exception,
@@ -223,7 +217,6 @@ public record Failure(
     /** The parts of a failure that are added after it was found. */
     private final class Copy {
         private boolean symptom = symptom();
-        private boolean omission = omission();
         private String found = found();
         private Optional<String> exception = exception();
         private int calls = calls();

@@ -14,17 +14,9 @@ import java.util.stream.Stream;
  */
 public record FailureGroup(ItemReport item, CheckReport first, List<CheckReport> repeats) {
 
-    /** The failures up to the task where the work stops, in {@linkplain FailureOrder the order in which to mend them}. */
+    /** The failures of those tasks that do not stop at a TODO, beginning with the first task that has one. */
     public static List<FailureGroup> of(List<ItemReport> items) {
-        Stage stage = new Stage(items);
-        return withLaterTasks(items).stream()
-                .filter(group -> !stage.stopsBefore(group.item.item()))
-                .toList();
-    }
-
-    /** The failures of all tasks, except those that stop at a TODO. */
-    public static List<FailureGroup> withLaterTasks(List<ItemReport> items) {
-        return FailureOrder.of(items);
+        return FailureOrder.byTask(items);
     }
 
     /** The failures of all groups, in their order. */

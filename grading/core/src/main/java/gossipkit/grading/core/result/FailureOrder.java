@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Groups failures by their cause, and decides what a learner should mend first. */
@@ -13,10 +14,11 @@ final class FailureOrder {
 
     private static final int SHORT_RUN_CALLS_MAX = 50;
 
-    /** Failures of later tasks come last, and before them those that say nothing about the code. */
-    private static final Comparator<Failed> BY_KIND = Comparator.comparing(Failed::later)
-            .thenComparing(failed -> failed.check().outcome() == Outcome.NOT_RUN)
-            .thenComparing(failed -> failed.check().hidden());
+    /** Failures that tell the learner little about the code come last. */
+    private static final Comparator<Failed> BY_KIND = Comparator.comparing(
+                    (Failed failed) -> failed.check().didNotRun())
+            .thenComparing(failed -> failed.check().hidden())
+            .thenComparing(failed -> !failed.urgent());
 
     private static final Comparator<Failed> BY_TASK = Comparator.comparing(
                     (Failed failed) -> failed.item().item())
@@ -35,8 +37,8 @@ final class FailureOrder {
 
     private FailureOrder() {}
 
-    /** @param later whether the work stops before its task */
-    private record Failed(ItemReport item, CheckReport check, boolean later) {
+    /** @param urgent whether the learner should read it before the others */
+    private record Failed(ItemReport item, CheckReport check, boolean urgent) {
 
         /** Counted before shrinking, so that a grade without shrinking has the same order of causes. */
         Optional<Integer> calls() {
@@ -46,18 +48,6 @@ final class FailureOrder {
         /** The kit shortens only histories. */
         boolean isLongExample() {
             return !check.history() && calls().orElse(0) > SHORT_RUN_CALLS_MAX;
-        }
-
-        /** A rule, a line, a compile error, or that calls do not end; any other failure stands alone. */
-        Object cause() {
-            Optional<Failure> failure = check.message().map(Message::failure);
-            if (failure.isPresent() && (check.outcome() == Outcome.TIMED_OUT || check.outcome() == Outcome.NOT_RUN)) {
-                return check.outcome();
-            }
-            return failure.<Object>flatMap(Failure::rule)
-                    .or(() -> failure.flatMap(Failure::place))
-                    .or(() -> failure.flatMap(Failure::compileError))
-                    .orElse(check.id());
         }
     }
 
@@ -80,16 +70,6 @@ final class FailureOrder {
                     && (unconfirmed || shown().isLongExample());
         }
 
-        /** A classic mistake prevents the pass. But its symptom may only mean that an earlier task does not work. */
-        boolean isUrgent(List<ItemReport> items) {
-            return shown().check().showsClassicMistake()
-                    && items.stream()
-                            .takeWhile(
-                                    item -> !item.item().equals(shown().item().item()))
-                            .flatMap(item -> item.failures().stream())
-                            .noneMatch(check -> check.essential() && !check.isUnwritten());
-        }
-
         int fewestCalls() {
             return failures.stream().flatMap(failed -> failed.calls().stream()).reduce(Integer.MAX_VALUE, Math::min);
         }
@@ -101,21 +81,30 @@ final class FailureOrder {
         }
     }
 
-    /** The earliest task first; within a task, an essential check, and then the shortest run. */
-    static List<FailureGroup> of(List<ItemReport> items) {
-        Stage stage = new Stage(items);
+    /** Begins with the first task that has a visible failure. */
+    static List<FailureGroup> byTask(List<ItemReport> items) {
+        List<CheckReport> ofFirst = items.stream()
+                .map(ItemReport::failures)
+                .filter(failures -> failures.stream()
+                        .anyMatch(check -> !check.hidden() && !check.didNotRun() && !check.isUnwritten()))
+                .findFirst()
+                .orElse(List.of());
+        return of(items, ofFirst::contains);
+    }
+
+    /** Urgent failures first, then the earliest task; within a task, an essential check, and then the shortest run. */
+    static List<FailureGroup> of(List<ItemReport> items, Predicate<CheckReport> isUrgent) {
         Map<Object, List<Failed>> byCause = items.stream()
-                .flatMap(item ->
-                        item.failures().stream().map(check -> new Failed(item, check, stage.stopsBefore(item.item()))))
+                .flatMap(item -> item.failures().stream().map(check -> new Failed(item, check, isUrgent.test(check))))
                 .filter(failed -> !failed.check().isUnwritten())
-                .collect(Collectors.groupingBy(Failed::cause, LinkedHashMap::new, Collectors.toList()));
-        boolean allWritten = stage.stop().isEmpty();
+                .collect(Collectors.groupingBy(
+                        failed -> failed.check().cause(), LinkedHashMap::new, Collectors.toList()));
         return byCause.values().stream()
                 .map(failures ->
                         new Cause(failures.stream().sorted(PLAINEST_FIRST).toList()))
                 .sorted(Comparator.comparing(Cause::shown, BY_KIND)
-                        .thenComparing(cause -> !cause.isUrgent(items))
-                        .thenComparing(cause -> allWritten && cause.mayBeConsequence())
+                        .thenComparing(cause -> !cause.shown().check().showsClassicMistake())
+                        .thenComparing(Cause::mayBeConsequence)
                         .thenComparing(Cause::shown, BY_TASK)
                         .thenComparingInt(Cause::fewestCalls))
                 .map(Cause::group)

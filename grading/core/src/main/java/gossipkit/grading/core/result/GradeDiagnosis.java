@@ -8,9 +8,9 @@ import java.util.stream.Stream;
 /** The failures of a grade that a learner is shown, and their order. It has no effect on the points or the pass. */
 public record GradeDiagnosis(GradeReport report) {
 
-    /** The failures of code that was written and has run, the one to read first at the beginning. */
+    /** The failures that have run and did not stop at a TODO, the one to read first at the beginning. */
     public List<CheckReport> mistakes() {
-        return FailureGroup.checksOf(FailureGroup.of(report.items())).stream()
+        return FailureGroup.checksOf(groups()).stream()
                 .filter(check -> check.outcome() != Outcome.NOT_RUN)
                 .toList();
     }
@@ -20,12 +20,74 @@ public record GradeDiagnosis(GradeReport report) {
         return Stream.concat(failures.stream(), guaranteeFailures().stream()).toList();
     }
 
-    /** The failure to read first, with those of the same cause; one of the bonus only if there is no other. */
-    public Optional<FailureGroup> firstFailure() {
-        return Stream.of(report.items(), report.bonusItems())
-                .filter(part -> report.verdict() == Verdict.GRADED)
-                .flatMap(part -> FailureGroup.of(part).stream())
+    /** The failures of the tasks, by cause. With enough points, what prevents the pass comes first. */
+    public List<FailureGroup> groups() {
+        return report.hasEnoughPoints()
+                ? FailureOrder.of(report.items(), this::preventsPass)
+                : FailureGroup.of(report.items());
+    }
+
+    /** The failures worth repeating now. Tasks build on each other, so they end where a task fails its essential check. */
+    public List<FailureGroup> currentGroups() {
+        List<ItemReport> working = report.items().stream()
+                .takeWhile(task -> task.failedEssential().isEmpty())
+                .toList();
+        Optional<ItemReport> next = nextTask();
+        return groups().stream()
+                .filter(group -> working.contains(group.item()) || next.equals(Optional.of(group.item())))
+                .toList();
+    }
+
+    /** Whether it shows a classic mistake. If no check does: whether it can explain an unmet guarantee. */
+    private boolean preventsPass(CheckReport check) {
+        return check.showsClassicMistake()
+                || leadingGuarantee().isPresent()
+                        && report.unmetGuarantees().stream().anyMatch(guarantee -> canExplain(check, guarantee));
+    }
+
+    private boolean canExplain(CheckReport check, CheckReport guarantee) {
+        return guarantee.breaksGuarantee()
+                ? report.lab()
+                        .guarantee(guarantee.id())
+                        .filter(check::endangers)
+                        .isPresent()
+                : check.cause().equals(guarantee.cause());
+    }
+
+    /**
+     * The task to work on: that of the first failure, unless a TODO stops an earlier one. Empty if all are done, or if a
+     * guarantee prevents the pass and no task's failure can explain that.
+     */
+    public Optional<ItemReport> nextTask() {
+        List<FailureGroup> groups = groups();
+        if (report.hasEnoughPoints() && FailureGroup.checksOf(groups).stream().anyMatch(this::preventsPass)) {
+            return Optional.of(groups.get(0).item());
+        }
+        if (leadingGuarantee().filter(guarantee -> !guarantee.isUnwritten()).isPresent()) {
+            return Optional.empty();
+        }
+        return nextAmong(report.items(), groups)
+                .or(() -> nextAmong(report.bonusItems(), FailureGroup.of(report.bonusItems())));
+    }
+
+    private static Optional<ItemReport> nextAmong(List<ItemReport> tasks, List<FailureGroup> groups) {
+        return tasks.stream()
+                .filter(task -> groups.isEmpty()
+                        ? !task.isFull()
+                        : task.equals(groups.get(0).item())
+                                || task.failedEssential()
+                                        .filter(CheckReport::isUnwritten)
+                                        .isPresent())
                 .findFirst();
+    }
+
+    /** The failure to show in full, with those of the same cause. It belongs to the {@linkplain #nextTask next task}. */
+    public Optional<FailureGroup> firstFailure() {
+        return nextTask()
+                .filter(task -> report.verdict() == Verdict.GRADED)
+                .flatMap(task -> Stream.concat(groups().stream(), FailureGroup.of(report.bonusItems()).stream())
+                        .filter(group -> group.item().equals(task))
+                        .findFirst());
     }
 
     /** The lines that may cause the first failure of a public check. */
@@ -52,15 +114,11 @@ public record GradeDiagnosis(GradeReport report) {
                 .toList();
     }
 
-    /**
-     * The guarantee that the result names. None is beside a classic mistake, which tells the cause, nor
-     * while the learner is on the way to the pass mark, task by task.
-     */
+    /** The guarantee that prevents the pass, if neither the points nor a classic mistake do. */
     public Optional<CheckReport> leadingGuarantee() {
         return report.unmetGuarantees().stream()
                 .findFirst()
-                .filter(first -> report.classicMistakes().isEmpty()
-                        && report.omittedTask().isEmpty()
-                        && (report.hasEnoughPoints() || report.stage().stop().isEmpty() && !first.isUnwritten()));
+                .filter(first ->
+                        report.hasEnoughPoints() && report.classicMistakes().isEmpty());
     }
 }

@@ -100,19 +100,6 @@ public record GradeReport(
         return new GradeDiagnosis(this);
     }
 
-    /** How far the tasks of this report have come, without the bonus. */
-    public Stage stage() {
-        return new Stage(items);
-    }
-
-    /** This report, in which no task that is unfinished at that stage is accused of a classic mistake. */
-    public GradeReport at(Stage stage) {
-        List<ItemReport> marked = items.stream()
-                .map(task -> task.withEachCheck(check -> check.asOmission(lab(), stage.isUnfinished(task.item()))))
-                .toList();
-        return with(marked, bonusItems);
-    }
-
     /** The same, had the subject run elsewhere. */
     public GradeReport withIsolation(Isolation another) {
         return with(new GradeHeader(header.kit(), lab(), subject(), header.seed(), another));
@@ -262,9 +249,7 @@ public record GradeReport(
 
     /** Whether all guarantees hold, and it shows no symptom of a classic mistake. */
     public boolean works() {
-        return unmetGuarantees().isEmpty()
-                && classicMistakes().isEmpty()
-                && omittedTask().isEmpty();
+        return unmetGuarantees().isEmpty() && classicMistakes().isEmpty();
     }
 
     /** The checks of guarantees that decide the pass: all but those with a later task, or at scale. */
@@ -292,18 +277,17 @@ public record GradeReport(
     public List<ClassicMistake> classicMistakes() {
         List<CheckReport> failures = failures();
         return lab().classicMistakes().stream()
-                .filter(mistake -> failures.stream().anyMatch(check -> check.shows(mistake) && !check.isOmission()))
+                .filter(mistake -> failures.stream().anyMatch(check -> check.shows(mistake)))
                 .toList();
     }
 
-    /** The first unfinished task that has the symptom of a classic mistake. It prevents a pass too. */
-    public Optional<Item> omittedTask() {
-        return items.stream()
-                .filter(task -> task.failures().stream()
-                        .anyMatch(check -> check.isOmission()
-                                && lab().classicMistakes().stream().anyMatch(check::shows)))
+    /** The task that has that check, or else {@link Item#GUARANTEES}. */
+    public Item taskOf(CheckReport check) {
+        return allItems().stream()
+                .filter(task -> task.checks().contains(check))
+                .findFirst()
                 .map(ItemReport::item)
-                .findFirst();
+                .orElse(Item.GUARANTEES);
     }
 
     /** The checks of all tasks, of the bonus, and of the guarantees. */

@@ -60,10 +60,10 @@ public record GuaranteeReport(
                         .map(run -> new LaterRun(task, run)))
                 .toList();
         Optional<String> brokenRule = report.diagnosis().mistakes().stream()
-                .flatMap(failed -> failed.message().map(Message::failure).stream())
-                .filter(failure -> Stream.concat(failure.rule().stream(), failure.clause().stream())
-                        .anyMatch(guarantee.dependsOn()::contains))
+                .filter(failed -> failed.endangers(guarantee))
                 .findFirst()
+                .flatMap(CheckReport::message)
+                .map(Message::failure)
                 .flatMap(Failure::rule);
         Optional<CheckReport> atScale = report.guarantees().stream()
                 .filter(run -> run.id().equals(guarantee.checkAtScale()))

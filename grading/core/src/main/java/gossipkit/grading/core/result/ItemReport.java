@@ -3,6 +3,7 @@ package gossipkit.grading.core.result;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import gossipkit.grading.core.lab.Item;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -94,5 +95,10 @@ public record ItemReport(
         String including = essentials.size() == 1 ? ", including the essential one" : ", including an essential one";
         String more = essential ? including : waiting == 0 ? "" : ", " + waiting + wait;
         return failed + " of " + all + " checks failed" + more;
+    }
+
+    /** The essential check for which it scores 0, if there is one. */
+    public Optional<CheckReport> failedEssential() {
+        return failures().stream().filter(CheckReport::essential).findFirst();
     }
 }

@@ -39,7 +39,7 @@ public record Message(
                 failure,
                 lab.guarantee(check).map(Guarantee::sentence),
                 lab.classicMistakes().stream()
-                        .filter(mistake -> shows(mistake, check, failure) && !failure.omission())
+                        .filter(mistake -> shows(mistake, check, failure))
                         .findFirst()
                         .map(ClassicMistake::toString),
                 failure.clause().flatMap(lab::clause).map(Clause::sentence));
@@ -75,9 +75,8 @@ public record Message(
     private List<Part> findings() {
         List<Part> parts = new ArrayList<>();
         guarantee.ifPresent(sentence -> parts.add(new Part("guarantee", sentence)));
-        mistake.ifPresent(name -> parts.add(new Part(
-                "mistake",
-                name + ": the instructions list this classic mistake under that letter. It prevents a pass")));
+        mistake.ifPresent(
+                name -> parts.add(new Part("mistake", name + ": this symptom of a classic mistake prevents a pass")));
         rule.ifPresent(broken -> parts.add(new Part(label(broken), clause.orElse(broken.sentence()))));
         failure.expected().ifPresent(expected -> parts.add(new Part("expected", expected)));
         parts.add(new Part("found", found()));

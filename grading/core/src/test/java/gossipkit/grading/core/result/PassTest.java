@@ -105,7 +105,7 @@ class PassTest {
     }
 
     @Test
-    void anEarlierTaskThatDoesNotWorkIsReadBeforeAClassicMistake() {
+    void withEnoughPointsAClassicMistakeIsReadBeforeAnEarlierTaskAtZero() {
         Failure noAck = Failure.ofRule("P3", "an Ack", "none", Optional.empty());
         GradeReport report = report(
                 CheckResult.of(check("ping_ack.answers", Swim.item("ping_ack"), true, "P3"), Outcome.FAILED, noAck),
@@ -113,21 +113,7 @@ class PassTest {
 
         assertThat(report.diagnosis().mistakes())
                 .map(CheckReport::id)
-                .containsExactly("ping_ack.answers", "fanout_limit.marks");
-    }
-
-    @Test
-    void theTaskInHandIsReadAndALaterTaskThatIsNotBegunIsFolded() {
-        Failure noAck = Failure.ofRule("P3", "an Ack", "none", Optional.empty());
-        Failure todo = Failure.thrown("it threw", Todo.in("TODO 9: leave"), Optional.empty());
-        CheckInfo essential = check("fanout_limit.marks", Swim.item("fanout_limit"), true, "G3");
-        GradeReport report = report(
-                failed("ping_ack.answers", "P3", Outcome.FAILED, noAck),
-                failed("leave.goodbye", "L1", Outcome.CRASHED, todo),
-                CheckResult.of(essential, Outcome.FAILED, TOO_FEW.asSymptom()));
-
-        assertThat(report.classicMistakes()).hasSize(1);
-        assertThat(report.diagnosis().mistakes()).map(CheckReport::id).containsExactly("ping_ack.answers");
+                .containsExactly("fanout_limit.marks", "ping_ack.answers");
     }
 
     @Test

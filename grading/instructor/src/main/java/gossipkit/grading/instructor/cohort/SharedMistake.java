@@ -123,6 +123,6 @@ public record SharedMistake(String id, String check, String message, List<String
         if (!submissions.isEmpty() && id.startsWith(check)) {
             return submissions.size() + (one ? " fails" : " fail") + " this check";
         }
-        return submissions.size() + (one ? " makes this mistake" : " share this mistake");
+        return submissions.size() + (one ? " shows this mistake" : " share this mistake");
     }
 }

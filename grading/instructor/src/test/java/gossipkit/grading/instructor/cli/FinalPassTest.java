@@ -50,7 +50,9 @@ class FinalPassTest {
     void zerosAndHighMarksThatDoNotPassArePointedOut() {
         Score broken = new Score(Points.of(90), "broken", "90", Optional.of("it breaks a guarantee"), true);
 
-        assertThat(desk.run(Work.CODE, broken)).contains("enough points, but no pass for Emmy");
+        assertThat(desk.run(Work.CODE, broken))
+                .contains("enough points, but no pass for Emmy")
+                .containsOnlyOnce("course.yaml: maxIfNotPassed: 69");
         assertThat(desk.sheet().noticesByKind()).containsOnlyKeys(Notice.Kind.NOT_PASSED);
         assertThat(desk.run(0)).contains("0 points for Emmy").doesNotContain("enough points");
         assertThat(desk.sheet().noticesByKind()).containsOnlyKeys(Notice.Kind.ZERO);

@@ -86,9 +86,9 @@ public record ReportPage(GradeReport report, String subject, int hintSteps, Feed
         };
     }
 
-    /** The classic mistake or the guarantee that prevents the pass, in a sentence. */
+    /** What prevents the pass, or which task is next. */
     public Optional<String> mistake() {
-        return Result.obstacle(report).map(why -> Character.toUpperCase(why.charAt(0)) + why.substring(1) + ".");
+        return Result.explanation(report).map(why -> why + ".");
     }
 
     /** How many checks there are, and what came of them. */

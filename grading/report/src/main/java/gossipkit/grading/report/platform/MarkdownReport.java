@@ -83,17 +83,21 @@ final class MarkdownReport {
     private void writeFailures() {
         int taken = text.toString().getBytes(StandardCharsets.UTF_8).length;
         Room room = new Room(BYTES_MAX - NOTE_BYTES_MAX - taken);
-        List<CheckReport> checks = FailureGroup.checksOf(Stream.of(report.items(), report.bonusItems())
-                .filter(part -> report.verdict() == Verdict.GRADED)
-                .flatMap(part -> FailureGroup.withLaterTasks(part).stream())
-                .toList());
-        if (!checks.isEmpty()) {
+        List<CheckReport> checks =
+                FailureGroup.checksOf(Stream.of(report.diagnosis().groups(), FailureGroup.of(report.bonusItems()))
+                        .filter(part -> report.verdict() == Verdict.GRADED)
+                        .flatMap(List::stream)
+                        .toList());
+        int unfolded = report.diagnosis().firstFailure().isPresent() ? 1 : 0;
+        if (unfolded > 0) {
             text.append(room.take("\n## First failure\n\n" + fenced(failures.full(checks.get(0)))));
         }
-        if (checks.size() > 1) {
-            line("\n<details><summary>Other failures, which may follow from the first: " + (checks.size() - 1)
+        if (checks.size() > unfolded) {
+            line("\n<details><summary>Other failures, which may follow from the first: " + (checks.size() - unfolded)
                     + "</summary>");
-            checks.stream().skip(1).forEach(check -> text.append(room.take("\n" + fenced(failures.full(check)))));
+            checks.stream()
+                    .skip(unfolded)
+                    .forEach(check -> text.append(room.take("\n" + fenced(failures.full(check)))));
             line("\n</details>");
         }
         text.append(room.note());

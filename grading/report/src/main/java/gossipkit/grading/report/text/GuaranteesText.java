@@ -113,7 +113,7 @@ public final class GuaranteesText {
                         guarantees.stream().anyMatch(guarantee -> guarantee.state() == GuaranteeReport.State.AT_RISK));
     }
 
-    /** One line for all, while a task that they need is unwritten. */
+    /** One line for all, while the points are too few. */
     String brief(GradeReport report) {
         return "\n  " + paint.strong("Guarantees") + " (end-to-end checks): " + countUnmet(report)
                 + ". They need the tasks up to " + lastTaskNeeded(report.lab()) + "; --all-failures lists them\n";
@@ -164,6 +164,6 @@ public final class GuaranteesText {
     /** A guarantee breaks for many reasons. So a reader who gets one hint gets that of the broken rule, if there is one. */
     private boolean showsHints(GradeReport report, CheckReport guarantee) {
         return report.diagnosis().leadingGuarantee().filter(guarantee::equals).isPresent()
-                && (report.diagnosis().mistakes().isEmpty() || failures.showsSeveralHints());
+                && (report.diagnosis().firstFailure().isEmpty() || failures.showsSeveralHints());
     }
 }

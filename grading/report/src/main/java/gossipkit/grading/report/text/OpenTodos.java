@@ -32,15 +32,28 @@ public final class OpenTodos {
 
     /** The same, a line each. */
     public static List<String> lines(Collection<CheckReport> checks) {
-        return of(checks).entrySet().stream()
-                .map(todo -> "    " + todo.getKey() + "  stops " + todo.getValue()
-                        + (todo.getValue() == 1 ? " check" : " checks"))
+        return of(checks).entrySet().stream().map(OpenTodos::line).toList();
+    }
+
+    private static String line(Map.Entry<String, Long> todo) {
+        return "    " + todo.getKey() + "  stops " + todo.getValue() + (todo.getValue() == 1 ? " check" : " checks");
+    }
+
+    private static String tasksStoppedAt(String todo, GradeReport report) {
+        List<String> tasks = report.allItems().stream()
+                .filter(task -> of(task.failures()).containsKey(todo))
+                .map(task -> task.item().task())
                 .toList();
+        return report.allItems().size() == 1
+                ? ""
+                : (tasks.size() == 1 ? " of task " : " of tasks ") + String.join(", ", tasks);
     }
 
     /** The TODOs of a report with a heading, and the task to go on with. Either may be missing. */
     public static String text(GradeReport report, Paint paint) {
-        List<String> lines = lines(report.allFailures());
+        List<String> lines = of(report.allFailures()).entrySet().stream()
+                .map(todo -> line(todo) + tasksStoppedAt(todo.getKey(), report))
+                .toList();
         String todos =
                 "\n  " + paint.strong("Not written yet") + ": where the checks stop\n" + String.join("\n", lines);
         String next = Result.next(report)

@@ -8,26 +8,67 @@ import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.GuaranteeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Outcome;
-import gossipkit.grading.core.result.Stage;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a report says first: passed or not, with how many points, and why not. */
 public final class Result {
 
     private Result() {}
 
-    /** In a line: {@code not passed: 98.8 of 100, but it makes classic mistake E (messages without a bound)}. */
+    /** In a line: {@code not passed: 90.0 of 100. Task 5 prevents a pass: no indirect probe (classic mistake A)}. */
     public static String of(GradeReport report) {
         if (!report.verdict().hasScore()) {
             return inAWord(report) + ": no score";
         }
         return inAWord(report) + ": " + report.score() + " of " + report.maxScore()
-                + obstacle(report)
-                        .map(reason -> (report.hasEnoughPoints() ? ", but " : ", and ") + reason)
-                        .orElse("");
+                + explanation(report).map(". "::concat).orElse("");
+    }
+
+    /** What follows the points in the headline. It is true of wrong code and of missing code. */
+    public static Optional<String> explanation(GradeReport report) {
+        if (namesMistakes(report)) {
+            return Optional.of(mistakesByTask(report).entrySet().stream()
+                    .map(task -> "Task " + task.getKey().task() + " prevents a pass: "
+                            + task.getValue().stream()
+                                    .map(mistake -> mistake.name() + " (classic mistake " + mistake.letter() + ")")
+                                    .collect(Collectors.joining(", ")))
+                    .collect(Collectors.joining(". ")));
+        }
+        if (report.passed() || report.verdict() != Verdict.GRADED || isOfOneTask(report)) {
+            return Optional.empty();
+        }
+        Optional<String> guarantee = obstacle(report)
+                .filter(any -> report.hasEnoughPoints())
+                .map(why -> Character.toUpperCase(why.charAt(0)) + why.substring(1));
+        Optional<String> next = report.diagnosis()
+                .nextTask()
+                .filter(any -> report.items().size() > 1)
+                .map(task -> "Task " + task.item().task() + " is next");
+        return Stream.concat(guarantee.stream(), next.stream()).reduce((first, second) -> first + ". " + second);
+    }
+
+    private static boolean namesMistakes(GradeReport report) {
+        return !report.classicMistakes().isEmpty() && (report.hasEnoughPoints() || isOfOneTask(report));
+    }
+
+    /** Each mistake under the task that shows it best, in the order of the failures. */
+    private static Map<Item, List<ClassicMistake>> mistakesByTask(GradeReport report) {
+        Map<Item, List<ClassicMistake>> byTask = new LinkedHashMap<>();
+        List<ClassicMistake> open = new ArrayList<>(report.classicMistakes());
+        for (CheckReport check : report.diagnosis().mistakes()) {
+            for (ClassicMistake shown : open.stream().filter(check::shows).toList()) {
+                byTask.computeIfAbsent(report.taskOf(check), task -> new ArrayList<>())
+                        .add(shown);
+                open.remove(shown);
+            }
+        }
+        return byTask;
     }
 
     /** Passed or not, or why there is no grade. */
@@ -76,8 +117,9 @@ public final class Result {
         } else if (!report.hasEnoughPoints()) {
             reasons.add("too few points");
         }
-        report.classicMistakes().forEach(mistake -> reasons.add("classic mistake " + mistake.letter()));
-        nextTask(report).ifPresent(reasons::add);
+        if (namesMistakes(report)) {
+            report.classicMistakes().forEach(mistake -> reasons.add("classic mistake " + mistake.letter()));
+        }
         if (!report.unmetGuarantees().isEmpty()) {
             reasons.add("guarantees: " + GuaranteesText.countUnmet(report));
         }
@@ -93,7 +135,7 @@ public final class Result {
             return cause(report);
         }
         return Optional.of(
-                tooFew(report) + cause(report).map(cause -> ", and " + cause).orElse(""));
+                tooFew(report) + obstacle(report).map(", and "::concat).orElse(""));
     }
 
     private static String tooFew(GradeReport report) {
@@ -105,13 +147,11 @@ public final class Result {
         return report.lab().passMark() + (report.maxScore() == 100 ? "" : " %");
     }
 
-    /** What prevents the pass, apart from the points: {@code it makes classic mistake A (no indirect probe)}. */
+    /** What prevents the pass, apart from the points: {@code it shows the symptom of classic mistake A (no indirect probe)}. */
     public static Optional<String> obstacle(GradeReport report) {
         return mistakes(report)
-                .map(mistakes -> "it makes " + mistakes)
-                .or(() -> nextTask(report))
-                .or(() -> report.diagnosis()
-                        .leadingGuarantee()
+                .map(mistakes -> "it shows the symptom of " + mistakes)
+                .or(() -> unmetGuarantee(report)
                         .map(check -> (check.breaksGuarantee()
                                         ? "it breaks "
                                         : isCrash(check) ? "it crashes in the run for " : "a run did not finish for ")
@@ -121,27 +161,26 @@ public final class Result {
     /** What prevents the pass, as a noun: {@code classic mistake A (no indirect probe)}. */
     public static Optional<String> cause(GradeReport report) {
         return mistakes(report)
-                .or(() -> report.omittedTask().map(task -> "the unfinished task " + task.task()))
-                .or(() -> report.diagnosis()
-                        .leadingGuarantee()
+                .or(() -> unmetGuarantee(report)
                         .map(check -> (check.breaksGuarantee()
                                         ? "breaking "
                                         : isCrash(check) ? "a crash in the run for " : "an unfinished run for ")
                                 + guarantees(report, check)));
     }
 
-    private static Optional<String> nextTask(GradeReport report) {
-        return report.omittedTask()
-                .flatMap(any -> report.stage().next())
-                .map(task -> "task " + task.item().task() + (isOfOneTask(report) ? " is unfinished" : " is next"));
+    private static Optional<CheckReport> unmetGuarantee(GradeReport report) {
+        return report.unmetGuarantees().stream()
+                .findFirst()
+                .filter(first -> report.hasEnoughPoints() || !first.isUnwritten());
     }
 
     /** The task to go on with, by its TODO if a check stops there. A single task that is done leads to the one after it. */
     public static Optional<String> next(GradeReport report) {
-        Optional<ItemReport> open = new Stage(report.allItems()).next();
+        Optional<ItemReport> open = report.diagnosis().nextTask();
         if (!isOfOneTask(report)) {
-            return open.map(task ->
-                    OpenTodos.first(task, todo -> todo.isOf(task.item())).orElse(nameOf(task.item())));
+            return open.map(task -> OpenTodos.first(task, todo -> todo.isOf(task.item()))
+                            .orElse(nameOf(task.item())))
+                    .or(() -> report.diagnosis().leadingGuarantee().map(CheckReport::id));
         }
         Item graded = report.items().get(0).item();
         return open.isPresent()

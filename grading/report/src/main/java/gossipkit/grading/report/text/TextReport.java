@@ -8,9 +8,10 @@ import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.FailureGroup;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
-import gossipkit.grading.core.result.Stage;
 import gossipkit.grading.core.search.SubjectFinder;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -22,7 +23,6 @@ public final class TextReport {
     private final Paint paint;
     private final FailureText failures;
     private final boolean allFailures;
-    private boolean foldsLaterTasks;
     private final StringBuilder text = new StringBuilder();
 
     private TextReport(Paint paint, String subject, int hintSteps, boolean allFailures) {
@@ -41,13 +41,6 @@ public final class TextReport {
         return new TextReport(paint, subject, hintSteps, false).write(report);
     }
 
-    /** The report for a learner at work. It leaves out what fails only because later tasks are unwritten. */
-    public static String focused(GradeReport report, Paint paint, String subject, int hintSteps) {
-        TextReport focused = new TextReport(paint, subject, hintSteps, false);
-        focused.foldsLaterTasks = true;
-        return focused.write(report);
-    }
-
     /** The report with each cause of failures in full, not only the first. */
     public static String withAllFailures(GradeReport report, Paint paint, String subject, int hintSteps) {
         return new TextReport(paint, subject, hintSteps, true).write(report);
@@ -59,7 +52,7 @@ public final class TextReport {
     public static String summary(GradeReport report, String subject, int hintSteps) {
         TextReport summary = new TextReport(Paint.PLAIN, subject, hintSteps, false);
         summary.start(report);
-        summary.guarantees(report);
+        summary.text.append(new GuaranteesText(Paint.PLAIN, summary.failures).of(report, false));
         return summary.finish(report);
     }
 
@@ -68,16 +61,17 @@ public final class TextReport {
         if (report.verdict() == Verdict.GRADED) {
             line("");
             text.append(new ItemTable(paint).lines(report.items()));
+            Optional<FailureGroup> first = report.diagnosis().firstFailure();
             boolean guaranteesFirst = report.diagnosis().leadingGuarantee().isPresent()
                     || report.unmetGuarantees().isEmpty();
             if (guaranteesFirst) {
                 guarantees(report);
             }
-            failuresOf(report.items());
+            failuresOf(report.items(), report.diagnosis().groups(), first);
             if (!guaranteesFirst) {
                 guarantees(report);
             }
-            bonus(report.bonusItems());
+            bonus(report.bonusItems(), first);
         }
         return finish(report);
     }
@@ -120,67 +114,58 @@ public final class TextReport {
     private void guarantees(GradeReport report) {
         GuaranteesText guarantees = new GuaranteesText(paint, failures);
         text.append(
-                foldsLaterTasks && waitForTasks(report)
+                !allFailures
+                                && !report.hasEnoughPoints()
+                                && !report.unmetGuarantees().isEmpty()
                         ? guarantees.brief(report)
                         : guarantees.of(report, allFailures));
     }
 
-    /** Whether guarantees are unmet, and need the task where the work stops. */
-    private static boolean waitForTasks(GradeReport report) {
-        return !report.unmetGuarantees().isEmpty()
-                && report.diagnosis().leadingGuarantee().isEmpty()
-                && report.stage()
-                        .stop()
-                        .filter(task -> task.number() <= GuaranteesText.lastTaskNeeded(report.lab()))
-                        .isPresent();
-    }
-
-    private void bonus(List<ItemReport> items) {
+    private void bonus(List<ItemReport> items, Optional<FailureGroup> first) {
         if (!items.isEmpty()) {
             line("");
             line("  " + paint.strong("bonus"));
             text.append(new ItemTable(paint).lines(items));
-            failuresOf(items);
+            failuresOf(items, FailureGroup.of(items), first);
         }
     }
 
-    private List<FailureGroup> shownGroups(List<ItemReport> items) {
-        return allFailures ? FailureGroup.withLaterTasks(items) : FailureGroup.of(items);
-    }
-
-    private void failuresOf(List<ItemReport> items) {
-        List<FailureGroup> groups = shownGroups(items);
-        groups.stream().limit(1).forEach(this::inFull);
-        if (groups.size() > 1) {
-            otherFailures(groups.subList(1, groups.size()));
-        }
-        List<FailureGroup> later =
-                FailureGroup.withLaterTasks(items).stream().skip(groups.size()).toList();
-        if (!later.isEmpty()) {
-            line("\n  Tasks after " + new Stage(items).stop().orElseThrow().task()
-                    + " have failed checks, and may be unwritten");
-            later.stream()
-                    .filter(group -> !foldsLaterTasks)
-                    .map(failures::brief)
-                    .forEach(this::line);
-        }
-        if (!allFailures && (groups.size() > 1 || !later.isEmpty())) {
-            line(paint.weak("  to see all in full: grade again with --all-failures"));
-        }
-    }
-
-    private void otherFailures(List<FailureGroup> groups) {
-        line("");
-        line("  " + paint.strong("Other failures") + ": they may follow from the one above, so fix that one first");
-        if (allFailures) {
-            groups.forEach(this::inFull);
+    private void failuresOf(List<ItemReport> tasks, List<FailureGroup> groups, Optional<FailureGroup> first) {
+        first.filter(groups::contains).ifPresent(this::inFull);
+        List<FailureGroup> others = new ArrayList<>(
+                allFailures
+                        ? groups
+                        : tasks.stream()
+                                .flatMap(task -> linesOf(task, groups, first).stream())
+                                .toList());
+        first.ifPresent(others::remove);
+        if (others.isEmpty()) {
             return;
         }
-        groups.stream().map(failures::brief).forEach(this::line);
-        groups.stream()
+        line("\n  " + paint.strong("Other failures") + ": one bug, or missing code, can cause several");
+        if (allFailures) {
+            others.forEach(this::inFull);
+            return;
+        }
+        others.stream().map(failures::brief).forEach(this::line);
+        others.stream()
                 .flatMap(group -> failures.howToUnfold(group.first()).stream())
                 .findFirst()
                 .ifPresent(this::line);
+        line(paint.weak("  to see all in full: grade again with --all-failures"));
+    }
+
+    /** The failures that account for a task's lost points. Those that stop at a TODO are listed under their TODO. */
+    private static List<FailureGroup> linesOf(
+            ItemReport task, List<FailureGroup> groups, Optional<FailureGroup> first) {
+        if (task.failedEssential().isPresent() && !first.map(FailureGroup::item).equals(Optional.of(task))) {
+            return task.failedEssential().filter(check -> !check.isUnwritten()).stream()
+                    .map(check -> new FailureGroup(task, check, List.of()))
+                    .toList();
+        }
+        List<FailureGroup> own =
+                groups.stream().filter(group -> group.item().equals(task)).toList();
+        return own.isEmpty() ? FailureGroup.of(List.of(task)).stream().limit(1).toList() : own;
     }
 
     private void inFull(FailureGroup group) {
@@ -197,10 +182,7 @@ public final class TextReport {
                     + report.header().isolation().note()));
         }
         line(paint.weak("  fingerprint of the checks: " + Fingerprint.of(report.lab())));
-        List<CheckReport> inFull = Stream.of(report.items(), report.bonusItems())
-                .flatMap(items -> shownGroups(items).stream().limit(1))
-                .map(FailureGroup::first)
-                .toList();
+        Optional<CheckReport> inFull = report.diagnosis().firstFailure().map(FailureGroup::first);
         failures.furtherHints(Stream.concat(inFull.stream(), report.diagnosis().leadingGuarantee().stream())
                         .toList())
                 .ifPresent(this::line);

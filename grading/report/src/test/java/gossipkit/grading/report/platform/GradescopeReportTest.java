@@ -83,7 +83,7 @@ class GradescopeReportTest {
     @Test
     void saysOfTheWholeWhatNoItemSays() throws IOException {
         assertThat(written(Reports.graded("hello")).get("output").asText())
-                .startsWith("not passed: 13.2 of 25\nGossip Kit 1.0.0  exercise (lab swim), seed 7\n")
+                .startsWith("not passed: 13.2 of 25. Task 6 is next\nGossip Kit 1.0.0  exercise (lab swim), seed 7\n")
                 .contains("Next: task 6, refutation", "Your program printed:\n    | hello\n")
                 .doesNotContain("refutation.")
                 .endsWith("  score 13.2 of 25, pass mark 70 %: not passed (too few points)\n");

@@ -39,7 +39,7 @@ class JunitReportTest {
         ReportTestCase first = read(Reports.graded()).get(0).getTestCases().get(0);
 
         assertThat(first.getFullName()).isEqualTo("gossipkit.swim.passes");
-        assertThat(first.getFailureMessage()).isEqualTo("not passed: 13.2 of 25");
+        assertThat(first.getFailureMessage()).isEqualTo("not passed: 13.2 of 25. Task 6 is next");
         assertThat(read(Reports.passed()).get(0).getTestCases().get(0).isSuccessful())
                 .isTrue();
     }

@@ -40,7 +40,7 @@ class MarkdownReportTest {
         String markdown = MarkdownReport.of(Reports.graded("hello"), "exercise", 1);
 
         assertThat(markdown).startsWith("""
-                # not passed: 13.2 of 25
+                # not passed: 13.2 of 25. Task 6 is next
 
                 | task | name | category | points | of | checks |
                 |---:|---|---|---:|---:|---|
@@ -49,7 +49,7 @@ class MarkdownReportTest {
                 | 9 | `leave` | Edge | 0.0 | 5 | not written yet |
 
                 ```text
-                not passed: 13.2 of 25
+                not passed: 13.2 of 25. Task 6 is next
                 Gossip Kit 1.0.0  exercise (lab swim), seed 7
                 """);
         assertThat(nodes(markdown).stream().map(node -> node.getClass().getSimpleName()))

@@ -14,7 +14,6 @@ import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Message;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
-import gossipkit.grading.core.result.Stage;
 import gossipkit.grading.core.result.Suspects;
 import gossipkit.grading.report.platform.ReportFiles;
 import java.util.List;
@@ -32,31 +31,38 @@ class FocusedReportTest {
     private static final String GUARANTEE = "guarantee.every-crash-is-noticed";
 
     @Test
-    void theNextTaskIsShownInFullAndLaterOnesAreFolded() {
+    void theNextTaskIsShownInFullAndEachOtherHasALine() {
         ItemReport stub = task("leave", 0, check("leave.a", Outcome.CRASHED, Messages.found("it returned null")));
 
         assertThat(screen(report(DONE, NEXT, LATER, stub)))
                 .contains(
                         "probe_cycle.a  FAILED  essential",
-                        "Tasks after 2 have failed checks",
+                        "refutation.a  FAILED: S1",
+                        "leave.a  CRASHED: it returned null",
                         "--all-failures",
                         "Next: task 2")
-                .doesNotContain("refutation.a", "leave.a");
+                .containsOnlyOnce("essential:");
     }
 
     @Test
-    void theWorkDoesNotStopBeforeATaskWithPoints() {
-        assertThat(screen(report(DONE, NEXT, task("refutation", 4, broken("refutation.b", "S1")))))
-                .contains("refutation.b", "Next: task 2");
+    void aTaskThatFailsItsEssentialCheckHasOnlyThatLine() {
+        ItemReport leave = task("leave", 0, broken("leave.a", "L1"), broken("leave.b", "L2"));
+
+        assertThat(screen(report(NEXT, leave))).contains("leave.a").doesNotContain("leave.b");
     }
 
     @Test
-    void theWorkDoesNotStopIfMostLaterTasksHavePoints() {
-        ItemReport leave = task("leave", 2, broken("leave.b", "L1"));
-        ItemReport fanout = task("fanout_limit", 3, broken("fanout_limit.b", "G3"));
+    void aTaskHasItsLineAlsoIfItsCauseIsShownElsewhere() {
+        assertThat(screen(report(NEXT, task("leave", 2, broken("leave.b", "P1")))))
+                .contains("\n  leave.b  FAILED");
+    }
 
-        assertThat(report(NEXT, LATER, leave).stage().stop()).contains(NEXT.item());
-        assertThat(report(NEXT, LATER, leave, fanout).stage().stop()).isEmpty();
+    @Test
+    void aGuaranteeThatNoFailureExplainsIsNext() {
+        GradeReport report = report(DONE, task("leave", 4, broken("leave.b", "L2")))
+                .withGuarantees(List.of(check(GUARANTEE, Outcome.CRASHED, Messages.found("tick() threw"))));
+
+        assertThat(screen(report)).contains("tick() threw", "leave.b  FAILED: L2", "Next: " + GUARANTEE);
     }
 
     @Test
@@ -88,30 +94,35 @@ class FocusedReportTest {
     }
 
     @Test
-    void aSymptomWhereTheWorkStopsPreventsAPassButAccusesNobody() {
+    void theHeadlineNamesASymptomOnlyWithEnoughPoints() {
         Failure symptom =
                 Failure.ofRule("P4", "PingReqs", "none", Optional.empty()).asSymptom();
-        Message message = new Message(Optional.empty(), symptom, Optional.empty(), Optional.empty(), Optional.empty());
+        Message message = new Message(Optional.empty(), symptom, Optional.empty(), Optional.of("A"), Optional.empty());
         ItemReport relays =
                 task("indirect_probe", 0, check("indirect_probe.silence-asks-the-relays", Outcome.FAILED, message));
         GradeReport unfinished = report(DONE, relays, LATER);
-        GradeReport finished = report(DONE, relays, task("refutation", 15, check("refutation.a", Outcome.PASSED)));
+        GradeReport finished = report(
+                DONE,
+                task("probe_cycle", 9, broken("probe_cycle.b", "P1")),
+                relays,
+                task("refutation", 15, check("refutation.a", Outcome.PASSED)));
 
         assertThat(unfinished.works()).isFalse();
-        assertThat(screen(unfinished)).startsWith("not passed: 5.0 of 30, and task 5 is next");
+        assertThat(screen(unfinished)).startsWith("not passed: 5.0 of 30. Task 5 is next");
         assertThat(ReportFiles.of(unfinished, "exercise", 1).values())
-                .noneMatch(file -> file.contains("no indirect probe"));
-        assertThat(screen(finished)).contains("it makes classic mistake A");
+                .noneMatch(file -> file.contains("makes classic"));
+        assertThat(screen(finished))
+                .startsWith("not passed: 29.0 of 40. Task 5 prevents a pass: no indirect probe (classic mistake A)\n")
+                .contains("Next: task 5");
     }
 
     private static String screen(GradeReport report) {
-        return TextReport.focused(report, Paint.PLAIN, "exercise", 1);
+        return TextReport.of(report, Paint.PLAIN, "exercise", 1);
     }
 
     private static GradeReport report(ItemReport... tasks) {
         GradeHeader header = new GradeHeader("1.0.0", Swim.LAB, "exercise", OptionalLong.of(1), Isolation.NONE);
-        return new GradeReport(header, Verdict.GRADED, Optional.empty(), List.of(tasks), "")
-                .at(new Stage(List.of(tasks)));
+        return new GradeReport(header, Verdict.GRADED, Optional.empty(), List.of(tasks), "");
     }
 
     private static ItemReport task(String id, int points, CheckReport... checks) {

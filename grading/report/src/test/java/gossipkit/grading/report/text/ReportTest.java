@@ -122,7 +122,8 @@ class ReportTest {
 
         assertThat(TextReport.of(report, Paint.PLAIN, "exercise", 1))
                 .containsSubsequence("  ping_ack.a  FAILED\n    rule P4", """
-                          Other failures: they may follow from the one above, so fix that one first
+                          Other failures: one bug, or missing code, can cause several
+                          leave.b  FAILED: M1, expected one, found another
                           refutation.c  FAILED: M1, expected one, found another (and 1 more like it)
                         """, "--all-failures");
         assertThat(TextReport.withAllFailures(report, Paint.PLAIN, "exercise", 1))
@@ -138,21 +139,13 @@ class ReportTest {
     }
 
     @Test
-    void aRuleThatOnlyOneCheckBlamesComesLaterUnlessTheWorkStopsThere() {
-        ItemReport early = new ItemReport(Swim.item("ping_ack"), Points.of(2), List.of(broken("ping_ack.a", "P4", 9)));
+    void aRuleThatOnlyOneCheckBlamesComesLaterIfThePointsAreEnough() {
+        ItemReport early = new ItemReport(Swim.item("ping_ack"), Points.of(8), List.of(broken("ping_ack.a", "P4", 9)));
         ItemReport done = new ItemReport(Swim.item("refutation"), Points.of(15), List.of());
         ItemReport later = new ItemReport(Swim.item("leave"), Points.ZERO, List.of(drawn("leave.b", true, true, "a")));
 
         assertThat(ids(early, done, later)).containsExactly("leave.b", "ping_ack.a");
         assertThat(ids(early, later)).containsExactly("ping_ack.a", "leave.b");
-    }
-
-    @Test
-    void asLongAsSomethingIsNotWrittenTheTasksKeepTheirOrder() {
-        ItemReport begun = new ItemReport(Swim.item("ping_ack"), Points.of(9), List.of(failed("ping_ack.a")));
-        ItemReport later = new ItemReport(Swim.item("leave"), Points.ZERO, List.of(failed("leave.b"), OPEN));
-
-        assertThat(ids(begun, later)).containsExactly("ping_ack.a", "leave.b");
     }
 
     @Test
