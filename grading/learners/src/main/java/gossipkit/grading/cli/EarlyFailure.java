@@ -72,12 +72,12 @@ final class EarlyFailure implements Progress {
     private void show(CheckResult result) {
         shown = Optional.of(result.check().id());
         line.close();
-        Paint paint = terminal.paint();
+        Paint paint = terminal.fittedPaint();
         CheckReport check = CheckReport.of(result).withoutSeed().withoutDiagram();
 
         terminal.err()
                 .append(paint.weak("Found so far (the full report follows):") + "\n")
-                .append(new FailureText(paint, "", hintSteps).full(check) + "\n")
+                .append(terminal.fitted(new FailureText(paint, "", hintSteps).full(check)) + "\n")
                 .flush();
     }
 

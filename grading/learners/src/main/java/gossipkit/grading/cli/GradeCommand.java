@@ -11,6 +11,7 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.LikelyFailures;
 import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;
@@ -128,10 +129,10 @@ final class GradeCommand extends Subcommand {
         if (folder.isPresent()) {
             write(folder.get(), report, subject);
         }
-        show(json ? report : local, subject);
+        show(json ? report : local, subject, AsItIs.resultOf(grader).catalogue());
         if (subject instanceof Subject.Starter && !json) {
             terminal.print(new Starters(equipment.kit()).pointer(report));
-            terminal.print(item.isEmpty() ? new Debrief(lab).pointer(equipment.kit(), report) : "");
+            terminal.print(item.isEmpty() ? terminal.fitted(new Debrief(lab).pointer(equipment.kit(), report)) : "");
             folder.ifPresent(files -> terminal.print("written: " + out.resolve("report.html") + "\n"));
         }
         if (argument.isEmpty() && !labOption.isGiven() && item.isEmpty() && !json) {
@@ -212,19 +213,25 @@ final class GradeCommand extends Subcommand {
         }
     }
 
-    private void show(GradeReport report, Subject subject) {
-        Paint paint = terminal.paint();
+    private void show(GradeReport report, Subject subject, CheckCatalogue checks) {
         if (json) {
             terminal.print(JsonReport.of(report));
         } else if (report.verdict() == Verdict.GRADED) {
-            terminal.print(
-                    allFailures
-                            ? TextReport.withAllFailures(report, paint, subject.argument(), hintSteps)
-                            : TextReport.of(report, paint, subject.argument(), hintSteps));
+            terminal.print(terminal.fitted(text(report, subject.argument(), checks)));
         }
         if (report.verdict() != Verdict.GRADED) {
             terminal.notice(NotGraded.text(report));
             TextReport.files(report).lines().forEach(terminal.err()::println);
         }
+    }
+
+    private String text(GradeReport report, String subject, CheckCatalogue checks) {
+        Paint paint = terminal.fittedPaint();
+        if (allFailures) {
+            return TextReport.withAllFailures(report, paint, subject, hintSteps);
+        }
+        return Terminal.hasTerminal()
+                ? TextReport.onTerminal(report, paint, subject, hintSteps, checks)
+                : TextReport.of(report, paint, subject, hintSteps);
     }
 }

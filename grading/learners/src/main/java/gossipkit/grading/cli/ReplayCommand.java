@@ -179,7 +179,7 @@ final class ReplayCommand extends Subcommand {
 
     private void show(Told told, List<Told> runs, boolean seedIsHidden, int hintSteps) {
         CheckResult result = told.result();
-        Paint paint = terminal.paint();
+        Paint paint = terminal.fittedPaint();
         FailureText text = new FailureText(paint, subject.argument(), hintSteps);
         CheckReport full = CheckReport.of(result);
         CheckReport check = seedIsHidden ? full.withoutSeed() : target.remembered() ? full.replayedByName() : full;
@@ -193,12 +193,12 @@ final class ReplayCommand extends Subcommand {
             terminal.println("  " + check.id() + "  " + paint.good("PASSED") + ": " + FailureText.whatHeld(check));
             text.drawing(check).forEach(terminal::println);
         } else {
-            terminal.print(text.full(check));
+            terminal.print(terminal.fitted(text.full(check)));
             text.furtherHints(List.of(check)).ifPresent(terminal::println);
         }
         terminal.print(PrintedText.of(check.showsPrinted() ? "" : told.printed()));
         if (runs.size() > 1) {
-            terminal.print(summary(runs, paint));
+            terminal.print(terminal.fitted(summary(runs, paint)));
         }
         if (html != null) {
             terminal.println("written: " + html);

@@ -1,13 +1,20 @@
 package gossipkit.grading.cli;
 
 import gossipkit.grading.report.text.Paint;
+import gossipkit.grading.watch.LineWrap;
 import java.io.Console;
+import java.io.IOException;
 import java.io.PrintWriter;
+import org.jline.terminal.spi.SystemStream;
+import org.jline.terminal.spi.TerminalProvider;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The output of a command. Its methods flush, so the two streams keep their order on a screen. */
 public final class Terminal {
+
+    private static final int COLUMNS_USUAL = 80;
+    private static final int COLUMNS_MIN = 40;
 
     private final CommandSpec command;
 
@@ -47,7 +54,7 @@ public final class Terminal {
     }
 
     /** Java 22 to 24 have a console even if the streams are redirected. */
-    private static boolean hasTerminal() {
+    static boolean hasTerminal() {
         Console console = System.console();
         try {
             return console != null
@@ -60,5 +67,25 @@ public final class Terminal {
     /** Colours where picocli sees a terminal that shows them, and nobody has asked for none. */
     public Paint paint() {
         return Paint.onTerminal(command.commandLine().getColorScheme().ansi().enabled());
+    }
+
+    /** Paint with the width of the terminal. A file or a pipe has no width. */
+    Paint fittedPaint() {
+        return hasTerminal() ? paint().within(columns()) : paint();
+    }
+
+    /** Breaks the lines that are wider than the terminal. */
+    String fitted(String text) {
+        return hasTerminal() ? LineWrap.exceptCommands(text, fittedPaint()) : text;
+    }
+
+    /** Opening a whole JLine terminal would change its settings, which stops a command that runs in the background. */
+    private static int columns() {
+        try {
+            int width = TerminalProvider.load("jni").systemStreamWidth(SystemStream.Output);
+            return width > 0 ? Math.max(COLUMNS_MIN, width) : COLUMNS_USUAL;
+        } catch (IOException | LinkageError noNativeLibrary) {
+            return COLUMNS_USUAL;
+        }
     }
 }

@@ -1,6 +1,7 @@
 package gossipkit.grading.watch;
 
-import gossipkit.grading.core.base.Harmless;
+import static gossipkit.grading.watch.LineWrap.wrapped;
+
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jline.terminal.Size;
-import org.jline.utils.AttributedString;
 
 /**
  * What there is to see, as lines: the items, then one failure in full or why there is no grade, then what is done now.
@@ -31,7 +31,6 @@ record Screen(String subject, Paint paint) {
     /** The width of a usual terminal. */
     static final int COLUMNS = 80;
 
-    private static final int COLUMNS_MIN = 20;
     private static final String EARLIER = "before this save";
 
     private static final List<String> STUCK = List.of(
@@ -106,28 +105,6 @@ record Screen(String subject, Paint paint) {
         List<String> lines = wrapped(inShort(standing, columns, false), columns);
         int kept = Math.min(lines.size(), Math.max(0, room - 1));
         return joined(lines.subList(0, kept), List.of(paint.weak("  ... press m for more")));
-    }
-
-    /** Breaks the lines that are too long, at a space if there is one. They keep their colours. */
-    static List<String> wrapped(List<String> lines, int columns) {
-        int width = Math.max(COLUMNS_MIN, columns);
-        List<String> pieces = new ArrayList<>();
-        for (String line : lines) {
-            AttributedString rest = AttributedString.fromAnsi(line);
-            String margin = "";
-            while (margin.length() + rest.columnLength() > width) {
-                int room = rest.columnSubSequence(0, width - margin.length()).length();
-                int space = rest.toString().lastIndexOf(' ', room);
-                boolean atSpace = space > room / 2;
-                pieces.add(margin
-                        + Harmless.withoutCommands(
-                                rest.subSequence(0, atSpace ? space : room).toAnsi()));
-                rest = rest.subSequence(atSpace ? space + 1 : room, rest.length());
-                margin = "    ";
-            }
-            pieces.add(margin.isEmpty() ? line : margin + Harmless.withoutCommands(rest.toAnsi()));
-        }
-        return pieces;
     }
 
     private List<String> items(Standing standing, List<ItemReport> shown) {

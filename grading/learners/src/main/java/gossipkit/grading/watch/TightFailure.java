@@ -26,11 +26,11 @@ final class TightFailure {
     TightFailure(CheckReport check, int hints, Paint paint, int columns) {
         this.paint = paint;
         FailureText failure = new FailureText(paint, "", 0, columns);
-        text = Screen.wrapped(failure.finding(check), columns);
-        state = Screen.wrapped(failure.state(check), columns);
+        text = LineWrap.wrapped(failure.finding(check), columns);
+        state = LineWrap.wrapped(failure.state(check), columns);
         List<String> drawn =
                 check.diagram().map(run -> failure.drawing(run.withoutHeader())).orElse(List.of());
-        diagram = Screen.wrapped(drawn, columns).stream()
+        diagram = LineWrap.wrapped(drawn, columns).stream()
                 .filter(line -> !line.isBlank())
                 .toList();
         List<String> shown = check.hints(hints);

@@ -30,7 +30,7 @@ public final class Transcript implements Display {
         } else if (event instanceof Event.Graded graded
                 && standing.grades().refusal().isEmpty()) {
             List<String> rows = table.lines(graded.report().items()).lines().toList();
-            Screen.wrapped(rows, Screen.COLUMNS).forEach(line -> out.print(line + "\n"));
+            LineWrap.wrapped(rows, Screen.COLUMNS).forEach(line -> out.print(line + "\n"));
         } else if (event instanceof Event.CourseRead read) {
             out.print(read.terms().headingLine());
         } else if (event instanceof Event.Finished || event instanceof Event.CourseRefused) {

@@ -142,7 +142,9 @@ class KitTest {
 
         assertThat(filesIn(folder.resolve("new/out"))).isEqualTo(REPORTS);
         assertThat(folder.resolve("new/out/report.json")).hasContent(out.toString());
-        assertThat(folder.resolve("new/out/report.txt")).content().startsWith("not passed: 0.0 of 100. Task 1 is next\nGossip Kit");
+        assertThat(folder.resolve("new/out/report.txt"))
+                .content()
+                .startsWith("not passed: 0.0 of 100. Task 1 is next\nGossip Kit");
     }
 
     @Test

@@ -80,6 +80,7 @@ class ReplayLastTest {
         folder.edit(LearnersFolder.RUMOUR, "publish\\(Rumour rumour\\) \\{", "$0 publish(rumour);");
 
         assertThat(folder.run("replay hear.own-news-is-delivered-too").ending(1))
-                .contains("StackOverflowError", "calls itself");
+                .contains("calls itself")
+                .containsPattern("StackOverflowError:\\s+publish\\s+\\(\\w+\\.java:\\d+\\)\\s+repeats");
     }
 }

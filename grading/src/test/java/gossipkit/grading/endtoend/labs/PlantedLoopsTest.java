@@ -14,12 +14,14 @@ import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import java.util.ArrayList;
@@ -132,6 +134,45 @@ class PlantedLoopsTest {
 
         assertThat(pointsOf(plant(delete, Loop.SLOW.statement)))
                 .allSatisfy((task, points) -> assertThat(points).isGreaterThanOrEqualTo(throwing.get(task)));
+    }
+
+    @Test
+    void aTaskEndsOnceItsEssentialCheckHitsALimitUnlessTheCourseDropsThat() throws Ungradable {
+        Lab lab = Labs.of(SMALL_LAB);
+        try (LoadedSubject subject = sandbox.load(plant(siteOf("delete"), Loop.ENDLESS.statement))) {
+            ItemReport task =
+                    grader(lab).gradeTasks(subject, SEED).diagnosis().nextTask().orElseThrow();
+            Lab lenient =
+                    lab.without(List.of(task.failedEssential().orElseThrow().id()));
+
+            assertThat(task.checks()).anyMatch(CheckReport::didNotRun);
+            assertThat(grader(lenient)
+                            .grade(subject, SEED, Optional.of(task.item()))
+                            .allChecks())
+                    .isNotEmpty()
+                    .noneMatch(CheckReport::didNotRun);
+        }
+    }
+
+    @Test
+    void anEndlessRecursionIsNamedAlikeWithAndWithoutASandbox() throws Ungradable {
+        SubjectSources recursive = plant(siteOf("read"), "java.util.List.of(1).forEach(one -> read());");
+        List<String> found = new ArrayList<>();
+        for (SubjectLoader loader : List.of(sandbox, new Subjects())) {
+            try (LoadedSubject subject = loader.load(recursive)) {
+                found.add(grader(recursive.lab())
+                        .gradeTasks(subject, SEED)
+                        .failures()
+                        .get(0)
+                        .message()
+                        .orElseThrow()
+                        .found());
+            }
+        }
+
+        assertThat(found.get(0))
+                .contains("a lambda (VersionedRegister.java:", ", read (")
+                .isEqualTo(found.get(1));
     }
 
     private static Site siteOf(String method) {

@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The screen explains each lost point and a missed pass. {@link StagesTest} asks the same of unfinished work. */
 @Tag("slow")
@@ -46,13 +45,6 @@ class LostPointsTest {
             assertExplained(new Grader(CheckCatalogue.of(subject.lab()), SuiteSettings.outcomesOnly())
                     .grade(subject, 1, Optional.empty()));
         }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"mutant:no-indirect-probe", "mutant:unbounded-piggyback"})
-    @Tag("long")
-    void theScreenExplainsASample(String mutant) throws Ungradable {
-        theScreenExplainsEachMutant(mutant);
     }
 
     static void assertExplained(GradeReport report) {

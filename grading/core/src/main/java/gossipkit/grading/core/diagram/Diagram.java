@@ -123,6 +123,28 @@ public record Diagram(
         return new Diagram(withoutSeed(header), unit, members, notes, rows, rowsInAll, printed, beliefs);
     }
 
+    /** The end of this diagram: as many rows as fit into so many lines, but at least those from the last call on. */
+    public Diagram end(int linesMax, int columns) {
+        Diagram end = this;
+        for (int first = 1;
+                first < rows.size()
+                        && !rows.get(first - 1).lastCall()
+                        && end.text(columns).lines().count() > linesMax;
+                first++) {
+            end = from(first);
+        }
+        return end;
+    }
+
+    private Diagram from(int first) {
+        List<PrintedLine> later = printed.stream()
+                .filter(line -> line.rowsBefore() > first)
+                .map(line -> new PrintedLine(line.rowsBefore() - first, line.at(), line.text()))
+                .toList();
+        List<String> cut = List.of("only the end is shown: the replay command shows the rest");
+        return new Diagram(header, unit, members, cut, rows.subList(first, rows.size()), rowsInAll, later, beliefs);
+    }
+
     /** This diagram from the names of its columns on. */
     public Diagram withoutHeader() {
         return new Diagram("", unit, members, notes, rows, rowsInAll, printed, beliefs);

@@ -23,6 +23,7 @@ final class DiagramText {
     private static final int PITCH_MIN = 12;
     private static final int PITCH_MAX = 20;
     private static final int LAST_WIDTH = 8;
+    private static final int ARROW_WIDTH_MIN = 4;
 
     /** More members than that leave no room for labels. */
     static final int MEMBERS_MAX = (WIDTH_MAX - TEXT_WIDTH_MIN - TIME_WIDTH) / PITCH_MIN;
@@ -37,7 +38,10 @@ final class DiagramText {
         this.diagram = diagram;
         this.width = width;
         this.members = diagram.members();
-        int room = Math.max(PITCH_MIN, (width - TEXT_WIDTH_MIN - TIME_WIDTH) / Math.max(1, members.size()));
+        int narrowest = Math.min(PITCH_MIN, (width - TIME_WIDTH) / Math.max(1, members.size()));
+        int room = Math.max(
+                Math.max(ARROW_WIDTH_MIN, narrowest),
+                (width - TEXT_WIDTH_MIN - TIME_WIDTH) / Math.max(1, members.size()));
         int nameLengthMax = members.stream().mapToInt(String::length).max().orElse(0);
         int wanted = Math.max(labelLengthMax() + 6, nameLengthMax + 1);
         this.pitch = Math.min(room, Math.max(PITCH_MIN, Math.min(PITCH_MAX, wanted)));

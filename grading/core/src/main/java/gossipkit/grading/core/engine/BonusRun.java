@@ -9,6 +9,7 @@ import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.submission.Bonus;
 import gossipkit.grading.core.submission.Instances;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.remote.host.StarterTodo;
 import java.util.List;
 import java.util.Optional;
 
@@ -53,7 +54,7 @@ final class BonusRun {
         try {
             int before = catalogue.base().size() + catalogue.guarantees().size();
             SuiteResult essential = suite.run(subject, seed, catalogue.bonusEssentials(), after(before, progress));
-            if (isUntouched(essential.checks())) {
+            if (isUntouched(essential.checks(), subject)) {
                 return Result.NONE;
             }
             List<CheckInfo> rest = catalogue.bonus().stream()
@@ -88,12 +89,20 @@ final class BonusRun {
     }
 
     /** Nobody has begun with it as long as the calls that the first class does not have are not written. */
-    private boolean isUntouched(List<CheckResult> essential) {
+    private boolean isUntouched(List<CheckResult> essential, LoadedSubject subject) {
         List<String> calls = catalogue.lab().bonus().orElseThrow().calls();
         return essential.stream().noneMatch(CheckResult::passed)
                 && essential.stream()
                         .filter(result -> calls.contains(result.check().item().id()))
                         .allMatch(result ->
-                                result.failure().flatMap(Failure::todo).isPresent());
+                                result.failure().flatMap(Failure::todo).isPresent()
+                                        || hasStub(subject, result.check().item()));
+    }
+
+    /** A bug in the first class can end a check before it reaches the TODO of the bonus. */
+    private static boolean hasStub(LoadedSubject subject, Item task) {
+        return subject.origin().stream()
+                .flatMap(origin -> origin.sources().files().values().stream())
+                .anyMatch(source -> StarterTodo.isThrownIn(source, task.task()));
     }
 }

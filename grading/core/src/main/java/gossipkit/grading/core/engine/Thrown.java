@@ -5,6 +5,7 @@ import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.Failure.Place;
 import gossipkit.grading.core.result.Todo;
 import gossipkit.grading.remote.client.SubjectThrew;
+import gossipkit.grading.remote.host.Recursion;
 import gossipkit.grading.remote.host.StarterTodo;
 import gossipkit.grading.remote.host.ThrownCopy;
 import java.lang.reflect.UndeclaredThrowableException;
@@ -36,10 +37,10 @@ public record Thrown(String type, Optional<String> message, Optional<Place> plac
         boolean byChance = thrown instanceof VirtualMachineError;
         return new Thrown(
                 Harmless.line(name.substring(name.lastIndexOf('.') + 1).replace('$', '.'), CHARS_MAX),
-                byChance
-                        ? Optional.empty()
-                        : orElse(() -> Optional.ofNullable(thrown.getMessage()), Optional.of("?"))
-                                .map(text -> Harmless.line(text, CHARS_MAX)),
+                Recursion.in(thrown, Thrown::isOfSubject)
+                        .or(() -> orElse(() -> Optional.ofNullable(thrown.getMessage()), Optional.of("?")))
+                        .filter(text -> !byChance || thrown instanceof StackOverflowError)
+                        .map(text -> Harmless.line(text, CHARS_MAX)),
                 byChance ? Optional.empty() : subjectFrames(thrown).findFirst().map(Thrown::place));
     }
 
@@ -80,7 +81,11 @@ public record Thrown(String type, Optional<String> message, Optional<Place> plac
     }
 
     static boolean isOfSubject(StackTraceElement frame) {
-        return SUBJECT_PACKAGES.stream().anyMatch(frame.getClassName()::startsWith);
+        return isOfSubject(frame.getClassName());
+    }
+
+    private static boolean isOfSubject(String type) {
+        return SUBJECT_PACKAGES.stream().anyMatch(type::startsWith);
     }
 
     static Place place(StackTraceElement frame) {

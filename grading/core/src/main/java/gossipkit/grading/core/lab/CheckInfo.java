@@ -159,4 +159,10 @@ public record CheckInfo(
                         : Integer.toHexString(letter))
                 .collect(Collectors.joining());
     }
+
+    /** Whether correct code may fail it by chance, however rarely. */
+    public boolean involvesChance() {
+        Check marked = method().getAnnotation(Check.class);
+        return marked != null && marked.falseAlarm() > 0;
+    }
 }

@@ -38,7 +38,7 @@ public final class SubjectThrew extends RuntimeException {
                 : switch (kind) {
                     case NULL_POINTER -> new NullPointerException(message);
                     case UNSUPPORTED_OPERATION -> new UnsupportedOperationException(message);
-                    case STACK_OVERFLOW -> new StackOverflowError();
+                    case STACK_OVERFLOW -> new StackOverflowError(message);
                     case ERROR, OTHER -> new SubjectThrew(type, message);
                 };
         thrown.setStackTrace(frame == null ? new StackTraceElement[0] : new StackTraceElement[] {frame});

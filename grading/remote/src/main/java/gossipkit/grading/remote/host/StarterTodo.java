@@ -36,4 +36,10 @@ public final class StarterTodo {
     public static boolean isIn(String source, String task) {
         return Pattern.compile(markOf(task) + "\\b").matcher(source).find();
     }
+
+    public static boolean isThrownIn(String source, String task) {
+        return Pattern.compile("(?m)^\\h*throw new \\w+\\(\"" + markOf(task) + "\\b")
+                .matcher(source)
+                .find();
+    }
 }

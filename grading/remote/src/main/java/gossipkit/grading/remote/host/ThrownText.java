@@ -27,7 +27,7 @@ final class ThrownText {
                                 to,
                                 ThrownKind.of(thrown),
                                 thrown.getClass().getName(),
-                                messageOf(thrown),
+                                Recursion.in(thrown, submission::isOfSubmission).orElseGet(() -> messageOf(thrown)),
                                 newestFrame(stackOf(thrown), submission).map(frame -> repeatable(thrown, frame))));
         Lists.nullable(to, copyOf(thrown, submission), Encoder::blob);
     }

@@ -2,6 +2,7 @@ package gossipkit.grading.remote.testrunner;
 
 import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.ForbiddenCall;
+import gossipkit.grading.remote.host.Recursion;
 import gossipkit.grading.remote.host.ThrownCopy;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
@@ -53,11 +54,14 @@ record Endings(TestLoader loader) {
             Kind kind = endless.isCutShort() ? Kind.NOT_RUN : Kind.ENDLESS;
             return Ending.of(kind, endless.of("a call").getMessage(), testPlace);
         } else if (thrown instanceof VirtualMachineError) {
-            // Where the stack or the heap ends is chance, so no line of the submission is named.
+            // Where the stack or the heap ends is chance, so the newest line of the submission is not named.
             String type = thrown.getClass().getSimpleName();
             return new Ending(
                     Kind.CRASHED,
-                    "a call threw " + type,
+                    "a call threw " + type
+                            + Recursion.in(thrown, loader::isWrittenByLearner)
+                                    .map(": "::concat)
+                                    .orElse(""),
                     testPlace,
                     "",
                     0,

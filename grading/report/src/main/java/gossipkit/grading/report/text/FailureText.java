@@ -21,6 +21,7 @@ public final class FailureText {
     private final String subject;
     private final int hintSteps;
     private final int columns;
+    private final int commandColumns;
 
     /**
      * @param paint colours or none
@@ -31,9 +32,10 @@ public final class FailureText {
         this(paint, subject, hintSteps, Integer.MAX_VALUE);
     }
 
-    /** The same for a screen with so many columns. */
+    /** For a screen that cuts off longer lines, so that even a command must be split. */
     public FailureText(Paint paint, String subject, int hintSteps, int columns) {
-        this.columns = Math.max(COLUMNS_MIN, columns);
+        this.commandColumns = Math.max(COLUMNS_MIN, columns);
+        this.columns = Math.min(commandColumns, paint.columns());
         this.paint = paint;
         this.subject = subject;
         this.hintSteps = hintSteps;
@@ -81,7 +83,7 @@ public final class FailureText {
     /** The command that runs it again, if there is one. */
     List<String> replay(CheckReport check) {
         return check.replayCommand(paint.kit(), subject)
-                .map(command -> paint.kit().shell().lines("    replay    " + command, columns))
+                .map(command -> paint.kit().shell().lines("    replay    " + command, commandColumns))
                 .orElse(List.of());
     }
 
@@ -106,10 +108,11 @@ public final class FailureText {
                 .map(paint::weak);
     }
 
-    private String head(CheckReport check) {
-        String essential =
-                check.essential() ? paint.weak("  essential: the task scores 0 until this check passes") : "";
-        return "  " + paint.strong(check.id()) + "  " + paint.bad(word(check)) + worth(check) + essential;
+    String head(CheckReport check) {
+        String essential = "essential: the task scores 0 until this check passes";
+        String gap = (check.id() + word(check) + essential).length() + 6 > paint.columns() ? "\n    " : "  ";
+        return "  " + paint.strong(check.id()) + "  " + paint.bad(word(check)) + worth(check)
+                + (check.essential() ? gap + paint.weak(essential) : "");
     }
 
     /** A cause in one line: with what was expected and found if that fits, or else with its rule or source line. */
@@ -119,7 +122,7 @@ public final class FailureText {
         String more =
                 group.repeats().isEmpty() ? "" : " (and " + group.repeats().size() + " more like it)";
         String whole = name + ": " + reason(check, Harmless.CHARS_MAX) + more;
-        if (check.message().isPresent() && whole.length() <= LINE_CHARS_MAX) {
+        if (check.message().isPresent() && whole.length() <= Math.min(columns, LINE_CHARS_MAX)) {
             return whole;
         }
         Optional<String> place =

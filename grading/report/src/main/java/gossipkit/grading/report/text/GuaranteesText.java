@@ -136,7 +136,7 @@ public final class GuaranteesText {
                 lines.addAll(allHints || showsHints(report, check) ? failures.advice(check) : failures.replay(check));
             }
             for (CheckReport run : guarantee.brokenFurtherRuns()) {
-                lines.addAll(Labelled.lines("note", brokenWith(report.lab(), run)));
+                lines.addAll(Labelled.lines("note", brokenWith(report.lab(), run), paint.columns()));
                 lines.addAll(found(run));
                 lines.addAll(failures.replay(run));
             }
@@ -155,9 +155,9 @@ public final class GuaranteesText {
         return "  " + painted + "  " + guarantee.sentence() + paint.weak(remark(guarantee));
     }
 
-    private static List<String> found(CheckReport check) {
+    private List<String> found(CheckReport check) {
         return check.message()
-                .map(message -> Labelled.lines("found", message.found()))
+                .map(message -> Labelled.lines("found", message.found(), paint.columns()))
                 .orElse(List.of());
     }
 

@@ -10,6 +10,7 @@ import java.util.function.Function;
 public final class ItemTable {
 
     private static final int CELLS = 10;
+    private static final int COLUMNS_WITH_BARS_MIN = 110;
 
     private final Paint paint;
 
@@ -40,6 +41,11 @@ public final class ItemTable {
                 report.item().category());
         String points = String.format(
                 Locale.ROOT, "%5s / %2d", report.points(), report.item().points());
+        if (paint.columns() < COLUMNS_WITH_BARS_MIN) {
+            return (name.substring(0, width + 3) + points + "  "
+                            + remark(report).replace(" checks failed, including", " failed, including"))
+                    .stripTrailing();
+        }
         return (name + bar(report) + "  " + points + "   " + paint.weak(note) + remark(report)).stripTrailing();
     }
 

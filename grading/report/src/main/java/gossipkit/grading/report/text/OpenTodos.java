@@ -51,16 +51,22 @@ public final class OpenTodos {
 
     /** The TODOs of a report with a heading, and the task to go on with. Either may be missing. */
     public static String text(GradeReport report, Paint paint) {
-        List<String> lines = of(report.allFailures()).entrySet().stream()
-                .map(todo -> line(todo) + tasksStoppedAt(todo.getKey(), report))
-                .toList();
-        String todos =
-                "\n  " + paint.strong("Not written yet") + ": where the checks stop\n" + String.join("\n", lines);
-        String next = Result.next(report)
-                .map(task -> "\n  Next: " + paint.strong(task))
+        String todos = list(report, paint);
+        String next = next(report, paint);
+        return todos + (todos.isEmpty() && !next.isEmpty() ? "\n" : "") + next;
+    }
+
+    static String list(GradeReport report, Paint paint) {
+        String lines = of(report.allFailures()).entrySet().stream()
+                .map(todo -> line(todo) + tasksStoppedAt(todo.getKey(), report) + "\n")
+                .collect(Collectors.joining());
+        return lines.isEmpty() ? "" : "\n  " + paint.strong("Not written yet") + ": where the checks stop\n" + lines;
+    }
+
+    static String next(GradeReport report, Paint paint) {
+        return Result.next(report)
+                .map(task -> "  Next: " + paint.strong(task) + "\n")
                 .orElse("");
-        String both = (lines.isEmpty() ? "" : todos) + next;
-        return both.isEmpty() ? "" : both + "\n";
     }
 
     /** The first of the chosen TODOs at which a check of that task stops. */

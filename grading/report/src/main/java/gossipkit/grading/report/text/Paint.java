@@ -7,18 +7,23 @@ import gossipkit.grading.core.base.KitCommand;
  *
  * @param coloured whether it has colours
  * @param kit how its commands call the kit
+ * @param columns the width that texts and diagrams must fit
  */
-public record Paint(boolean coloured, KitCommand kit) {
+public record Paint(boolean coloured, KitCommand kit, int columns) {
 
     /** For files. */
-    public static final Paint PLAIN = new Paint(false, KitCommand.IN_FILES);
+    public static final Paint PLAIN = new Paint(false, KitCommand.IN_FILES, Integer.MAX_VALUE);
 
     private static final String ESCAPE = "\u001b[";
     private static final String RESET = ESCAPE + "0m";
 
     /** For standard output: the commands fit the shell that started the kit. */
     public static Paint onTerminal(boolean coloured) {
-        return new Paint(coloured, KitCommand.ON_TERMINAL);
+        return new Paint(coloured, KitCommand.ON_TERMINAL, Integer.MAX_VALUE);
+    }
+
+    public Paint within(int width) {
+        return new Paint(coloured, kit, width);
     }
 
     /** For what is as it should be. */

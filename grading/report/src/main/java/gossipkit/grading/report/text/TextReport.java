@@ -3,6 +3,7 @@ package gossipkit.grading.report.text;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Fingerprint;
+import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.FailureGroup;
@@ -23,6 +24,7 @@ public final class TextReport {
     private final Paint paint;
     private final FailureText failures;
     private final boolean allFailures;
+    private Optional<ClosingFailure> closing = Optional.empty();
     private final StringBuilder text = new StringBuilder();
 
     private TextReport(Paint paint, String subject, int hintSteps, boolean allFailures) {
@@ -39,6 +41,16 @@ public final class TextReport {
      */
     public static String of(GradeReport report, Paint paint, String subject, int hintSteps) {
         return new TextReport(paint, subject, hintSteps, false).write(report);
+    }
+
+    /**
+     * The report for a terminal, where only the end stays in sight. So the failure to read first comes last.
+     */
+    public static String onTerminal(
+            GradeReport report, Paint paint, String subject, int hintSteps, CheckCatalogue checks) {
+        TextReport screen = new TextReport(paint, subject, hintSteps, false);
+        screen.closing = Optional.of(new ClosingFailure(paint, subject, hintSteps, checks));
+        return screen.write(report);
     }
 
     /** The report with each cause of failures in full, not only the first. */
@@ -101,7 +113,7 @@ public final class TextReport {
 
     private String finish(GradeReport report) {
         if (report.verdict() == Verdict.GRADED) {
-            text.append(OpenTodos.text(report, paint));
+            text.append(closing.isPresent() ? OpenTodos.list(report, paint) : OpenTodos.text(report, paint));
         } else {
             line("");
             line(paint.bad(NotGraded.text(report)));
@@ -131,7 +143,7 @@ public final class TextReport {
     }
 
     private void failuresOf(List<ItemReport> tasks, List<FailureGroup> groups, Optional<FailureGroup> first) {
-        first.filter(groups::contains).ifPresent(this::inFull);
+        first.filter(group -> groups.contains(group) && closing.isEmpty()).ifPresent(this::inFull);
         List<FailureGroup> others = new ArrayList<>(
                 allFailures
                         ? groups
@@ -182,13 +194,16 @@ public final class TextReport {
                     + report.header().isolation().note()));
         }
         line(paint.weak("  fingerprint of the checks: " + Fingerprint.of(report.lab())));
-        Optional<CheckReport> inFull = report.diagnosis().firstFailure().map(FailureGroup::first);
-        failures.furtherHints(Stream.concat(inFull.stream(), report.diagnosis().leadingGuarantee().stream())
-                        .toList())
-                .ifPresent(this::line);
         report.bonusProblem()
                 .ifPresent(
                         problem -> line("  bonus not graded: " + problem.strip().replace("\n", "\n    ")));
+        List<CheckReport> inFull = Stream.concat(
+                        report.diagnosis().firstFailure().map(FailureGroup::first).stream(),
+                        report.diagnosis().leadingGuarantee().stream())
+                .toList();
+        closing.ifPresent(last -> inFull.stream().findFirst().map(last::text).ifPresent(text::append));
+        failures.furtherHints(inFull).ifPresent(this::line);
+        closing.ifPresent(last -> text.append(OpenTodos.next(report, paint)));
         line(score(report, paint));
         if (!report.bonusItems().isEmpty()) {
             line("  bonus " + paint.strong(report.bonus() + " of " + report.bonusMax()) + ", xp " + report.xp());
