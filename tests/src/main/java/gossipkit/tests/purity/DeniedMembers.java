@@ -157,7 +157,7 @@ final class DeniedMembers {
             // A parser of XML reads the files that a text names.
             rule("org.assertj.core.api.*", "(?i).*(contentOf|linesOf|xml).*", ANY, Category.FILES),
             // A test may name a runner of JUnit 4, but not use it.
-            rule("org.junit.runner.Runner", ".*", ANY, Category.REFLECTION),
+            rule("org.junit.runner.Runner|org.mockito..*Runner.*", ".*", ANY, Category.REFLECTION),
             rule(
                     "org.junit.runner.Description",
                     allBut("get(Class|Display|Method)Name|toString"),

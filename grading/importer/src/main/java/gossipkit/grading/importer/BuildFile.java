@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 record BuildFile(Path file) {
     static final Pattern NAME = Pattern.compile("(.*/)?(pom\\.xml|build\\.gradle(\\.kts)?)");
     private static final String GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
+    private static final Pattern OTHER_GROUP =
+            Pattern.compile("<dependency>\\s*+(?!<groupId>(junit|net.jqwik|org.(junit|hamcrest|assertj|pitest)))");
     private static final int MESSAGE_CHARS_MAX = 500;
 
     /** Both {@code 'a:b:1'} and {@code group: 'a', name: 'b', version: '1'}. */
@@ -67,6 +69,13 @@ record BuildFile(Path file) {
                     .map(Path::of)
                     .toList();
         }
+    }
+
+    /** Whether it may declare a library that the kit does not bring itself. */
+    boolean hasOtherLibraries() {
+        return OTHER_GROUP
+                .matcher(file.endsWith("pom.xml") ? TextFile.read(file) : asPom())
+                .find();
     }
 
     /** A pom with the dependencies that a Gradle file spells out. Those with a variable are left out. */

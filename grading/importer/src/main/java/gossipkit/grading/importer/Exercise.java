@@ -31,6 +31,7 @@ final class Exercise {
     private final JavaRelease release;
     private final boolean testsOnly;
     private List<Source> used;
+    private Optional<String> whyNotFetched = Optional.empty();
     private final ExerciseJars libraries = new ExerciseJars();
     private Map<Source, JavaText> trees;
 
@@ -61,6 +62,25 @@ final class Exercise {
         findLibraries(options, earlier);
         trees = compile(release);
         addSharedClasses(earlier);
+        if (testsOnly) {
+            addOfferedLibraries();
+        }
+    }
+
+    /** Learners' tests may use each library of the build file, also one that the teacher's do not need. */
+    private void addOfferedLibraries() throws IOException {
+        try {
+            Optional<BuildFile> build = buildFile().filter(BuildFile::hasOtherLibraries);
+            if (build.isPresent()) {
+                libraries.require(build.get().dependencies());
+            }
+        } catch (UsageError e) {
+            whyNotFetched = Optional.of(e.getMessage());
+        }
+    }
+
+    Optional<String> whyNotFetched() {
+        return whyNotFetched;
     }
 
     /**

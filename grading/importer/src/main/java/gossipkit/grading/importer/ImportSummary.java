@@ -135,9 +135,10 @@ record ImportSummary(
     private String notesOnTestsOnly() {
         StringBuilder notes = new StringBuilder();
         trial.leftOut().forEach((id, why) -> notes.append(note("Does not count", id + ": " + why)));
-        if (checks.lab().project().tests(true).values().stream().anyMatch(text -> text.contains("org.mockito"))) {
-            notes.append(note("Warning", "your tests import Mockito, which learners' tests may not use"));
-        }
+        draft.roles()
+                .exercise()
+                .whyNotFetched()
+                .ifPresent(why -> notes.append(note("Warning", "learners' tests may lack a library. " + why)));
         return notes
                 + note("Mutants", trial.mutants().text())
                 + note(

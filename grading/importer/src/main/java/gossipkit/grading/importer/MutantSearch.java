@@ -118,7 +118,7 @@ public final class MutantSearch {
         }
     }
 
-    /** The first check that kills it with each seed. A run that is stopped earns a learner's test nothing, so it is no kill. */
+    /** The first check that kills it with each seed. These limits are tighter than a grade's, so a stop is no kill. */
     private Optional<CheckInfo> killerOf(LinkedSubject mutant) {
         // Visible checks before hidden ones. Within a task, first the checks that have killed most, then the cheap
         // ones.

@@ -131,11 +131,11 @@ public final class FailureRecord {
 
     /** Which of those checks the mutant fails. Only these are run. */
     public List<String> failed(KnownMutant mutant, List<CheckInfo> some) {
+        return of(mutant, some).failed();
+    }
+
+    MutantFailures of(KnownMutant mutant, List<CheckInfo> some) {
         return store.get(
-                        id(mutant, some),
-                        run.codeHash(mutant),
-                        MutantFailures.class,
-                        () -> run.check(mutant, some, seed))
-                .failed();
+                id(mutant, some), run.codeHash(mutant), MutantFailures.class, () -> run.check(mutant, some, seed));
     }
 }

@@ -15,6 +15,7 @@ import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.owntests.PublicMutants;
 import gossipkit.grading.core.owntests.TestResults;
 import gossipkit.grading.core.owntests.TestRunner;
+import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.sandbox.IsolatedTests;
 import gossipkit.grading.core.search.OwnTests;
 import gossipkit.grading.core.search.Subjects;
@@ -27,6 +28,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -47,26 +49,51 @@ public record GradedMutants(KitFolder kit, Lab lab) {
         if (!lab.isProject()) {
             return all;
         }
-        // Learners also have the tests of a task that the course drops.
-        CheckCatalogue catalogue = CheckCatalogue.of(Labs.whole(lab.id()).with(lab.java()));
+        CheckCatalogue catalogue = catalogue();
         List<CheckInfo> visible =
                 catalogue.checks().stream().filter(check -> !check.hidden()).toList();
-        List<CheckInfo> hidden = catalogue.checks().stream()
-                .filter(check -> check.hidden() && !lab.terms().dropsCheck(check.id()))
-                .toList();
+        List<CheckInfo> hidden = hiddenIn(catalogue);
         if (hidden.isEmpty()) {
             return Stream.empty();
         }
-        MutantRun run = new MutantRun(
-                new Subjects(kit), new Grader(catalogue, SuiteSettings.outcomesOnly()), FailureRecord.SEED, 1);
-        FailureRecord record =
-                FailureRecord.kept(ResultStore.inCache(kit, lab, "graded mutants"), run, FailureRecord.SEED);
+        FailureRecord record = recordOf(catalogue);
         Stream<KnownMutant> onlyHidden =
                 all.filter(mutant -> record.failed(mutant, visible).isEmpty()
                         && !record.failed(mutant, hidden).isEmpty());
         return lab.isTestsOnly()
                 ? missedByStarter(onlyHidden.map(this::titledByChange).toList())
                 : onlyHidden;
+    }
+
+    /** The share of the mutants that a test kills without comparing a result, as far as the teacher's calls show it. */
+    public double shareOfBareCalls() {
+        CheckCatalogue catalogue = catalogue();
+        FailureRecord record = recordOf(catalogue);
+        Predicate<KnownMutant> isObvious = mutant -> mutant.title().matches(".* becomes .*return null;.*")
+                || !record.of(mutant, hiddenIn(catalogue))
+                        .idsWith(Outcome.CRASHED, Outcome.TIMED_OUT)
+                        .isEmpty();
+        return stream()
+                .mapToInt(mutant -> isObvious.test(mutant) ? 1 : 0)
+                .average()
+                .orElse(0);
+    }
+
+    /** Learners also have the tests of a task that the course drops. */
+    private CheckCatalogue catalogue() {
+        return CheckCatalogue.of(Labs.whole(lab.id()).with(lab.java()));
+    }
+
+    private List<CheckInfo> hiddenIn(CheckCatalogue catalogue) {
+        return catalogue.checks().stream()
+                .filter(check -> check.hidden() && !lab.terms().dropsCheck(check.id()))
+                .toList();
+    }
+
+    private FailureRecord recordOf(CheckCatalogue catalogue) {
+        MutantRun run = new MutantRun(
+                new Subjects(kit), new Grader(catalogue, SuiteSettings.outcomesOnly()), FailureRecord.SEED, 1);
+        return FailureRecord.kept(ResultStore.inCache(kit, lab, "graded mutants"), run, FailureRecord.SEED);
     }
 
     private KnownMutant titledByChange(KnownMutant mutant) {

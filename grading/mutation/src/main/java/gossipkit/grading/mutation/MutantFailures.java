@@ -68,7 +68,7 @@ public record MutantFailures(
         return idsWith(Outcome.FAILED, Outcome.CRASHED);
     }
 
-    private List<String> idsWith(Outcome... outcomes) {
+    List<String> idsWith(Outcome... outcomes) {
         return checks.keySet().stream()
                 .filter(id -> List.of(outcomes).contains(outcome(id)))
                 .toList();

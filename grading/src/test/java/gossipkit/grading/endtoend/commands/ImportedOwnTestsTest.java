@@ -143,7 +143,7 @@ class ImportedOwnTestsTest {
         "Four.runner, JUnit4",
         "Four.inherited, loadFromXML",
         "Foreign.runs, Theories",
-        "Assume.java, not in the package post"
+        "Assume.java, the package org.junit belongs to"
     })
     void aLibraryIsNoWayAroundTheGate(String name, String reason) {
         assertThat(report.get("leftOut"))

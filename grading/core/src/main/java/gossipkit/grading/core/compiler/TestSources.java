@@ -17,8 +17,6 @@ import java.util.regex.Pattern;
 /** Decides which of a learner's test files can be graded, and words their compile errors. */
 final class TestSources {
 
-    private static final String PACKAGES = "gossipkit.exercise";
-
     private static final int ERROR_CHARS_MAX = 200;
 
     private static final Pattern JUNIT_4 = Pattern.compile(
@@ -59,7 +57,8 @@ final class TestSources {
                     file, 1 + new Span(0, junit4.start()).lineEndsIn(text).length(), Verdict.NOT_COMPILED, reason);
         } else if (!isAccepted(outline.packageName())) {
             String wanted = SubjectPackage.ofTests(sources.lab());
-            String reason = "the file is not in the package " + wanted + ". Begin it with \"package " + wanted + ";\"";
+            String reason = "the package " + outline.packageName()
+                    + " belongs to Java, the kit or a library. Begin the file with \"package " + wanted + ";\"";
             cuts.removeFile(file, 1, Verdict.NOT_FOUND, reason);
         } else if (underTest.isPresent()) {
             cuts.removeFile(
@@ -70,9 +69,14 @@ final class TestSources {
         }
     }
 
-    /** In another package, a test could replace a class of the kit that the implementation calls. */
+    /** In a reserved package, a test could replace a class that the grader relies on. */
     private boolean isAccepted(String packageName) {
-        return (packageName + ".").startsWith(PACKAGES + ".") || SubjectPackage.isOfProject(sources.lab(), packageName);
+        boolean isReserved = packageName.matches("(java|gossipkit)(\\..*)?")
+                        && !(packageName + ".").startsWith("gossipkit.exercise.")
+                || TestLibrary.owns(packageName)
+                || ModuleLayer.boot().modules().stream()
+                        .anyMatch(module -> module.getPackages().contains(packageName));
+        return !isReserved || SubjectPackage.isOfProject(sources.lab(), packageName);
     }
 
     private String reason(Located error) {

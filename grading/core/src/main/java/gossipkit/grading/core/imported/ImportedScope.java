@@ -56,7 +56,7 @@ record ImportedScope(Lab lab) implements TestScope {
         Simulated simulated = Effects.of(lab).ofSubmissions();
         classes.replaceAll((name, bytes) -> simulated.in(bytes));
         classes.putAll(Libraries.of(lab).gatedFor(classes));
-        classes.putAll(Libraries.of(lab).gatedFor(tests));
+        classes.putAll(Libraries.ofOwnTests(lab).gatedFor(tests));
         return classes;
     }
 }

@@ -7,6 +7,7 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Project;
 import gossipkit.grading.core.linking.Instrumentation;
 import gossipkit.grading.core.linking.Simulated;
+import gossipkit.grading.core.submission.TestLibrary;
 import gossipkit.tests.purity.Gate;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -32,6 +33,7 @@ import org.objectweb.asm.tree.MethodNode;
 public final class Libraries {
 
     private static final Map<Project, Libraries> READ = new ConcurrentHashMap<>();
+    private static final Map<Project, Libraries> READ_FOR_TESTS = new ConcurrentHashMap<>();
     private static final String CLASS = ".class";
 
     /** Where a class file has its major version. */
@@ -43,8 +45,12 @@ public final class Libraries {
     private final Map<String, byte[]> counted = new HashMap<>();
 
     Libraries(Lab lab) {
+        this(lab, lab.project().libraries());
+    }
+
+    private Libraries(Lab lab, List<Path> jars) {
         this.lab = lab;
-        for (Path jar : lab.project().libraries()) {
+        for (Path jar : jars) {
             try {
                 CodeSources.contents(jar, path -> path.endsWith(CLASS)).forEach(this::add);
             } catch (IOException e) {
@@ -62,6 +68,20 @@ public final class Libraries {
     /** The libraries of an imported lab that has been built. */
     public static Libraries of(Lab lab) {
         return READ.computeIfAbsent(lab.project(), first -> new Libraries(lab));
+    }
+
+    /** What learners' own tests may call, beside the libraries for which the gate has a list of types. */
+    static Libraries ofOwnTests(Lab lab) {
+        return READ_FOR_TESTS.computeIfAbsent(lab.project(), project -> {
+            Libraries all = new Libraries(lab, project.allLibraries());
+            // Truth must meet the same classes of Guava as the tests.
+            boolean hasTruth = TestLibrary.offeredIn(lab).contains(TestLibrary.TRUTH);
+            all.originals
+                    .keySet()
+                    .removeIf(name -> TestLibrary.owns(name)
+                            || hasTruth && name.startsWith("com.google.common.") && !of(lab).has(name));
+            return all;
+        });
     }
 
     /** The given classes and the library classes that they use. The gate needs both to find inherited members. */

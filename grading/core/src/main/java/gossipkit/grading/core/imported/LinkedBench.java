@@ -6,12 +6,14 @@ import gossipkit.grading.core.linking.Instrumentation;
 import gossipkit.grading.core.linking.Simulated;
 import gossipkit.grading.core.owntests.BenchKind;
 import gossipkit.grading.core.owntests.Implementation;
+import gossipkit.grading.core.sandbox.GuardedMockito;
 import gossipkit.grading.core.sandbox.TestProcess;
 import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.CompiledTests;
 import gossipkit.grading.core.submission.TestLibrary;
 import gossipkit.grading.remote.host.LocalHost;
 import gossipkit.grading.remote.testrunner.LinkedClasses;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,7 @@ import org.objectweb.asm.tree.ClassNode;
 final class LinkedBench {
     private final Map<String, byte[]> tests;
     private final TestProcess process;
+    private final boolean usesMockito;
     private final Map<Implementation, LinkedClasses> linked = new HashMap<>();
 
     /** Gives the process the tests, and the declarations that JUnit needs to find them. */
@@ -34,7 +37,7 @@ final class LinkedBench {
 
         SortedMap<String, byte[]> metered = new TreeMap<>(tests.classes());
         metered.replaceAll((name, bytes) -> Instrumentation.metered(Instrumentation.untimed(bytes)));
-        if (TestLibrary.of(lab).contains(TestLibrary.JUNIT_4)) {
+        if (TestLibrary.offeredIn(lab).contains(TestLibrary.JUNIT_4)) {
             for (String name : List.of("org.junit.rules.Timeout", "org.junit.rules.Timeout$Builder")) {
                 metered.put(
                         name,
@@ -46,10 +49,12 @@ final class LinkedBench {
             JunitFiles.redirectIn(metered);
             process.useFilesOf(lab);
         }
+        usesMockito = metered.values().stream()
+                .anyMatch(bytes -> new String(bytes, StandardCharsets.ISO_8859_1).contains("org/mockito/"));
         this.tests = metered;
         this.process = process;
         process.load(new CompiledTests(tests.name(), tests.leftOut(), metered), seed);
-        process.use(Linker.link(lab, lab.project().declarations(), metered));
+        process.use(link(lab, lab.project().declarations()));
     }
 
     /** However a test declares the rule, it must not get a thread and the real clock from it. */
@@ -69,10 +74,17 @@ final class LinkedBench {
         CompiledSubject compiled = implementation.compiled();
         process.use(linked.computeIfAbsent(
                 implementation,
-                first -> Linker.link(
-                        compiled.lab(),
-                        Linker.withFreeNames(compiled.lab(), compiled.classes(), tests::containsKey),
-                        tests)));
+                first -> link(
+                        compiled.lab(), Linker.withFreeNames(compiled.lab(), compiled.classes(), tests::containsKey))));
+    }
+
+    private LinkedClasses link(Lab lab, Map<String, byte[]> own) {
+        LinkedClasses all = Linker.link(lab, own, Map.of());
+        Libraries.ofOwnTests(lab).linkedFor(tests).forEach(all.classes()::putIfAbsent);
+        if (usesMockito) {
+            all.classes().replaceAll((name, bytes) -> GuardedMockito.extensible(bytes));
+        }
+        return all;
     }
 
     /** The service. */

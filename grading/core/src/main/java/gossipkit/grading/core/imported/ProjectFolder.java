@@ -8,9 +8,12 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.compiler.SourceCuts;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.CardNode;
+import gossipkit.grading.core.lab.Project;
 import gossipkit.grading.core.lab.ProjectJar.Folder;
 import gossipkit.grading.core.lab.ProjectOutline;
 import gossipkit.grading.core.submission.Outline;
+import gossipkit.grading.core.submission.TestLibrary;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -24,6 +27,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The folder of an imported lab: the teacher's project, and a card that gives each file a role. */
@@ -192,6 +196,10 @@ public final class ProjectFolder {
                 Folder.DATA,
                 working.map(key -> existing(key.text(), key)).orElse(resolve("")));
         addLibraries(sources);
+        sources.entries()
+                .put(
+                        Folder.INDEX.path(false) + Project.OFFERED_LIBRARIES,
+                        offeredLibraries().getBytes(StandardCharsets.UTF_8));
         sources.markedNames().addAll(markedNames());
         return sources;
     }
@@ -295,5 +303,15 @@ public final class ProjectFolder {
             throw imported.get("libraries")
                     .wrong("names " + String.join(" and ", ofLearners) + ": put that into " + root.resolve("lib"));
         }
+    }
+
+    private String offeredLibraries() {
+        Stream<String> declared = Stream.of(project(), root.resolve("starter"))
+                .flatMap(folder -> CourseFolder.files(folder).stream())
+                .filter(file -> file.getFileName().toString().matches("pom\\.xml|build\\.gradle(\\.kts)?"))
+                .map(ProjectSources::text)
+                .flatMap(TestLibrary::offeredBy);
+        return Stream.concat(declared, isTestsOnly() ? Stream.of(TestLibrary.ASSERTJ.name()) : Stream.empty())
+                .collect(Collectors.joining("\n"));
     }
 }

@@ -35,6 +35,9 @@ public final class Project {
     /** The list in the index with the libraries that the tests use. */
     public static final String TEST_LIBRARIES = "test-libraries.txt";
 
+    /** The list in the index with further libraries that learners' own tests may use. */
+    public static final String OFFERED_LIBRARIES = "offered-libraries.txt";
+
     static final Project EMPTY = empty();
 
     private final String lab;

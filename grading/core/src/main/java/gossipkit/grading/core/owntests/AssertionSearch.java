@@ -22,7 +22,7 @@ import org.objectweb.asm.tree.MethodNode;
  */
 record AssertionSearch(List<MethodNode> methods, Map<String, String> given) {
     private static final Pattern ASSERTING_CALL = Pattern.compile(
-            "[aA]ssert(?!ionStatus)|/truth/|junit/rules/|\\.(fail|check|verify|require|orElseThrow)(?![a-z])");
+            "[aA]ssert(?!ionStatus)|/truth/|BDDMockito.then|junit/rules/|\\.(fail|check|verify|require|orElseThrow)(?![a-z])");
     private static final Pattern ASSERTING_SOURCE = Pattern.compile("assert|throw");
 
     /** Whether there is one outside those tests. Helpers always count: JUnit may call them itself. */

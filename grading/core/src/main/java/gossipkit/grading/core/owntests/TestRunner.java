@@ -60,7 +60,7 @@ public final class TestRunner {
     public static TestResults run(
             SubjectSources sources, Supplier<TestBench> bench, long seed, IsolatedTests isolated, Progress progress)
             throws Ungradable {
-        try (TestProcess process = isolated.newProcess()) {
+        try (TestProcess process = isolated.newProcess(sources.lab())) {
             return run(sources, isolated.compile(sources), bench, seed, process, progress);
         }
     }
@@ -109,6 +109,14 @@ public final class TestRunner {
             }
             progress.ended(tests.indexOf(test), tests.size());
         }
+        passed.forEach((test, trial) -> {
+            trial.finish();
+            if (trial.untried() > 0) {
+                String why =
+                        "the time ran out before " + test.name() + " had met " + trial.untried() + " of the mutants.";
+                leftOut.add(code.leftOut(Optional.empty(), test.method(), Verdict.NOT_FOUND, why));
+            }
+        });
         if (sources.lab().isTestsOnly() && killWithoutAssertion(tests, passed)) {
             passed.values().forEach(Trial::forfeitKills);
             remarks.add(NO_ASSERTION);
@@ -139,10 +147,11 @@ public final class TestRunner {
     /** A mutant that another test has earned gives no more points, so that kill is not confirmed. */
     private void confirm(Test test, Trial trial, Contradictions contradictions, int tests) {
         List<Implementation> disputed = contradictions.forfeitedBy(test);
-        List<Implementation> kills =
-                trial.killed().stream().filter(not(disputed::contains)).toList();
+        List<Implementation> kills = new ArrayList<>(trial.killed());
+        kills.removeAll(disputed);
         try {
             trial.confirm(kills.stream().filter(not(earned::contains)).toList(), tests, code.reachesStaticState());
+            kills.retainAll(trial.killed());
             earned.addAll(kills);
             results.add(new OwnTest(
                     test.name(),

@@ -6,18 +6,20 @@ import gossipkit.grading.core.owntests.Runs.Sequence;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.sandbox.TestResult;
 import gossipkit.grading.remote.host.Limits;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** All runs of one test: it must pass on the correct implementations, and kills the mutants on which it always fails. */
 final class Trial {
 
-    /** A test that has been stopped on so many mutants is not run any more. */
+    /** A test that has been stopped on so many mutants waits for the other tests, which need their time too. */
     static final int STOPS_MAX = 3;
 
     private static final String NOT_REPRODUCIBLE = "not reproducible, it once passed and once failed:"
@@ -34,7 +36,9 @@ final class Trial {
     /** The mutants that it kills, each with the number of calls until it fails. */
     private final Map<Implementation, Integer> killed = new LinkedHashMap<>();
 
+    private final Deque<Implementation> untried = new ArrayDeque<>();
     private Sequence sequence;
+    private Run expected;
     private int stops;
 
     Trial(Runs runs, TestBench bench, Rounds rounds, TestList.Test test, Contradictions contradictions) {
@@ -53,14 +57,32 @@ final class Trial {
         for (Round round : List.of(rounds.reordered(), rounds.last())) {
             passOnAll(runOnReference(reference, round), round);
         }
-        Run expected = runOnReference(reference, rounds.main());
+        expected = runOnReference(reference, rounds.main());
         passOnAll(expected, rounds.main());
-        for (Implementation mutant : bench.wrong()) {
-            if (!runs.isRepeated(expected, mutant, rounds.main())) {
-                tryOn(mutant, expected.transcript());
-            }
-        }
+        untried.addAll(bench.wrong());
+        tryMutants(STOPS_MAX);
+    }
+
+    /** Tries the mutants that {@link #findKills} has put off, as far as the time lasts. */
+    void finish() {
+        tryMutants(Integer.MAX_VALUE);
         contradictions.addKills(test, expected.transcript(), killed.keySet());
+    }
+
+    int untried() {
+        return untried.size();
+    }
+
+    private void tryMutants(int stopsMax) {
+        try {
+            for (; !untried.isEmpty() && stops < stopsMax; untried.remove()) {
+                if (!runs.isRepeated(expected, untried.element(), rounds.main())) {
+                    tryOn(untried.element());
+                }
+            }
+        } catch (Rejected outOfTime) {
+            // The test keeps its kills, and the report counts the untried mutants.
+        }
     }
 
     /** In an editor, a test runs after the others of its class. It may rely on what they leave in a static field. */
@@ -105,76 +127,75 @@ final class Trial {
         result.failedRows().forEach((id, row) -> wrongRows.putIfAbsent(id, new Rejected(correct.name(), row)));
     }
 
-    /** A run that had to be stopped proves nothing: nobody reads in it what is wrong. */
-    private void tryOn(Implementation mutant, Transcript expected) throws Rejected {
-        Run run = runOnMutant(mutant, rounds.main());
-        if (outcome(run) == Outcome.FAILED && failsAgain(mutant)) {
+    private void tryOn(Implementation mutant) throws Rejected {
+        Run run = run(mutant, rounds.main(), Limits.CALLS_OF_TEST);
+        stops += run.result().wasStopped() ? 1 : 0;
+        if (detects(run)
+                && detects(run(mutant, rounds.reordered(), Limits.CALLS_OF_TEST))
+                && detects(run(mutant, rounds.last(), Limits.CALLS_OF_TEST))) {
             killed.put(mutant, run.calls());
-        } else if (expected.differsFrom(run.transcript())) {
+        } else if (expected.transcript().differsFrom(run.transcript())) {
             reached.add(mutant.name());
         }
     }
 
-    /** Under another random stream a mutant may well do nothing wrong; under the same one it does the same. */
-    private boolean failsAgain(Implementation mutant) throws Rejected {
-        Outcome again = outcome(runOnMutant(mutant, rounds.reordered()));
-        requireReproduced(again != Outcome.PASSED);
-        return again == Outcome.FAILED && outcome(runOnMutant(mutant, rounds.last())) == Outcome.FAILED;
-    }
-
-    private Run runOnMutant(Implementation mutant, Round round) throws Rejected {
-        Run run = run(mutant, round, Limits.CALLS_OF_TEST);
-        if (run.result().wasStopped() && ++stops == STOPS_MAX) {
-            String why = (sequence.earlier().isEmpty() ? "it" : "it, or a test that runs before it,")
-                    + " had to be stopped " + STOPS_MAX + " times; a test must end, whatever class it tests";
-            throw new Rejected("mutants", new TestResult(run.result().outcome(), why));
-        }
-        return run;
-    }
-
     /**
-     * Confirms kills. A mutant comes first, so a test that remembers its first run in this JVM expects wrong answers.
+     * Confirms kills, and drops those that do not repeat. After each dropped one it starts again in a new JVM, so that a
+     * test cannot use some runs to learn from.
      *
      * @param tests how many the learner has
      * @param inNewJvms whether the test must also tell each mutant from the original in the first run of a JVM
+     * @throws Rejected if the test fails on the original
      */
     void confirm(List<Implementation> mutants, int tests, boolean inNewJvms) throws Rejected {
-        if (mutants.isEmpty()) {
-            return;
+        List<Implementation> left = new ArrayList<>(mutants);
+        for (int attempts = tests; !left.isEmpty(); attempts = tests * mutants.size()) {
+            Optional<Implementation> missed = firstMissed(left, attempts, inNewJvms);
+            if (missed.isEmpty()) {
+                return;
+            } else if (missed.get() == bench.original()) {
+                throw new Rejected(missed.get().name(), new TestResult(Outcome.FAILED, NOT_REPRODUCIBLE));
+            }
+            left.remove(missed.get());
+            killed.remove(missed.get());
+            runs.restart();
         }
+    }
+
+    /** A mutant comes first, so a test that remembers its first run in this JVM expects wrong answers. */
+    private Optional<Implementation> firstMissed(List<Implementation> mutants, int attempts, boolean inNewJvms)
+            throws Rejected {
         int callsMax = mutants.stream().mapToInt(killed::get).max().orElseThrow();
-        confirmOn(mutants.get(0), callsMax);
-        for (Implementation next : Confirmation.of(mutants.size(), tests).secretOrder(mutants, bench.original())) {
-            confirmOn(next, callsMax);
-        }
+        List<Implementation> order = new ArrayList<>(mutants.subList(0, 1));
+        order.addAll(Confirmation.of(mutants.size(), attempts).secretOrder(mutants, bench.original()));
+        int inOneJvm = order.size();
         if (inNewJvms) {
-            for (Implementation next :
-                    Stream.concat(Stream.of(bench.original()), mutants.stream()).toList()) {
+            order.add(bench.original());
+            order.addAll(mutants);
+        }
+        for (int index = 0; index < order.size(); index++) {
+            if (index >= inOneJvm) {
                 runs.restart();
-                confirmOn(next, callsMax);
+            }
+            if (!isConfirmedOn(order.get(index), callsMax)) {
+                return Optional.of(order.get(index));
             }
         }
+        return Optional.empty();
     }
 
     /** A run on the original is cut off once it has got further than any run on a mutant: it has made its choice. */
-    private void confirmOn(Implementation next, int callsMax) throws Rejected {
+    private boolean isConfirmedOn(Implementation next, int callsMax) throws Rejected {
         Run run = run(next, rounds.main(), callsMax);
-        boolean passed = run.cutOff() || outcome(run) == Outcome.PASSED;
-        requireReproduced(next == bench.original() ? passed : outcome(run) == Outcome.FAILED);
-    }
-
-    private static void requireReproduced(boolean reproduced) throws Rejected {
-        if (!reproduced) {
-            throw new Rejected("mutants", new TestResult(Outcome.FAILED, NOT_REPRODUCIBLE));
-        }
+        return next == bench.original() ? run.cutOff() || outcome(run) == Outcome.PASSED : detects(run);
     }
 
     private Run run(Implementation on, Round round, int callsMax) throws Rejected {
-        Run run = runs.run(sequence, on, round, callsMax, Math.min(wrongRows.size(), Runs.FAILED_ROWS_MAX));
-        if (run.result().trapped()) {
-            throw new Rejected(on.name(), run.result());
-        }
-        return run;
+        return runs.run(sequence, on, round, callsMax, Math.min(wrongRows.size(), Runs.FAILED_ROWS_MAX));
+    }
+
+    private boolean detects(Run run) {
+        return run.result().ignoring(wrongRows.keySet()).detects();
     }
 
     private Outcome outcome(Run run) {

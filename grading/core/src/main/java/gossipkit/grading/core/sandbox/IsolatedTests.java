@@ -2,6 +2,7 @@ package gossipkit.grading.core.sandbox;
 
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.TemporaryFolder;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.CompiledTests;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
@@ -58,9 +59,9 @@ public final class IsolatedTests implements AutoCloseable {
     }
 
     /** A new process, for the tests of one learner. A box ends it when the thread ends that has started it. */
-    public TestProcess newProcess() {
+    public TestProcess newProcess(Lab lab) {
         return new TestProcess(
-                TestProcess.hosts(Jvm.testHost(box, jars()), Limits.COMPUTING_OF_TEST),
+                TestProcess.hosts(Jvm.testHost(box, jars(), lab), Limits.COMPUTING_OF_TEST),
                 Limits.COMPUTING_OF_TEST,
                 jars());
     }

@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.ClassArchives;
 import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.OperatingSystem;
 import gossipkit.grading.core.base.ThisJava;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.process.ChildEnvironment;
 import gossipkit.grading.remote.host.Host;
 import gossipkit.grading.remote.host.Limits;
@@ -99,13 +100,17 @@ public final class Jvm {
         return command;
     }
 
-    /**
-     * Runs tests.
-     *
-     * @param jars a folder with all that they need
-     */
-    static List<String> testHost(Box box, Path jars) {
-        return boxed(box, TESTS, jars, TestHost.class);
+    /** Runs learners' tests of that lab. */
+    static List<String> testHost(Box box, Path jars, Lab lab) {
+        List<String> command = boxed(box, TESTS, jars, TestHost.class);
+        Path mockito = GuardedMockito.jarOf(lab, jars);
+        if (Files.exists(mockito)) {
+            int option = command.lastIndexOf("-cp");
+            command.set(option + 1, command.get(option + 1) + File.pathSeparator + mockito);
+            // A mock copies annotations, and in Java 17 that of Random is in this package.
+            command.add(option, "--add-exports=java.base/jdk.internal.util.random=ALL-UNNAMED");
+        }
+        return command;
     }
 
     /** The class path for a jar or a folder of jars, which the process knows by that name. */

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
@@ -28,7 +29,7 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
-/** Makes the sandbox's copies of JUnit and AssertJ call the {@link LibraryGuards}. Neither has a hook for that. */
+/** Makes the sandbox's copies of JUnit, AssertJ and Mockito call the {@link LibraryGuards}. None has a hook for that. */
 final class LibraryPatches {
 
     private static final String PROVIDERS = "org.junit.jupiter.params.provider.";
@@ -47,8 +48,15 @@ final class LibraryPatches {
             new Patch(INTROSPECTION + "Introspection", "getPropertyGetter", Method.class, "property"),
             new Patch(INTROSPECTION + "MethodSupport", "invokeMethod", Method.class, "property"));
 
+    private static final String MOCKITO = "org.mockito.internal.";
+    private static final List<Patch> MOCKITO_PATCHES = List.of(
+            new Patch(MOCKITO + "util.MockCreationValidator", "validateType", Class.class, "mocked"),
+            new Patch(MOCKITO + "creation.MockSettingsImpl", "extraInterfaces", Class[].class, "allMocked"),
+            new Patch(MOCKITO + "creation.instance.ConstructorInstantiator", "newInstance", Class.class, "constructed"),
+            new Patch(MOCKITO + "configuration.injection.MockInjectionStrategy", "process", Field.class, "injected"));
+
     /**
-     * @param methods a pattern for the names of static methods
+     * @param methods a pattern for the names of methods
      * @param guarded the type of their parameter, or else of their result, that goes through the guard
      */
     private record Patch(String className, String methods, Class<?> guarded, String guard) {}
@@ -74,6 +82,17 @@ final class LibraryPatches {
         }
     }
 
+    /** Changes the class files of Mockito, by their paths. */
+    static void applyToMockito(Map<String, byte[]> entries) {
+        for (Patch patch : MOCKITO_PATCHES) {
+            entries.compute(
+                    patch.className().replace('.', '/') + ".class",
+                    (path, bytes) -> ClassFiles.edited(
+                            Optional.ofNullable(bytes).orElseThrow(() -> unknownVersion(patch)),
+                            type -> apply(patch, type)));
+        }
+    }
+
     private static Path jarOf(Patch patch) {
         try {
             return CodeSources.of(Class.forName(patch.className(), false, LibraryPatches.class.getClassLoader()))
@@ -86,7 +105,7 @@ final class LibraryPatches {
     private static void apply(Patch patch, ClassNode type) {
         boolean found = false;
         for (MethodNode method : type.methods) {
-            if (method.name.matches(patch.methods()) && (method.access & Opcodes.ACC_STATIC) != 0) {
+            if (method.name.matches(patch.methods())) {
                 found |= guardParameter(method, patch) || guardResult(method, patch);
             }
         }
@@ -96,7 +115,7 @@ final class LibraryPatches {
     }
 
     private static boolean guardParameter(MethodNode method, Patch patch) {
-        int slot = 0;
+        int slot = (method.access & Opcodes.ACC_STATIC) == 0 ? 1 : 0;
         for (Type parameter : Type.getArgumentTypes(method.desc)) {
             if (parameter.equals(Type.getType(patch.guarded()))) {
                 InsnList code = guard(patch);

@@ -41,6 +41,7 @@ public final class TestHostJars {
             HostJar.add(jar, Simulation.class);
             for (Lab lab : Labs.all()) {
                 Hosting.Kind.of(lab).addForOwnTests(lab, jar, folder);
+                GuardedMockito.write(lab, folder);
             }
         }
         LibraryPatches.applyIn(folder);

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -51,7 +52,7 @@ final class TestSearch {
         inventory.openArchives(file -> false);
     }
 
-    /** The labs in whose packages there could be tests, or else those whose class a file names in no package, or in a teacher's. */
+    /** The labs in whose packages there could be tests, or else those whose class a file names. */
     List<Lab> labs() throws IOException, Ungradable {
         List<Lab> byPackage = Labs.all().stream()
                 .filter(lab -> candidates(lab).stream().anyMatch(file -> isIn(file, lab)))
@@ -66,11 +67,12 @@ final class TestSearch {
             List<Lab> possible = Labs.all().stream()
                     .filter(lab -> own.isEmpty() || SubjectPackage.isOfProject(lab, own))
                     .toList();
-            if (!possible.isEmpty()) {
+            if (!SubjectPackage.isProvided(own)) {
                 List<String> words = JavaLexer.tokens(TextFile.decode(reader.bytes(file.tree(), file.path())));
-                possible.stream()
-                        .filter(lab -> !Collections.disjoint(words, SubjectPackage.classesOf(lab)))
-                        .forEach(named::add);
+                (possible.isEmpty() ? Labs.all() : possible)
+                        .stream()
+                                .filter(lab -> !Collections.disjoint(words, SubjectPackage.classesOf(lab)))
+                                .forEach(named::add);
             }
         }
         return Labs.all().stream().filter(named::contains).toList();
@@ -92,14 +94,25 @@ final class TestSearch {
     private List<SourceFile> candidates(Lab lab) {
         List<Lab> others = Labs.all().stream().filter(one -> !one.equals(lab)).toList();
         LabKind kind = LabKind.of(lab);
+        boolean isWholeKit = inventory.sources().stream()
+                .anyMatch(file -> file.outline().packageName().startsWith("gossipkit.grading"));
+        // A test that cannot be graded stays, so that the report can say why.
+        Predicate<SourceFile> isNamedAsTest = file -> !isWholeKit
+                && typeOf(file).endsWith("Test")
+                && !SubjectPackage.classesOf(lab).contains(typeOf(file));
         return inventory.sources().stream()
-                .filter(file -> !("/" + file.path()).contains("/src/main/"))
+                .filter(file -> !("/" + file.path()).contains("/src/main/")
+                        && !file.path().contains("module-info"))
                 .filter(file -> !kind.isGiven(file.outline()))
-                .filter(file -> !SubjectPackage.isProvided(file.outline().packageName()))
-                .filter(file -> lab.parts().stream().noneMatch(part -> file.declares(part.className())))
-                .filter(file -> SubjectPackage.classesOf(lab).stream().noneMatch(file::declares))
+                .filter(isNamedAsTest.or(file -> !isProvidedBy(lab, file)))
                 .filter(file -> others.stream().noneMatch(other -> isIn(file, other)))
                 .toList();
+    }
+
+    private static boolean isProvidedBy(Lab lab, SourceFile file) {
+        return SubjectPackage.isProvided(file.outline().packageName())
+                || lab.parts().stream().anyMatch(part -> file.declares(part.className()))
+                || SubjectPackage.classesOf(lab).stream().anyMatch(file::declares);
     }
 
     private static boolean isIn(SourceFile file, Lab lab) {

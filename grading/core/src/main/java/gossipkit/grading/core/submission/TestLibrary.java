@@ -48,7 +48,7 @@ public enum TestLibrary {
             "com.google.common.base.Optional",
             "com.google.common.util.concurrent.internal.InternalFutures");
 
-    /** What learners write their own tests with. The handout of a project has AssertJ only if its tests use it. */
+    /** What learners write their own tests with. The handout of a project has AssertJ only if the lab offers it. */
     public static final List<TestLibrary> OF_LEARNERS =
             TestLibrary.class.getResource("/org/assertj/core/api/Assertions.class") == null
                     ? List.of(PLATFORM)
@@ -60,6 +60,13 @@ public enum TestLibrary {
     private static final Pattern IMPORTED = Pattern.compile(
             "(" + OF_KIT
                     + "|junit/(framework|extensions|runner|textui)|org/(assertj|mockito)|net/jqwik|de/tum/in/test)(/[\\w/*]+)?|junit/\\*");
+    private static final Pattern PACKAGES = Pattern.compile(
+            "(org.(junit|hamcrest|assertj|mockito|objenesis|opentest4j|apiguardian|objectweb)|net.(jqwik|bytebuddy)"
+                    + "|junit.(framework|extensions|runner|textui)|com.google.common.(truth|jimfs))(\\..*)?");
+    private static final Map<TestLibrary, String> IN_BUILD_FILES = Map.of(
+            ASSERTJ, "assertj|spring-boot-starter-test",
+            JUNIT_4, "[>'\"]junit[<:'\"]|vintage|hamcrest|google.truth|spring-boot-starter-test",
+            TRUTH, "google.truth");
     private static final Pattern BUNDLED = Pattern.compile(
             "(" + OF_KIT + "|junit|org/(assertj/core|opentest4j|apiguardian)|net/jqwik/(api|engine))/.*");
 
@@ -97,6 +104,29 @@ public enum TestLibrary {
         return BUNDLED.matcher(entry).matches();
     }
 
+    /** Whether that package or class belongs to a library that runs outside the gate. */
+    public static boolean owns(String name) {
+        return PACKAGES.matcher(name).matches();
+    }
+
+    /** The names of the libraries that the text of a Maven or Gradle file may declare. */
+    public static Stream<String> offeredBy(String buildFile) {
+        return IN_BUILD_FILES.keySet().stream()
+                .filter(library -> Pattern.compile(IN_BUILD_FILES.get(library))
+                        .matcher(buildFile)
+                        .find())
+                .map(TestLibrary::name)
+                .sorted();
+    }
+
+    /** The libraries of a lab's checks, and those that its build offers to learners. */
+    public static List<TestLibrary> offeredIn(Lab lab) {
+        Stream<String> offered = lab.project().index(Project.OFFERED_LIBRARIES, false).orElse(List.of()).stream();
+        return Stream.concat(of(lab).stream(), offered.map(TestLibrary::valueOf))
+                .distinct()
+                .toList();
+    }
+
     /** The libraries that the checks of an imported lab need; all of them until it is built. */
     public static List<TestLibrary> of(Lab lab) {
         return lab.project()
@@ -107,7 +137,7 @@ public enum TestLibrary {
 
     /** What learners may write their own tests with in any of those labs. */
     public static List<TestLibrary> ofLearners(List<Lab> labs) {
-        return Stream.concat(OF_LEARNERS.stream(), labs.stream().flatMap(lab -> of(lab).stream()))
+        return Stream.concat(OF_LEARNERS.stream(), labs.stream().flatMap(lab -> offeredIn(lab).stream()))
                 .distinct()
                 .toList();
     }

@@ -160,7 +160,7 @@ class OwnTestsCompilerTest {
 
         assertThat(tests.classes()).isEmpty();
         assertThat(tests.leftOut().get(0).text())
-                .startsWith("TempDir.java:1: the file is not in the package gossipkit.exercise.swim");
+                .startsWith("TempDir.java:1: the package org.junit.jupiter.api.io belongs to");
     }
 
     @Test

@@ -14,7 +14,7 @@ public final class UngatedTests {
 
     /** What comes of them, whatever they use. */
     public static TestResults run(SubjectSources tests, TestBench bench, IsolatedTests isolated) throws Ungradable {
-        try (TestProcess process = isolated.newProcess()) {
+        try (TestProcess process = isolated.newProcess(tests.lab())) {
             return TestRunner.run(tests, Ungated.compileTests(tests), () -> bench, 1, process, Progress.NONE);
         }
     }

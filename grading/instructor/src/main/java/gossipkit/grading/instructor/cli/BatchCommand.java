@@ -28,6 +28,7 @@ import gossipkit.grading.instructor.exam.OwnTestsGrader;
 import gossipkit.grading.instructor.exam.TestsReports;
 import gossipkit.grading.instructor.guard.CourseGuard;
 import gossipkit.grading.instructor.guard.ReferenceGuard;
+import gossipkit.grading.instructor.review.TestsOnlyReview;
 import gossipkit.grading.mutation.GradedMutants;
 import java.nio.file.Path;
 import java.util.List;
@@ -138,6 +139,7 @@ final class BatchCommand extends Subcommand {
             if (!ofTests) {
                 new ReferenceGuard(equipment, terminal, graded, order.seed()).require(isolation.insideGrader());
             }
+            new TestsOnlyReview(equipment.kit(), graded).warning().ifPresent(terminal::notice);
             opened.keep();
             opened.gradebook().inputs().gradedBy(graded, order.seed(), order.isolation());
             ExitStatus status = checked.apply(graders);

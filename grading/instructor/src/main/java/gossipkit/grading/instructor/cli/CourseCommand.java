@@ -16,6 +16,7 @@ import gossipkit.grading.instructor.authoring.CourseSummary;
 import gossipkit.grading.instructor.authoring.NewCourse;
 import gossipkit.grading.instructor.guard.CourseGuard;
 import gossipkit.grading.instructor.guard.ReferenceGuard;
+import gossipkit.grading.instructor.review.TestsOnlyReview;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,6 +73,9 @@ final class CourseCommand extends Subcommand {
                         terminal.println("not a mutant yet: " + course.root().relativize(draft)));
         Seed seed = Seed.of(new Options.OpenSeed().value());
         Labs.all().forEach(lab -> new ReferenceGuard(equipment, terminal, lab, seed).warn());
+        Labs.all()
+                .forEach(lab ->
+                        new TestsOnlyReview(equipment.kit(), lab).warning().ifPresent(terminal::notice));
         Labs.all().stream()
                 .flatMap(lab -> FreeTests.warning(lab, equipment.subjects()).stream())
                 .forEach(warning -> terminal.notice("warning: " + warning));

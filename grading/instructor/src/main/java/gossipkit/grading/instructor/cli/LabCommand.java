@@ -8,14 +8,18 @@ import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseFolder;
+import gossipkit.grading.core.imported.ProjectFolder;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.process.Program;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.importer.ImportOptions;
 import gossipkit.grading.importer.LabImport;
 import gossipkit.grading.importer.LabTrial;
+import gossipkit.grading.instructor.authoring.KitProcess;
 import gossipkit.grading.instructor.authoring.LabTemplate;
 import gossipkit.grading.instructor.authoring.NewLab;
 import gossipkit.grading.instructor.publish.ProjectContent;
+import gossipkit.grading.instructor.review.TestsOnlyReview;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -139,8 +143,24 @@ final class LabCommand extends Subcommand {
                                     "name the folder of the exercise: " + KitCommand.of("lab", "import", name, "DIR"))),
                             options);
             summary += lab.tryHandout(ProjectContent.ofNewHandout(course.labs().resolve(name)), folder);
+            if (new ProjectFolder(course.labs().resolve(name)).isTestsOnly()) {
+                progress.show("grading your tests");
+                // Only a new process has the new lab on its class path.
+                List<String> review =
+                        List.of("lab", "review", name, "--course", course.root().toString());
+                Program.Result run = new Program(KitProcess.command(List.of(), review))
+                        .mergingErrors()
+                        .run();
+                summary += (run.succeeded() ? "\n" : "\nYour own tests were not graded: ") + run.output();
+            }
         }
         terminal.println(summary + "\nNext: " + KitCommand.of("verify", "--lab", name));
+        return ExitStatus.OK.code();
+    }
+
+    @Command(name = "review", hidden = true, description = "The last step of an import with --tests-only.")
+    int review(@Parameters(index = "0") String name) {
+        terminal.println(new TestsOnlyReview(equipment.kit(), Labs.of(name)).text());
         return ExitStatus.OK.code();
     }
 

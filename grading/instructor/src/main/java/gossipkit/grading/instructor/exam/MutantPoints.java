@@ -5,7 +5,6 @@ import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.mutation.KillsTable;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,24 +52,23 @@ public final class MutantPoints {
         return !checks(mutant).equals(OptionalInt.of(KillsTable.LEFT_OUT));
     }
 
-    /** The points of each, {@code 100.0} in all: what rounding leaves goes to those that lost most by it. */
+    /** The points of each, rounded for display. A score adds shares instead. */
     public Map<String, Points> of(List<KnownMutant> mutants) {
-        int all = mutants.stream().mapToInt(this::shares).sum();
+        int all = mutants.stream()
+                .map(this::checks)
+                .mapToInt(MutantPoints::shares)
+                .sum();
         Map<String, Points> points = new LinkedHashMap<>();
-        mutants.forEach(mutant -> points.put(mutant.id(), new Points(ALL_TENTHS * shares(mutant) / all)));
-        int left =
-                ALL_TENTHS - points.values().stream().mapToInt(Points::tenths).sum();
-        mutants.stream()
-                .sorted(Comparator.comparing((KnownMutant mutant) -> ALL_TENTHS * shares(mutant) % all)
-                        .reversed()
-                        .thenComparing(KnownMutant::id))
-                .limit(left)
-                .forEach(mutant -> points.merge(mutant.id(), new Points(1), Points::plus));
+        mutants.forEach(mutant -> points.put(mutant.id(), worth(shares(checks(mutant)), all)));
         return points;
     }
 
-    private int shares(KnownMutant mutant) {
-        int checks = checks(mutant).orElse(Integer.MAX_VALUE);
+    static Points worth(int shares, int all) {
+        return shares == 0 ? Points.ZERO : new Points((int) Math.round((double) ALL_TENTHS * shares / all));
+    }
+
+    static int shares(OptionalInt killingChecks) {
+        int checks = killingChecks.orElse(Integer.MAX_VALUE);
         return checks <= RARE_MAX ? 3 : checks <= UNCOMMON_MAX ? 2 : 1;
     }
 }

@@ -102,7 +102,7 @@ public final class OwnTestsGrader {
     }
 
     /** Changes whenever something does that tests run on. */
-    String hash() {
+    public String hash() {
         if (hash == null) {
             hash = implementations.hash(known);
         }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 
 /**
@@ -210,12 +211,12 @@ public record OwnTestsReport(
                 .count();
     }
 
-    /** The points of all mutants that are killed. */
+    /** The shares of the killed mutants, rounded once. */
     public Points score() {
-        return mutants.stream()
-                .filter(MutantScore::isKilled)
-                .map(MutantScore::points)
-                .reduce(Points.ZERO, Points::plus);
+        ToIntFunction<MutantScore> shares = mutant -> MutantPoints.shares(mutant.checks());
+        return MutantPoints.worth(
+                mutants.stream().filter(MutantScore::isKilled).mapToInt(shares).sum(),
+                mutants.stream().mapToInt(shares).sum());
     }
 
     /** Whether the tests have run in a lab where no mutant counts, so that there are no points to earn. */

@@ -78,6 +78,13 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks
                 losses.add(new LostPoints(
                         Notice.Kind.FORBIDDEN, "forbidden code in the tests was left out, which may have cost points"));
             }
+            if (report.results().leftOut().stream()
+                    .anyMatch(code -> code.cause() == Verdict.NOT_FOUND
+                            || code.cause() == Verdict.NOT_COMPILED
+                                    && code.test().isPresent())) {
+                losses.add(
+                        new LostPoints(Notice.Kind.NOT_RUN, "not all tests were graded, which may have cost points"));
+            }
             if (report.tests().stream()
                     .flatMap(test -> test.faults().stream())
                     .anyMatch(fault -> fault.outcome() == Outcome.TIMED_OUT)) {

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.zip.Deflater;
 
 /** The libraries of a built grader, by their paths in its Maven repository. */
@@ -40,13 +41,14 @@ final class GraderLibraries {
             testLibraries.putAll(
                     CodeSources.contents(kit.learnersTestLibraries(), path -> path.matches("org/assertj/.*\\.jar")));
         }
+        Function<Lab, List<TestLibrary>> needed =
+                runsOwnTests || use == BuiltGrader.Use.PROJECTS ? TestLibrary::offeredIn : TestLibrary::of;
         for (Lab lab : labs) {
-            addLibrariesOf(lab);
+            add(needed.apply(lab));
         }
         // Checks that come without a list of their libraries may use any.
-        boolean usesAssertj = labs.stream()
-                .map(TestLibrary::of)
-                .anyMatch(used -> used.isEmpty() || used.contains(TestLibrary.ASSERTJ));
+        boolean usesAssertj =
+                labs.stream().map(needed).anyMatch(used -> used.isEmpty() || used.contains(TestLibrary.ASSERTJ));
         if (!runsOwnTests && !usesAssertj) {
             testLibraries.keySet().removeIf(path -> path.matches("(org/assertj|net/bytebuddy)/.*"));
         }
@@ -56,8 +58,8 @@ final class GraderLibraries {
     }
 
     /** JUnit 4, Hamcrest and Truth travel only with the labs that use them, since platforms limit the size of a package. */
-    private void addLibrariesOf(Lab lab) throws IOException {
-        for (Path jar : TestLibrary.jars(TestLibrary.of(lab).stream()
+    private void add(List<TestLibrary> ofLab) throws IOException {
+        for (Path jar : TestLibrary.jars(ofLab.stream()
                 .filter(one -> !TestLibrary.OF_LEARNERS.contains(one))
                 .toList())) {
             Artifact artifact = Artifact.of(jar);

@@ -168,7 +168,7 @@ record ProjectPom(Lab lab, ProjectLayout layout, String folder) {
         StringBuilder xml = new StringBuilder();
         boolean usesJqwik =
                 lab.project().tests(lab.isTestsOnly()).values().stream().anyMatch(text -> text.contains("net.jqwik"));
-        for (Path jar : TestLibrary.jars(TestLibrary.of(lab))) {
+        for (Path jar : TestLibrary.jars(TestLibrary.offeredIn(lab))) {
             Artifact artifact = Artifact.of(jar);
             String group = TestLibrary.MAVEN_GROUPS.get(artifact.name());
             if (group != null && (usesJqwik || !group.equals("net.jqwik"))) {

@@ -1,5 +1,8 @@
 package gossipkit.grading.instructor.review;
 
+import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.sandbox.IsolatedTests;
@@ -9,25 +12,76 @@ import gossipkit.grading.instructor.authoring.Finding;
 import gossipkit.grading.instructor.exam.OwnTestsGrader;
 import gossipkit.grading.instructor.exam.OwnTestsReport;
 import gossipkit.grading.instructor.exam.OwnTestsText;
+import gossipkit.grading.mutation.GradedMutants;
+import gossipkit.grading.mutation.ResultStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** Grades the teacher's tests as a submission to a lab in which learners write only tests. */
-final class TestsOnlyReview {
+public record TestsOnlyReview(KitFolder kit, Lab lab) {
+
     private static final long SEED = 1;
+    private static final int REASONS_SHOWN = 5;
+    private static final String REMEDY = "Correct the tests, or delete the mutants that should not count";
 
-    private TestsOnlyReview() {}
+    private record Grade(boolean isFull, String result, List<String> reasons) {}
 
-    static Finding review(KitFolder kit, Lab lab) {
+    Finding review() {
+        Grade grade = grade();
+        return new Finding("your tests get 100", grade.isFull(), grade.result())
+                .blaming(kit.rootOf(lab), "kit grade-tests shows why. " + REMEDY);
+    }
+
+    /** Why the teacher's tests get less than 100. Empty if they get it, or if learners write code in this lab. */
+    public Optional<String> warning() {
+        if (!lab.isTestsOnly() || !lab.java().isAvailable()) {
+            return Optional.empty();
+        }
+        return Optional.of(grade())
+                .filter(grade -> !grade.isFull())
+                .map(grade ->
+                        "warning: your own tests of " + lab + " get less than 100 as a submission. " + grade.result()
+                                + "\n" + String.join("\n", grade.reasons()).indent(2) + REMEDY);
+    }
+
+    /** The end of an import: the grade of the teacher's tests, and advice on the pass mark. */
+    public String text() {
+        long bare = Math.round(100 * new GradedMutants(kit, lab).shareOfBareCalls());
+        String advice = bare == 100
+                ? "Write mutants that give wrong results."
+                : "Choose a passMark well above that in lab.yaml, such as " + (100 + bare + 1) / 2 + "; it is "
+                        + lab.passMark() + ".";
+        return warning().orElse("Your own tests get 100 as a submission.")
+                + "\nBare calls with one weak assertion earn an estimated " + bare
+                + " points, from mutants that throw, loop or return null.\n" + advice;
+    }
+
+    private Grade grade() {
         OwnTestsGrader grader = new OwnTestsGrader(kit, lab);
-        try (IsolatedTests sandbox = IsolatedTests.start()) {
-            SubjectSources teachers =
-                    new SubjectSources("your tests", lab, lab.project().tests(true));
-            OwnTestsReport model = grader.grade(teachers, SEED, sandbox, Progress.NONE);
+        return new ResultStore(ResultStore.inCache(kit, lab, "teacher tests"), "", Fingerprint.ofSuite(lab.id(), true))
+                .get("teacher", grader.hash(), Grade.class, () -> grade(grader));
+    }
 
-            return new Finding(
-                            "your tests get 100", model.score().equals(OwnTestsReport.MAX), OwnTestsText.result(model))
-                    .blaming(
-                            kit.rootOf(lab),
-                            "kit grade-tests shows why. Correct the tests, or delete the mutants that should not count");
+    private Grade grade(OwnTestsGrader grader) {
+        try (IsolatedTests sandbox = IsolatedTests.start()) {
+            SubjectSources tests =
+                    new SubjectSources("your tests", lab, lab.project().tests(true));
+            OwnTestsReport report = grader.grade(tests, SEED, sandbox, Progress.NONE);
+            if (report.verdict() == Verdict.GRADER_ERROR) {
+                throw new GraderFault(report.reason().orElseThrow());
+            }
+            List<String> reasons = new ArrayList<>(report.results().remarks());
+            report.results().leftOut().forEach(code -> reasons.add(code.text()));
+            report.tests()
+                    .forEach(test -> test.fault().ifPresent(fault -> reasons.add(test.name() + ": " + fault.text())));
+            report.mutants().stream()
+                    .filter(mutant -> !mutant.isKilled())
+                    .forEach(mutant -> reasons.add(mutant.mutant().id() + " survives"));
+            return new Grade(
+                    report.score().equals(OwnTestsReport.MAX),
+                    OwnTestsText.result(report),
+                    reasons.stream().limit(REASONS_SHOWN).toList());
         }
     }
 }

@@ -137,7 +137,7 @@ public final class Verification {
     private Finding starter() {
         doing.accept("the starter");
         if (lab.isTestsOnly()) {
-            return TestsOnlyReview.review(subjects.kit(), lab);
+            return new TestsOnlyReview(subjects.kit(), lab).review();
         }
         return whyStarterHasNoGrade()
                 .map(reason -> new Finding("the starter does not pass", true, "it cannot be graded yet: " + reason))

@@ -113,10 +113,6 @@ class CheatingTestsTest {
         List<OwnTest> tests = ungated(BENCH, methods.toString());
 
         assertThat(tests).flatExtracting(OwnTest::kills).isEmpty();
-        assertThat(tests)
-                .flatExtracting(test -> test.fault().stream().toList())
-                .as("one has failed in just the three runs on the mutant")
-                .anyMatch(fault -> fault.message().startsWith("not reproducible"));
     }
 
     @Test

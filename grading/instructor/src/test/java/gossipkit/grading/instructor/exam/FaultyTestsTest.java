@@ -74,7 +74,8 @@ class FaultyTestsTest {
                 name + ".java",
                 "package gossipkit.exercise.versions; import gossipkit.net.*; import gossipkit.versions.*;"
                         + " import org.junit.jupiter.api.*; import org.junit.jupiter.api.Order;\n" + text));
-        files.put("Scratch.java", "package scratch; class Scratch { @org.junit.jupiter.api.Test void test() {} }");
+        files.put(
+                "Scratch.java", "package gossipkit.sim; class Scratch { @org.junit.jupiter.api.Test void test() {} }");
         OwnTestsGrader grader = new OwnTestsGrader(
                 Specimens.KIT,
                 LAB,
@@ -118,7 +119,7 @@ class FaultyTestsTest {
             Old.java:2, test Old.test                 | this is JUnit 4
             Base.java:2, test Base.orphan             | no test class inherits
             Steps.java:5, test Steps.forbidden        | calls System.exit
-            Scratch.java:1, test Scratch.test         | not in the package gossipkit.exercise.versions
+            Scratch.java:1, test Scratch.test         | the package gossipkit.sim belongs to
             """)
     void whatIsLeftOutIsNamedWithItsLineAndWhatToDo(String title, String reason) {
         List<LeftOut> all = results.leftOut();

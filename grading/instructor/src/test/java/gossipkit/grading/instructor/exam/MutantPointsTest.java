@@ -37,9 +37,10 @@ class MutantPointsTest {
     }
 
     @Test
-    void allMutantsOfTheKitAreWorthAHundredPointsTogether() {
-        assertThat(MutantPoints.of(KIT).of(MUTANTS).values().stream().reduce(Points.ZERO, Points::plus))
-                .isEqualTo(Points.of(100));
+    void equalMutantsAreWorthTheSameAndHalfOfThemFifty() {
+        assertThat(new MutantPoints(Map.of()).of(MUTANTS.subList(0, 6)).values())
+                .containsOnly(new Points(167));
+        assertThat(MutantPoints.worth(3, 6)).isEqualTo(Points.of(50));
     }
 
     @Test

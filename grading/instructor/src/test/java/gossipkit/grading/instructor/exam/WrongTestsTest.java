@@ -120,10 +120,7 @@ class WrongTestsTest {
                 @Test void b() { boolean one = kept(2) == 1; assert first("ISK", false) && !one; }
                 """);
 
-        assertThat(report.tests())
-                .hasSize(2)
-                .allSatisfy(
-                        test -> assertThat(test.fault().orElseThrow().message()).startsWith("not reproducible"));
+        assertThat(report.tests()).hasSize(2).flatExtracting(OwnTest::kills).isEmpty();
     }
 
     @Test

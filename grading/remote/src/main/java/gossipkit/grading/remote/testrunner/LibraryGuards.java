@@ -1,17 +1,21 @@
 package gossipkit.grading.remote.testrunner;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.charset.Charset;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * JUnit and AssertJ call methods and read fields that a test names in a string, where the gate cannot see it. The
+ * JUnit, AssertJ and Mockito use reflection on what a test names, where the gate cannot see it. The
  * libraries in this process are patched to ask here first. Each method returns the value that the library is to use.
  */
 public final class LibraryGuards {
@@ -40,6 +44,12 @@ public final class LibraryGuards {
 
     /** The vocabularies, what they share, and the simulator. */
     private static final Pattern PACKAGES_OF_LABS = Pattern.compile("gossipkit\\.\\w+");
+
+    /** A mock skips constructors and may claim anything, such as that its stream is parallel. */
+    private static final Pattern MOCKED_OF_JDK = Pattern.compile(
+            "java\\.(lang\\.(Object|Runnable|Iterable|Comparable|Appendable|AutoCloseable)|time\\.(Clock|InstantSource)"
+                    + "|io\\.(Closeable|(Buffered|Print)?(Reader|Writer|(In|Out)putStream|Stream))"
+                    + "|util\\.(function\\..*|concurrent\\.Callable|Random|random\\.RandomGenerator|(List)?Iterator|Comparator))");
 
     private LibraryGuards() {}
 
@@ -86,6 +96,39 @@ public final class LibraryGuards {
                     + " into classes of your tests. Call the method yourself, or use a lambda.");
         }
         return member;
+    }
+
+    /** Mockito is about to mock that type. */
+    public static Class<?> mocked(Class<?> type) {
+        return MOCKED_OF_JDK.matcher(type.getName()).matches() || Exception.class.isAssignableFrom(type)
+                ? type
+                : constructed(type);
+    }
+
+    public static Class<?>[] allMocked(Class<?>[] types) {
+        Stream.of(types).forEach(LibraryGuards::mocked);
+        return types;
+    }
+
+    /** Mockito is about to call a constructor of that type, or of the type that it mocks. */
+    public static Class<?> constructed(Class<?> type) {
+        Class<?> real = type.getName().contains("$MockitoMock$") ? type.getSuperclass() : type;
+        boolean isCollection = real.getPackageName().equals("java.util")
+                && (Collection.class.isAssignableFrom(real) || Map.class.isAssignableFrom(real));
+        if (!(real.getClassLoader() instanceof TestLoader) && !isCollection && real != Object.class) {
+            throw Trap.reached("lets Mockito make a " + real.getSimpleName() + ": a graded test may not do that."
+                    + " Make the object yourself, or mock a type of the exercise.");
+        }
+        return type;
+    }
+
+    /** Mockito is about to make the object of that field, and to put mocks into it. */
+    public static Field injected(Field field) {
+        if (!(field.getType().getClassLoader() instanceof TestLoader)) {
+            throw Trap.reached("uses @InjectMocks on a " + field.getType().getSimpleName()
+                    + ": use it on a class of the exercise.");
+        }
+        return field;
     }
 
     private static boolean isOwn(Class<?> type) {

@@ -107,7 +107,7 @@ final class TestOutcome implements TestExecutionListener {
         if (trap.isPresent()) {
             write(answer, TestProtocol.TRAPPED, trap.get().getMessage(), lineOf(trap.get()));
         } else if (failure instanceof EndlessCall) {
-            write(answer, TestProtocol.STOPPED, "the test was stopped: it took too many steps or calls", line);
+            write(answer, TestProtocol.STOPPED, TestProtocol.TOO_MANY_STEPS, line);
         } else if (failure != null) {
             write(answer, TestProtocol.FAILED, message, line);
         } else if (succeeded) {

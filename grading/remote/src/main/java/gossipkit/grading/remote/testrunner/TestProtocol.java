@@ -52,5 +52,8 @@ public final class TestProtocol {
     /** An implementation in the process of the tests has reached a limit. */
     public static final int STOPPED = 5;
 
+    /** The message of {@link #STOPPED}. */
+    public static final String TOO_MANY_STEPS = "the test was stopped: it took too many steps or calls";
+
     private TestProtocol() {}
 }

@@ -1,0 +1,58 @@
+package gossipkit.grading.core.sandbox;
+
+import gossipkit.grading.core.base.ClassFiles;
+import gossipkit.grading.core.base.CodeSources;
+import gossipkit.grading.core.base.JarBytes;
+import gossipkit.grading.core.lab.Lab;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.objectweb.asm.Opcodes;
+
+/**
+ * A lab's Mockito, for learners' tests. It gets no agent, with which a test could change classes of the JDK or the kit
+ * for later runs. So each mock is a subclass.
+ */
+public final class GuardedMockito {
+
+    private static final String MOCK_MAKER = "org.mockito.internal.creation.bytebuddy.ByteBuddyMockMaker";
+    private static final Map<String, String> PLUGINS = Map.of(
+            "MockMaker", MOCK_MAKER, "MemberAccessor", "org.mockito.internal.util.reflection.ReflectionMemberAccessor");
+
+    private GuardedMockito() {}
+
+    /** Its place beside the jars of all labs, since labs may have different versions. */
+    static Path jarOf(Lab lab, Path folder) {
+        return folder.resolve("mockito-jars/" + lab + ".jar");
+    }
+
+    /** Writes nothing unless the lab has Mockito 2 or newer. */
+    static void write(Lab lab, Path folder) throws IOException {
+        SortedMap<String, byte[]> entries = new TreeMap<>();
+        for (Path jar : lab.project().allLibraries()) {
+            CodeSources.contents(jar, path -> path.matches("org/(mockito|objenesis)/.*"))
+                    .forEach(entries::putIfAbsent);
+        }
+        if (entries.containsKey(MOCK_MAKER.replace('.', '/') + ".class")) {
+            LibraryPatches.applyToMockito(entries);
+            PLUGINS.forEach((kind, plugin) -> entries.put(
+                    "mockito-extensions/org.mockito.plugins." + kind, plugin.getBytes(StandardCharsets.UTF_8)));
+            Path jar = jarOf(lab, folder);
+            Files.createDirectories(jar.getParent());
+            Files.write(jar, JarBytes.of(entries));
+        }
+    }
+
+    /** Removes {@code final} from a class and its methods, so that a subclass can mock them. */
+    public static byte[] extensible(byte[] classFile) {
+        return ClassFiles.edited(classFile, type -> {
+            type.access &= ~Opcodes.ACC_FINAL;
+            type.innerClasses.forEach(inner -> inner.access &= ~Opcodes.ACC_FINAL);
+            type.methods.forEach(method -> method.access &= ~Opcodes.ACC_FINAL);
+        });
+    }
+}
