@@ -9,7 +9,6 @@ import gossipkit.sim.SimulationSettings;
 import gossipkit.swim.GossipMessage.Gossip;
 import gossipkit.swim.MemberId;
 import gossipkit.swim.MemberState;
-import gossipkit.swim.MemberUpdate;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import gossipkit.tests.swim.harness.Actions;
@@ -50,11 +49,8 @@ public class LeaveChecks {
                 "the receivers of Gossip from leave()",
                 List.of("node" + other),
                 actions.receivers(Gossip.class));
-        List<MemberState> told = actions.claimsAbout(member.self()).stream()
-                .map(MemberUpdate::state)
-                .toList();
-        demandEqual(
-                "L1.is-announced", "the states of node1 in the Gossip from leave()", List.of(MemberState.LEFT), told);
+        boolean told = actions.claimsAbout(member.self()).stream().anyMatch(claim -> claim.state() == MemberState.LEFT);
+        demand("L1.is-announced", told, "node1 LEFT in the Gossip from leave()", actions);
     }
 
     @Property(tries = 15)

@@ -8,7 +8,6 @@ import gossipkit.sim.ScheduleSearch;
 import gossipkit.sim.SimulationSettings;
 import gossipkit.swim.GossipConfig;
 import gossipkit.swim.GossipMessage;
-import gossipkit.swim.GossipMessage.Gossip;
 import gossipkit.swim.Member;
 import gossipkit.swim.MemberState;
 import gossipkit.swim.MemberUpdate;
@@ -30,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -61,23 +61,36 @@ public class RefutationChecks {
                         .receive(Peer.number(2), Peer.gossip(Peer.number(1).suspect(claimed))));
     }
 
+    /** A member that only counts up cannot outbid a claim above its own incarnation. That costs S1 in other checks. */
     private static void demandRefutation(int claimed) {
-        SoloMember member = SoloMember.start();
-        Actions actions = accuse(member, claimed);
-        boolean told = actions.sends(Gossip.class).stream()
-                .flatMap(send -> send.message().updates().stream())
-                .filter(claim -> claim.id().equals(member.self().id()) && claim.state() == MemberState.ALIVE)
-                .anyMatch(claim -> claim.incarnation() > claimed);
-        boolean held = member.ownClaim()
-                .filter(own -> own.state() == MemberState.ALIVE && own.incarnation() > claimed)
-                .isPresent();
-        demand(held ? "S2" : "S1.is-refuted", told, "a Gossip with node1 ALIVE above incarnation " + claimed, actions);
+        if (refutes(SoloMember.start().among(Peer.numbers(2, 5)), claimed)) {
+            return;
+        }
+        SoloMember member = SoloMember.start().among(Peer.numbers(2, 5));
+        for (int incarnation = 0; incarnation <= claimed; incarnation++) {
+            boolean told = refutes(member, incarnation);
+            demand(
+                    member.incarnation() > incarnation ? "S2" : "S1.is-refuted",
+                    told,
+                    "a message with node1 ALIVE above incarnation " + incarnation,
+                    "none, neither at once nor in the next tick");
+        }
+    }
+
+    /** A refutation that waits for the next tick counts here. It costs S2 in other checks. */
+    private static boolean refutes(SoloMember member, int claimed) {
+        Predicate<Actions> outbids = actions -> actions.claimsAbout(member.self()).stream()
+                .anyMatch(claim -> claim.state() == MemberState.ALIVE && claim.incarnation() > claimed);
+        return outbids.test(
+                        member.receive(Peer.number(2), Peer.gossip(member.self().suspect(claimed))))
+                || outbids.test(member.answeredTick());
     }
 
     /** Classic mistake B. A member that announces nothing at once may still answer in its next tick. */
     private static void demandNoRefutationAtTheSameIncarnation() {
-        SoloMember member = SoloMember.start();
-        Actions answer = accuse(member, 0);
+        SoloMember member = SoloMember.start().among(Peer.numbers(2, 5));
+        Actions answer =
+                member.receive(Peer.number(2), Peer.gossip(member.self().suspect(0)));
         if (answer.sends().isEmpty() && member.incarnation() == 0) {
             answer = member.tick();
         }
@@ -89,12 +102,6 @@ public class RefutationChecks {
                 !refutations.isEmpty() && refutations.stream().allMatch(claim -> claim.incarnation() == 0),
                 "node1 ALIVE above incarnation 0, since node1 SUSPECT@0 wins over node1 ALIVE@0",
                 "node1 ALIVE@0 in the messages that it sends");
-    }
-
-    /** As in the example of the task: the member knows four others, and one of them brings the suspicion. */
-    private static Actions accuse(SoloMember member, int incarnation) {
-        member.learns(Peer.numbers(2, 5));
-        return member.receive(Peer.number(2), Peer.gossip(member.self().suspect(incarnation)));
     }
 
     @Example

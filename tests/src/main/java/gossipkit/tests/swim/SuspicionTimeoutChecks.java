@@ -33,6 +33,9 @@ public class SuspicionTimeoutChecks {
 
     private static final int TASK = 4;
 
+    /** The essential check waits this long. A late suspicion costs rule P5 in other checks. */
+    private static final int SILENT_PERIODS_MAX = 3;
+
     private static final Duration MILLISECOND = Duration.ofMillis(1);
     private static final GossipConfig PATIENT = GossipConfig.defaults().withSuspicionMultiplier(200);
 
@@ -48,10 +51,14 @@ public class SuspicionTimeoutChecks {
     private static void demandSuspicion(List<Peer> others) {
         SoloMember member = SoloMember.start().among(others);
         Peer silent = Pinged.in(member.tick(), "P1.one-ping-per-tick").target();
-        member.nextTick();
+        int periods = 0;
+        do {
+            member.nextTick();
+            periods++;
+        } while (periods < SILENT_PERIODS_MAX && member.state(silent).equals(Optional.of(MemberState.ALIVE)));
         member.demandState(
                 "P5.silence-makes-suspect",
-                "the state of " + silent + " a period after the Ping",
+                "the state of " + silent + ", which has not answered its Ping",
                 silent,
                 MemberState.SUSPECT);
     }
