@@ -111,15 +111,21 @@ public class PeersChecks {
                 Actions.NONE.send(iHave(gossip(1)), 4),
                 control.pass(SETTINGS.announceDelay()));
 
-        Member member = new Member(2, 3, 4);
-        member.makeLazy(3);
-        member.makeLazy(4);
+        // A loop that removes from its own collection throws only for some places in it.
+        demandOnlyOthersAreTold(3, 4, 5);
+        demandOnlyOthersAreTold(4, 3, 5);
+        demandOnlyOthersAreTold(5, 3, 4);
+    }
+
+    private static void demandOnlyOthersAreTold(int dead, int... others) {
+        Member member = new Member(2, 3, 4, 5);
+        List.of(3, 4, 5).forEach(member::makeLazy);
         member.hear(2, gossip(1));
-        member.down(3);
+        member.down(dead);
         Actions found = member.pass(SETTINGS.announceDelay());
         member.demandActions(
-                isSentTo(3, found) ? "P3.not-announced" : "P3.others-stay",
-                Actions.NONE.send(iHave(gossip(1)), 4),
+                isSentTo(dead, found) ? "P3.not-announced" : "P3.others-stay",
+                Actions.NONE.send(iHave(gossip(1)), others),
                 found);
     }
 

@@ -4,7 +4,6 @@ import static gossipkit.tests.Demands.demandEqual;
 import static gossipkit.tests.rumour.harness.Values.BOB;
 import static gossipkit.tests.rumour.harness.Values.CAT;
 import static gossipkit.tests.rumour.harness.Values.ONE_PUSH;
-import static gossipkit.tests.rumour.harness.Values.SOUP;
 import static gossipkit.tests.rumour.harness.Values.rumour;
 
 import gossipkit.rumour.Rumour;
@@ -22,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -78,18 +78,25 @@ public class ExpireChecks {
     @Example
     @Check(rules = "E2")
     void aTickForgetsEvenIfNobodyIsThere() {
-        Member ann = Member.start(ONE_PUSH);
-        ann.isGiven(BUS, SOUP);
-        for (int tick = 1; tick <= 4; tick++) {
-            ann.tick(List.of());
+        // A loop that removes from its own collection throws only for some places in it.
+        List<String> ids = List.of("bus", "cake", "soup");
+        for (String over : ids) {
+            Member ann = Member.start(ONE_PUSH);
+            ids.forEach(
+                    id -> ann.isGiven(rumour(id, id.equals(over) ? Duration.ofMillis(3_500) : Duration.ofHours(1))));
+            for (int tick = 1; tick <= 4; tick++) {
+                ann.tick(List.of());
+            }
+            Set<String> rest = new TreeSet<>(ids);
+            rest.remove(over);
+            String when = " after " + over + " expired at 3500 ms";
+            demandOnly(rest, "held()" + when, ann.held(), "E2.kept-until-over");
+            demandOnly(rest, "hot()" + when, ann.hot(), "C1.only-a-known-cools");
         }
-        demandOnlySoup("held()", ann.held(), "E2.kept-until-over");
-        demandOnlySoup("hot()", ann.hot(), "C1.only-a-known-cools");
     }
 
-    private static void demandOnlySoup(String view, Set<String> ids, String ifMissing) {
-        String clause = ids.contains("soup") ? "E2.forgotten-when-over" : ifMissing;
-        demandEqual(clause, view + " after bus expired at 3500 ms", Set.of("soup"), ids);
+    private static void demandOnly(Set<String> rest, String view, Set<String> ids, String ifMissing) {
+        demandEqual(ids.containsAll(rest) ? "E2.forgotten-when-over" : ifMissing, view, rest, ids);
     }
 
     /** Each round has the same calls, so a member that keeps nothing of what is over is as large after each. */

@@ -37,6 +37,9 @@ public class DeadTransitionChecks {
 
     private static final int TASK = 7;
 
+    /** The essential check waits this much longer, with ticks. A late death costs its rule in other checks. */
+    private static final int LATE_PERIODS_MAX = 10;
+
     /** A suspicion ends before the next tick, and only a Ping tells the suspect of it. */
     private static final GossipConfig HASTY = GossipConfig.defaults()
             .withProbeTimeout(Duration.ofMillis(100))
@@ -61,6 +64,12 @@ public class DeadTransitionChecks {
         SoloMember member = SoloMember.start();
         isSilentAndSuspected(member, suspect);
         member.advance(time);
+        for (int late = 0;
+                late < LATE_PERIODS_MAX && member.state(suspect).equals(Optional.of(MemberState.SUSPECT));
+                late++) {
+            member.tick();
+            member.advance(member.config().probeInterval());
+        }
         member.demandState(
                 "T3.suspect-dies", "the state of " + suspect + " after the time to refute", suspect, MemberState.DEAD);
     }
@@ -146,24 +155,35 @@ public class DeadTransitionChecks {
                 .doesNotHaveDuplicates());
     }
 
+    /** By M4, forgetting is not reported, and a forgotten member that comes back is reported as unknown. */
     @Property(tries = 6)
-    @Check(rules = "M6")
+    @Check(rules = {"M6", "M4"})
     void tombstonesAreKeptForTheirTimeAndThenForgotten(
             @ForAll @IntRange(min = 1, max = 8) int periods, @ForAll boolean left) {
+        // The last, a middle and the first one: a loop that removes from its own collection throws only for some.
+        for (int dead : List.of(5, 3, 2)) {
+            assertKeptAndForgotten(Peer.number(dead), periods, left);
+        }
+    }
+
+    private static void assertKeptAndForgotten(Peer dead, int periods, boolean left) {
         GossipConfig config = GossipConfig.defaults().withDeadRetention(Duration.ofSeconds(periods));
-        Peer dead = Peer.number(5);
         Scene scene = Scene.start(config).learns(Peer.numbers(2, 5)).answeredTicks(1);
         MemberState gone = left ? MemberState.LEFT : MemberState.DEAD;
         scene.hears(dead.claim(gone, 2)).answeredTicks(periods - 1);
-        scene.expect(() -> assertThat(scene.held(dead).state())
-                .as("the state of %s before deadRetention is over", dead)
-                .isEqualTo(gone));
+        scene.expect(
+                "M6",
+                () -> assertThat(scene.held(dead).state())
+                        .as("the state of %s before deadRetention is over", dead)
+                        .isEqualTo(gone));
 
         scene.answeredTicks(1).hears(dead.alive(1)).answeredTicks(1).hears(dead.alive(0));
 
-        scene.expect(() -> assertThat(scene.held(dead).state())
-                .as("the state of %s after it was forgotten and came back", dead)
-                .isEqualTo(MemberState.ALIVE));
+        scene.expect(
+                "M6",
+                () -> assertThat(scene.held(dead).state())
+                        .as("the state of %s after it was forgotten and came back", dead)
+                        .isEqualTo(MemberState.ALIVE));
     }
 
     @Property(tries = 2)

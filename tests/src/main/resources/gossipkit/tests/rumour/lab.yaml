@@ -248,7 +248,7 @@ exercise:
       says: the peers that get a Push are drawn anew in each tick
       hints:
         - If members choose in a pattern, they tell the same few peers, and the rumour cools before the others hear it.
-          Does each tick draw from the given random?
+          Your draws left peers out, or could be guessed. Can each tick choose any peer?
         - Look for a counter, a saved choice, or a generator with a seed of its own.
         - Remove the peer at random.nextInt(left.size()) from a copy of the whole list, once for each Push.
     P2.only-hot-rumours:
@@ -374,8 +374,8 @@ exercise:
     Q1.new-draw:
       says: the peer that gets a Pull is drawn anew in each pull tick
       hints:
-        - If members choose in a pattern, they ask the same few peers, and miss what the others hold. Does each pull
-          tick draw from the given random?
+        - If members choose in a pattern, they ask the same few peers, and miss what the others hold. Your draws left
+          peers out, or could be guessed. Can each pull tick choose any peer?
         - Look for a counter, a saved choice, or a generator with a seed of its own.
         - Ask peers.get(random.nextInt(peers.size())).
     Q1.everybody-hears:

@@ -86,7 +86,7 @@ public final class Store {
         return entries;
     }
 
-    /** Repeats a round of syncs until all replicas are up to date, or until a round changes nothing. */
+    /** Repeats a round of syncs until two rounds after all replicas are up to date, or until a round changes nothing. */
     public void settle(Runnable round) {
         List<Map<String, Entry>> held = held();
         for (int done = 0; done < ROUNDS_MAX && !held.stream().allMatch(newest::equals); done++) {
@@ -96,6 +96,11 @@ public final class Store {
             if (held.equals(before)) {
                 return;
             }
+        }
+        if (held.stream().allMatch(newest::equals)) {
+            // A replica may crash, or undo a repair, only once there is nothing left to repair.
+            round.run();
+            round.run();
         }
     }
 

@@ -31,9 +31,12 @@ public final class Joins {
     public static void demandCompleteViews(int firstRuns, GossipConfig config) {
         int failed = 0;
         for (int run = 1; run <= firstRuns + failed * RUNS_PER_FAILURE; run++) {
-            Optional<Opinion> gap = gapAtEnd(
-                    new Cluster(WholeRuns.settings("join " + run, MEMBERS).withConfig(config)));
-            if (gap.isPresent() && ++failed > FAILED_RUNS_MAX) {
+            Cluster cluster =
+                    new Cluster(WholeRuns.settings("join " + run, MEMBERS).withConfig(config));
+            Optional<Opinion> gap = gapAtEnd(cluster);
+            if (gap.isEmpty()) {
+                cluster.runFor(config.probeInterval().multipliedBy(WholeRuns.PERIODS_AFTER_GOAL));
+            } else if (++failed > FAILED_RUNS_MAX) {
                 String missing = "node" + gap.get().about();
                 throw new GuaranteeBroken(
                         (MEMBERS - 1) + " members joined through node1, and no message was lost. Yet in " + failed
@@ -64,7 +67,7 @@ public final class Joins {
         }
     }
 
-    /** A run ends when the views are complete, the news has stopped, or the time is over. */
+    /** Runs until the views are complete, the news has stopped, or the time is over. */
     private static Optional<Opinion> gapAtEnd(Cluster cluster) {
         cluster.act(Simulation::joinAll);
         Optional<Opinion> gap;

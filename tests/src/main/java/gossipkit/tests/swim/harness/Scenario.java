@@ -70,6 +70,7 @@ public enum Scenario {
             SharedRuns.judge(harm, List.of(scenario, Subject.seed()), () -> {
                 WatchedCluster watched = new WatchedCluster(scenario.settings(), harm);
                 scenario.script.accept(new ScenarioScripts(watched));
+                watched.cluster().runFor(watched.period().multipliedBy(WholeRuns.PERIODS_AFTER_GOAL));
                 return watched.found();
             });
         }

@@ -15,6 +15,9 @@ public final class WholeRuns {
      */
     public static final double FALSE_ALARM = 7e-12;
 
+    /** A member may crash or hang only in the state that a run ends in, for example as the last survivor. */
+    static final int PERIODS_AFTER_GOAL = 2;
+
     private static final int RUNS_MAX = 16;
 
     private WholeRuns() {}

@@ -30,10 +30,16 @@ final class NewsQueue {
     private static final class Entry {
         private final MemberUpdate claim;
         private final int fullCallsBefore;
-        private boolean replacesOlder;
         private int sends;
         private int sendsWithSyncs;
         private boolean mayBeRetired;
+
+        /** The sends of the claims that it has replaced in the queue. */
+        private int olderSends;
+
+        /** Whether a member that does not restart the count may have retired it. */
+        private boolean spentWithOlderSends;
+
         private boolean everChosen;
         private Optional<ShortTick> passedOver = Optional.empty();
 
@@ -61,7 +67,8 @@ final class NewsQueue {
     void add(MemberUpdate claim) {
         Entry entry = new Entry(claim, fullCalls);
         Entry older = entries.put(claim.id(), entry);
-        entry.replacesOlder = older != null && older.sends > 0 && !older.mayBeRetired;
+        entry.olderSends = older == null ? 0 : older.olderSends + older.sendsWithSyncs;
+        mayRetire(entry);
         heardInVain.remove(claim.id());
         if (!Active.is(claim.state())) {
             entries.values().forEach(this::mayRetire);
@@ -163,7 +170,9 @@ final class NewsQueue {
     }
 
     private void mayRetire(Entry entry) {
-        entry.mayBeRetired |= entry.sendsWithSyncs >= limit(view.clusterSize());
+        int limit = limit(view.clusterSize());
+        entry.mayBeRetired |= entry.sendsWithSyncs >= limit;
+        entry.spentWithOlderSends |= entry.olderSends + entry.sendsWithSyncs >= limit;
     }
 
     /** The updates that cannot have been retired yet. */
@@ -187,7 +196,10 @@ final class NewsQueue {
         for (MemberUpdate claim : stillQueued) {
             Entry entry = entries.get(claim.id());
             entry.mayBeRetired = true;
-            boolean neverQueued = !entry.everChosen && entry.fullCallsBefore == fullCalls && !view.isSelf(claim.id());
+            boolean neverQueued = !entry.everChosen
+                    && !entry.spentWithOlderSends
+                    && entry.fullCallsBefore == fullCalls
+                    && !view.isSelf(claim.id());
             (neverQueued ? Clause.M4_WINNER_IS_QUEUED : Clause.G2_OFTEN_ENOUGH)
                     .note(
                             referee,
@@ -202,7 +214,7 @@ final class NewsQueue {
     /** What may have cost the update its place in the queue, or part of its count. */
     private String circumstances(Entry entry) {
         return (entry.fullCallsBefore < fullCalls ? "; some messages were full while it was queued" : "")
-                + (entry.replacesOlder ? "; it replaced an older claim that had been sent already" : "");
+                + (entry.olderSends > 0 ? "; it replaced an older claim that had been sent already" : "");
     }
 
     private static int limit(int clusterSize) {
