@@ -48,7 +48,14 @@ public final class CheckLimits {
         return new CallLimits(
                 limits.steps(),
                 limits.calls(),
-                Optional.of(new CallLimits.Grading(task, strict.steps(), cpuMillis, byRow)));
+                Optional.of(new CallLimits.Grading(
+                        task,
+                        strict.steps(),
+                        cpuMillis,
+                        byRow,
+                        Timeouts.ofWholeMethod(check).orElse(0L),
+                        Math.max(limits.steps(), withoutTimeout(lab).steps()),
+                        sandboxed ? 1 : LOCAL_TIME_FACTOR)));
     }
 
     /** The steps and calls of a test without a timeout. */

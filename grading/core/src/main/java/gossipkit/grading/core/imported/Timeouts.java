@@ -50,9 +50,20 @@ final class Timeouts {
     static Optional<Long> millisOf(CheckInfo check) {
         ListedTests tests = check.lab().project().listed();
         Method test = check.method();
-        Stream<Optional<Long>> ofMethod = Stream.concat(
-                annotated(test),
-                tests.code(test.getDeclaringClass()).stream().flatMap(code -> asserted(code, test.getName())));
+        return nearest(
+                check,
+                Stream.concat(
+                        annotated(test),
+                        tests.code(test.getDeclaringClass()).stream().flatMap(code -> asserted(code, test.getName()))));
+    }
+
+    /** The timeout of an annotation or a rule. That of an assertion covers only its lambda. */
+    static Optional<Long> ofWholeMethod(CheckInfo check) {
+        return nearest(check, annotated(check.method()));
+    }
+
+    private static Optional<Long> nearest(CheckInfo check, Stream<Optional<Long>> ofMethod) {
+        ListedTests tests = check.lab().project().listed();
         Deque<Class<?>> outwards = new ArrayDeque<>(List.of(check.type()));
         check.nested().forEach(outwards::push);
         Stream<Stream<Optional<Long>>> ofClasses = outwards.stream()

@@ -46,7 +46,7 @@ public final class Instrumentation {
         });
     }
 
-    /** In place of {@code assertTimeout(limit, work, message)}: does the work, and drops the other arguments. */
+    /** In place of {@code assertTimeout(limit, work, message)}: lets the kit apply the limit. */
     private static InsnList withoutTimeout(String descriptor) {
         Type[] parameters = Type.getArgumentTypes(descriptor);
         Type result = Type.getReturnType(descriptor);
@@ -54,14 +54,12 @@ public final class Instrumentation {
         if (parameters.length > 2) {
             code.visitInsn(Opcodes.POP);
         }
-        code.visitInsn(Opcodes.SWAP);
-        code.visitInsn(Opcodes.POP);
         code.visitMethodInsn(
-                Opcodes.INVOKEINTERFACE,
-                parameters[1].getInternalName(),
-                result.getSort() == Type.VOID ? "execute" : "get",
-                "()" + result,
-                true);
+                Opcodes.INVOKESTATIC,
+                METER,
+                "timed",
+                Type.getMethodDescriptor(result, parameters[0], parameters[1]),
+                false);
         return code.instructions;
     }
 
@@ -92,7 +90,27 @@ public final class Instrumentation {
                     Optional.ofNullable(method.visibleAnnotations)
                             .ifPresent(all -> all.removeIf(one -> one.desc.equals(Type.getDescriptor(Check.class))));
                     meter(method.instructions, type.sourceFile);
+                    if (isTest(method)) {
+                        markEnds(method.instructions);
+                    }
                 }));
+    }
+
+    /** Courses have annotations of their own for tests, such as {@code PublicTest}. */
+    private static boolean isTest(MethodNode method) {
+        return method.instructions.size() > 0
+                && method.visibleAnnotations != null
+                && method.visibleAnnotations.stream()
+                        .anyMatch(one -> one.desc.matches(".*(Test|TestTemplate|Theory|Timeout|Property|Example);"))
+                && method.visibleAnnotations.stream().noneMatch(one -> one.desc.matches(".*/(Before|After)\\w*;"));
+    }
+
+    private static void markEnds(InsnList code) {
+        Stream.of(code.toArray())
+                .filter(exit -> exit.getOpcode() >= Opcodes.IRETURN && exit.getOpcode() <= Opcodes.RETURN)
+                .forEach(exit ->
+                        code.insertBefore(exit, new MethodInsnNode(Opcodes.INVOKESTATIC, METER, "endMethod", "()V")));
+        code.insert(new MethodInsnNode(Opcodes.INVOKESTATIC, METER, "beginMethod", "()V"));
     }
 
     private static void meter(InsnList code, String file) {

@@ -225,6 +225,10 @@ public final class TestProcess implements AutoCloseable {
                 if (progress.index() < 0 || progress.index() >= checks.size()) {
                     throw new IOException("no such check");
                 }
+                if (hosts != forLongTurns && progress.slowCall().equals(Optional.of(CheckProgress.SlowCall.OVERDUE))) {
+                    checkOptimised(checks, listener);
+                    return;
+                }
                 listener.accept(progress);
                 if (progress.slowCall().isEmpty()) {
                     child.answered();
@@ -237,9 +241,7 @@ public final class TestProcess implements AutoCloseable {
             child.answered();
         } catch (IOException gone) {
             if (hosts != forLongTurns && child.wasTooSlow() && !child.wasIdle()) {
-                close();
-                hosts = forLongTurns;
-                check(checks, listener);
+                checkOptimised(checks, listener);
                 return;
             }
             HostGone stopped = HostGone.inTest(child.wasIdle(), allowed);
@@ -248,6 +250,12 @@ public final class TestProcess implements AutoCloseable {
                     ? stopped
                     : new HostGone(HostGone.Reason.CRASHED, "the test " + end.message());
         }
+    }
+
+    private void checkOptimised(List<CheckRequest> checks, Consumer<CheckProgress> listener) {
+        close();
+        hosts = forLongTurns;
+        check(checks, listener);
     }
 
     /** One request that runs no test library, and its answer. */

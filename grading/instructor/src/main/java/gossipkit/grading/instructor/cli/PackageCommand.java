@@ -14,6 +14,8 @@ import gossipkit.grading.instructor.guard.CourseGuard;
 import gossipkit.grading.instructor.guard.ReferenceGuard;
 import gossipkit.grading.instructor.publish.GradedLabs;
 import gossipkit.grading.instructor.publish.Platform;
+import gossipkit.grading.instructor.publish.WorstCase;
+import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.report.platform.MarkCoverage;
 import java.nio.file.Path;
 import java.util.List;
@@ -84,10 +86,26 @@ final class PackageCommand extends Subcommand {
             terminal.notice("learners can read this package, so it has no hidden tests: they count only in kit batch."
                     + " A task that has no others earns nothing on the platform");
         }
+        explainTime(
+                chosen,
+                handout.map(labs -> labs.limitedTo(lab.name()).minutes()).orElseGet(() -> WorstCase.minutes(graded)));
         if (chosen == Platform.GRADESCOPE) {
             explainGradescope(chosen.coverage(graded));
         }
         return ExitStatus.OK;
+    }
+
+    private void explainTime(Platform chosen, long minutes) {
+        String setting = switch (chosen) {
+            case GRADESCOPE ->
+                "In the autograder's settings, choose at least 1 CPU and a timeout of at least " + minutes
+                        + " minutes: the default is 10 minutes on half a core, and then 0 points";
+            case VPL -> "Set the maximum execution time to at least " + minutes + " minutes";
+            case GITHUB, GITLAB -> "The timeout in this file allows that";
+            default -> "Give the grading job a timeout of at least " + minutes + " minutes";
+        };
+        terminal.notice(
+                "worst case: code that uses up all limits takes about " + minutes + " minutes on one core. " + setting);
     }
 
     private void requireMarkable(Lab graded, Seed seed) {
@@ -120,7 +138,8 @@ final class PackageCommand extends Subcommand {
         }
         if (coverage.tests()) {
             terminal.notice(
-                    "the part tests counts, so this zip contains the reference and the mutants: keep it private");
+                    "the part tests counts, so this zip contains the reference and the mutants: keep it private."
+                            + " Slow tests can add " + 2 * Limits.COMPUTING_OF_TESTS.toMinutes() + " minutes");
         }
     }
 }

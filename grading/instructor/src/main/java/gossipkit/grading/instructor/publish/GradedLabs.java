@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.ProjectPlace;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,11 +21,20 @@ import java.util.stream.Stream;
  */
 public record GradedLabs(List<String> names, int java, Optional<String> only) {
 
+    private static final long MINUTES_OF_UNKNOWN_LAB = 30;
+
     static GradedLabs of(Lab lab) {
         return new GradedLabs(List.of(lab.id()), lab.java().number(), Optional.empty());
     }
 
-    GradedLabs limitedTo(Optional<String> lab) {
+    /** The sum of their worst cases. A handout may have labs of a course that this command has not loaded. */
+    public long minutes() {
+        return only.map(List::of).orElse(names).stream()
+                .mapToLong(name -> Labs.has(name) ? WorstCase.minutes(Labs.of(name)) : MINUTES_OF_UNKNOWN_LAB)
+                .sum();
+    }
+
+    public GradedLabs limitedTo(Optional<String> lab) {
         return new GradedLabs(names, java, lab);
     }
 

@@ -19,6 +19,9 @@ record Placed(String resource, String path) {
     /** Where the scripts for VPL put what is handed in into a folder of its own. */
     private static final String SUBMISSION = "@submission@\n";
 
+    /** A job also has to fetch Java. */
+    private static final long MINUTES_MIN = 30;
+
     /** The Java release and the labs in a written file. */
     private static final Pattern FILLED_IN = Pattern.compile(
             "(?<=java-version: |temurin:|\"java\": \")\\d+|(?<=kit grade |gossipkit/exercise/)[a-z]+|(?<=labs=\"|only=\")[a-z ]+");
@@ -36,6 +39,7 @@ record Placed(String resource, String path) {
         return Resource.text(Placed.class, resource)
                 .replace(SUBMISSION, Resource.text(Placed.class, "vpl/submission.sh"))
                 .replace("@labs@", String.join(" ", all.names()))
+                .replace("@minutes@", Long.toString(Math.max(MINUTES_MIN, all.minutes())))
                 .replace("@only@", all.only().orElse(""))
                 .replace("@java@", Integer.toString(all.java()))
                 .replace("@javaAtLeast21@", Integer.toString(Math.max(lab.java().number(), 21)))

@@ -25,8 +25,6 @@ import org.objectweb.asm.tree.TableSwitchInsnNode;
 /** Puts a call of {@link Steps#count} before each jump back, and at the beginning of each method. */
 public final class CountedClass {
 
-    private static final String STEPS = Type.getInternalName(Steps.class);
-
     private CountedClass() {}
 
     /**
@@ -41,7 +39,7 @@ public final class CountedClass {
             new ClassReader(classFile).accept(original, 0);
             ClassNode changed = new ClassNode();
             original.accept(new UnsharedClass(original, unshared, StandIns.usedIn(changed, true)));
-            return counted(changed, new ClassWriter(0));
+            return counted(changed, new ClassWriter(0), Steps.class);
         } catch (MethodTooLargeException e) {
             throw new ClassFormatError("the method " + e.getMethodName() + " is too large");
         } catch (RuntimeException e) {
@@ -53,14 +51,14 @@ public final class CountedClass {
     public static byte[] keepingMembers(ClassNode original) {
         ClassNode changed = new ClassNode();
         original.accept(StandIns.usedIn(changed, false));
-        return counted(changed, new ClassWriter(ClassWriter.COMPUTE_MAXS));
+        return counted(changed, new ClassWriter(ClassWriter.COMPUTE_MAXS), PausableSteps.class);
     }
 
-    private static byte[] counted(ClassNode type, ClassWriter writer) {
+    private static byte[] counted(ClassNode type, ClassWriter writer, Class<?> counter) {
         for (int number = 0; number < type.methods.size(); number++) {
             MethodNode method = type.methods.get(number);
             if (method.instructions.size() > 0) {
-                addCounting(method.instructions, StepSite.ofMethod(type.name, method.name, number));
+                addCounting(method.instructions, StepSite.ofMethod(type.name, method.name, number), counter);
                 showArgumentsFromStart(method);
                 method.maxStack++;
             }
@@ -84,11 +82,11 @@ public final class CountedClass {
         }
     }
 
-    private static void addCounting(InsnList code, int entry) {
+    private static void addCounting(InsnList code, int entry, Class<?> counter) {
         // The labels so far, each with its site: a jump to one of them goes back.
         Map<LabelNode, Integer> sites = new HashMap<>();
         int line = 0;
-        countBefore(code.getFirst(), code, entry);
+        countBefore(code.getFirst(), code, entry, counter);
         for (AbstractInsnNode instruction : code.toArray()) {
             if (instruction instanceof LabelNode label) {
                 sites.put(label, StepSite.ofLoop(entry, sites.size(), line));
@@ -98,7 +96,7 @@ public final class CountedClass {
             }
             for (LabelNode target : targetsOf(instruction)) {
                 if (sites.containsKey(target)) {
-                    countBefore(instruction, code, sites.get(target));
+                    countBefore(instruction, code, sites.get(target), counter);
                     break;
                 }
             }
@@ -114,8 +112,9 @@ public final class CountedClass {
         return instruction instanceof JumpInsnNode jump ? List.of(jump.label) : List.of();
     }
 
-    private static void countBefore(AbstractInsnNode instruction, InsnList code, int site) {
+    private static void countBefore(AbstractInsnNode instruction, InsnList code, int site, Class<?> counter) {
         code.insertBefore(instruction, new LdcInsnNode(site));
-        code.insertBefore(instruction, new MethodInsnNode(Opcodes.INVOKESTATIC, STEPS, "count", "(I)V"));
+        code.insertBefore(
+                instruction, new MethodInsnNode(Opcodes.INVOKESTATIC, Type.getInternalName(counter), "count", "(I)V"));
     }
 }

@@ -27,6 +27,7 @@ public final class LongCalls {
     private long looks;
     private volatile boolean ranAtHalfTime;
     private volatile boolean timeIsUp;
+    private volatile boolean wasPaused;
 
     /** A {@link StepSite} at which a call was stopped. That says nothing about a call with another budget. */
     private record Loop(String task, long budget, int site) {}
@@ -37,6 +38,7 @@ public final class LongCalls {
         traced = isTraced;
         strictSteps = steps;
         timeIsUp = false;
+        wasPaused = false;
     }
 
     /** Half of the turn's CPU time is used up. A call that begins later is not to blame for the rest. */
@@ -46,7 +48,14 @@ public final class LongCalls {
 
     /** The turn's CPU time is used up. */
     public void timeUp() {
+        wasPaused |= PausableSteps.isPaused();
         timeIsUp = true;
+        PausableSteps.setPaused(false);
+    }
+
+    /** Whether a call has got past the point at which a known endless loop is cut short. */
+    public static boolean isPastCut(long taken, long budget) {
+        return taken > budget / (SHORT_CALL_DIVISOR - 1);
     }
 
     void beginCall() {
@@ -67,7 +76,7 @@ public final class LongCalls {
         if (taken > budget || taken > strictSteps && fillsHeap()) {
             remember(loop, Math.max(strictSteps, taken / SHORT_CALL_DIVISOR));
         } else if (timeIsUp && ranAtHalfTime) {
-            remember(loop, taken / SHORT_CALL_DIVISOR);
+            remember(loop, (wasPaused ? budget : taken) / SHORT_CALL_DIVISOR);
         } else if (!timeIsUp) {
             return taken > allowances.getOrDefault(loop, budget) ? revisit(loop, line) : Optional.empty();
         }

@@ -132,6 +132,17 @@ public final class Steps {
         return taken;
     }
 
+    /** Changes the budget, between two calls. */
+    public static void limit(long steps) {
+        budget = steps;
+        renew();
+    }
+
+    /** The steps of the call under way. Another thread may see an older value. */
+    public static long taken() {
+        return budget - left;
+    }
+
     /** The call is over; how many steps it took. */
     public static long end() {
         long taken = budget - left;

@@ -14,8 +14,18 @@ public record CallLimits(long steps, long calls, Optional<Grading> grading) {
      * @param strictSteps the limit of a test that grades speed
      * @param cpuMillis the CPU time after which the grader would end the process
      * @param byRow whether the rows after a stopped one can earn points
+     * @param timeoutMillis the timeout of the whole test method, or 0
+     * @param untimedSteps the limit of a call that no timeout covers
+     * @param slowdown how many times slower than plain Java this process may be
      */
-    public record Grading(String task, long strictSteps, long cpuMillis, boolean byRow) {}
+    public record Grading(
+            String task,
+            long strictSteps,
+            long cpuMillis,
+            boolean byRow,
+            long timeoutMillis,
+            long untimedSteps,
+            int slowdown) {}
 
     /** Limits for a run that awards no points. */
     public CallLimits(long steps, long calls) {

@@ -3,20 +3,28 @@ package gossipkit.grading.remote.testrunner;
 import gossipkit.grading.remote.host.AsItIs;
 import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.ForbiddenCall;
+import gossipkit.grading.remote.host.PausableSteps;
 import gossipkit.grading.remote.host.StarterTodo;
 import gossipkit.grading.remote.host.Steps;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Usage;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.function.ThrowingSupplier;
 
 /**
  * Applies the limits to a submission that shares its JVM with a test. Each call that the test makes gets a new budget
  * of {@link Steps}. A run that was stopped fails, whoever catches the error.
  */
 public final class CallMeter {
+    static final String TOO_SLOW = "the calls of this test together took longer than its timeout allows";
+
     private static final Duration THREADS_END_WITHIN = Duration.ofSeconds(2);
 
+    private static final Duration TIMEOUT_MAX = Duration.ofMinutes(10);
     private static volatile CallMeter current = new CallMeter(new CallLimits(Long.MAX_VALUE, Long.MAX_VALUE));
 
     private final CallLimits limits;
@@ -27,6 +35,8 @@ public final class CallMeter {
     private long calls;
     private long callsOfCase;
     private long callsOfCaseMax;
+    private long callsOfAnyCode;
+    private volatile TimedScope scope;
     private volatile String testLine = "";
     private volatile Throwable stop;
 
@@ -45,8 +55,82 @@ public final class CallMeter {
     /** From now on this meter counts, also after {@link #end}. */
     void resume() {
         stop = stop == over || limits.isByRow() && stop instanceof EndlessCall ? null : stop;
-        Steps.begin(limits.steps());
+        scope = null;
+        PausableSteps.setPaused(false);
+        Steps.begin(untimedSteps());
         current = this;
+    }
+
+    private long untimedSteps() {
+        return limits.grading().map(CallLimits.Grading::untimedSteps).orElse(limits.steps());
+    }
+
+    /** A test method calls this first. Its fixtures are outside its timeout. */
+    public static void beginMethod() {
+        current.beginScope(Duration.ofMillis(
+                current.limits.grading().map(CallLimits.Grading::timeoutMillis).orElse(0L)));
+    }
+
+    /** A test method calls this before it returns. */
+    public static void endMethod() {
+        current.moveTo(null);
+    }
+
+    /** Replaces {@code assertTimeout} in tests. */
+    public static void timed(Duration timeout, Executable work) throws Throwable {
+        timed(timeout, () -> {
+            work.execute();
+            return null;
+        });
+    }
+
+    /** Replaces the {@code assertTimeout} that has a result. */
+    public static <T> T timed(Duration timeout, ThrowingSupplier<T> work) throws Throwable {
+        CallMeter meter = current;
+        TimedScope outer = meter.scope;
+        meter.beginScope(timeout.compareTo(TIMEOUT_MAX) < 0 ? timeout : TIMEOUT_MAX);
+        try {
+            return work.get();
+        } finally {
+            meter.moveTo(outer);
+        }
+    }
+
+    private void beginScope(Duration timeout) {
+        if (timeout.toMillis() > 0 && limits.grading().isPresent()) {
+            moveTo(new TimedScope(timeout.toMillis(), limits, steps + Steps.taken()));
+        }
+    }
+
+    /** @param next null where no timeout applies */
+    private synchronized void moveTo(TimedScope next) {
+        if (next != scope && isCurrent()) {
+            countCall();
+            scope = next;
+            PausableSteps.setPaused(false);
+            if (stop == null) {
+                Steps.limit(next == null ? untimedSteps() : next.stepsOfCall());
+            }
+        }
+    }
+
+    /** Charges the test's CPU time to the timeout that covers it now, if one does. Another thread calls this. */
+    static Optional<TimedScope> sample(LongSupplier cpuNanos, BooleanSupplier isInSubmission) {
+        CallMeter meter = current;
+        synchronized (meter) {
+            Optional<TimedScope> running = Optional.ofNullable(meter.scope).filter(any -> meter.stop == null);
+            running.ifPresent(timed -> {
+                timed.sample(
+                        cpuNanos.getAsLong(),
+                        meter.steps + Steps.taken(),
+                        meter.callsOfAnyCode,
+                        isInSubmission.getAsBoolean());
+                if (Steps.spent() == null && timed.samplesOverdue() == 0 && timed.isCostlyToCount(Steps.taken())) {
+                    PausableSteps.setPaused(true);
+                }
+            });
+            return running;
+        }
     }
 
     /** Tests call this before each call of their own, with their file and line. */
@@ -55,6 +139,7 @@ public final class CallMeter {
         meter.trace.testContinues();
         meter.countCall();
         if (meter.stop != null) {
+            PausableSteps.setPaused(false);
             throw AsItIs.thrown(meter.stop);
         }
         meter.testLine = line;
@@ -88,6 +173,7 @@ public final class CallMeter {
 
     /** A case of a test or a try of a property begins, with its own limit of calls. */
     static void nextCase() {
+        endMethod();
         current.callsOfCase = 0;
     }
 
@@ -104,6 +190,15 @@ public final class CallMeter {
                     Locale.ROOT,
                     "the test was stopped after %,d calls: a loop never ends, or calls the test's objects too often",
                     limits.calls())));
+        }
+        callsOfAnyCode++;
+        TimedScope timed = scope;
+        if (timed != null && timed.samplesOverdue() > 0) {
+            // Which call comes last is chance.
+            testLine = "";
+            stop(new EndlessCall(TOO_SLOW));
+        } else if (timed != null && timed.outgrowsSteps(steps) && !PausableSteps.isPaused()) {
+            PausableSteps.setPaused(true);
         }
     }
 
@@ -140,6 +235,7 @@ public final class CallMeter {
     void end() {
         addSteps(Steps.renew());
         stop(over);
+        moveTo(null);
         Steps.spendAll();
         TestThreads.others().forEach(Thread::interrupt);
         TestThreads.awaitIdle(THREADS_END_WITHIN);

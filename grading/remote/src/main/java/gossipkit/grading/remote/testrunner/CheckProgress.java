@@ -15,5 +15,9 @@ public record CheckProgress(int index, Optional<CheckAnswer> answer, Optional<Sl
     }
 
     /** A call with the line that it runs, and the test's line. Each is empty if the stack has no such frame. */
-    public record SlowCall(String call, String testPlace) {}
+    public record SlowCall(String call, String testPlace) {
+
+        /** Says that a timeout is used up. A process with the optimising compiler may still keep it. */
+        public static final SlowCall OVERDUE = new SlowCall("", "its timeout");
+    }
 }

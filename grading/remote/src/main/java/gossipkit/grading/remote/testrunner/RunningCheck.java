@@ -65,6 +65,7 @@ final class RunningCheck {
 
     /** Its test, one of its rows or the class around it has ended. */
     void finished(TestIdentifier test, TestExecutionResult result) {
+        CallMeter.endMethod();
         boolean isOneOfMany =
                 test.getUniqueIdObject().getLastSegment().getValue().matches("(?s)#.*|\\w+\\[.*");
         meter.trace()
@@ -137,6 +138,8 @@ final class RunningCheck {
                 meter.usage(),
                 printed.toByteArray(),
                 probes.toByteArray(),
-                meter.trace().kept());
+                ending.message().equals(CallMeter.TOO_SLOW)
+                        ? new CallTrace().kept()
+                        : meter.trace().kept());
     }
 }

@@ -4,6 +4,7 @@ import gossipkit.grading.remote.host.AbandonableThread;
 import gossipkit.grading.remote.host.LongCalls;
 import gossipkit.grading.remote.host.Steps;
 import gossipkit.grading.remote.testrunner.CheckProgress.SlowCall;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,6 +24,9 @@ final class SlowCallWatch extends TimerTask implements Consumer<CheckProgress> {
 
     /** A call is asked to stop so long before the grader would end its process. */
     private static final int MARGIN_MILLIS = 500;
+
+    /** After a timeout, the call under way gets so long to end. Only one that does not is named in the report. */
+    private static final int GRACE_PERIODS = 3;
 
     private final LongCalls longCalls;
     private final Thread tester = Thread.currentThread();
@@ -75,9 +79,25 @@ final class SlowCallWatch extends TimerTask implements Consumer<CheckProgress> {
         }
     }
 
+    private void checkTimeout(TimedScope scope) {
+        if (scope.samplesOverdue() == 1) {
+            reported = null;
+            listener.accept(new CheckProgress(index, Optional.empty(), Optional.of(SlowCall.OVERDUE)));
+        } else if (scope.samplesOverdue() > GRACE_PERIODS) {
+            longCalls.timeUp();
+        } else if (scope.isHalfUsed() && !pastHalfTime) {
+            pastHalfTime = true;
+            longCalls.halfTime();
+        }
+    }
+
     @Override
     public synchronized void run() {
         if (cpuMillisMax > 0) {
+            CallMeter.sample(
+                            () -> ManagementFactory.getThreadMXBean().getThreadCpuTime(tester.getId()),
+                            () -> !endings.callIn(tester.getStackTrace()).call().isEmpty())
+                    .ifPresent(this::checkTimeout);
             ProcessHandle.current()
                     .info()
                     .totalCpuDuration()

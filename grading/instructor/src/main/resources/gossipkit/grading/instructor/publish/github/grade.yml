@@ -11,9 +11,11 @@ permissions:
 jobs:
   grade:
     runs-on: ubuntu-24.04
-    timeout-minutes: 30
+    timeout-minutes: @minutes@
     steps:
       - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
       - uses: actions/setup-java@v5
         with:
           distribution: temurin

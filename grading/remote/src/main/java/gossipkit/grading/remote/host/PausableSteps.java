@@ -1,0 +1,44 @@
+package gossipkit.grading.remote.host;
+
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.invoke.MutableCallSite;
+
+/**
+ * How the classes of an imported lab report their {@link Steps}. Counting can make a tight loop ten times slower, so it
+ * pauses while a timeout is measured. Unlike a flag, a call site then costs compiled code nothing.
+ */
+public final class PausableSteps {
+
+    private static final MethodType TYPE = MethodType.methodType(void.class, int.class);
+    private static final MethodHandle COUNTING = counting();
+    private static final MutableCallSite SITE = new MutableCallSite(COUNTING);
+    private static final MethodHandle CURRENT = SITE.dynamicInvoker();
+
+    private PausableSteps() {}
+
+    private static MethodHandle counting() {
+        try {
+            return MethodHandles.lookup().findStatic(Steps.class, "count", TYPE);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    public static void count(int site) throws Throwable {
+        CURRENT.invokeExact(site);
+    }
+
+    public static boolean isPaused() {
+        return SITE.getTarget() != COUNTING;
+    }
+
+    /** Also affects a loop that is running in another thread. */
+    public static synchronized void setPaused(boolean paused) {
+        if (paused != isPaused()) {
+            SITE.setTarget(paused ? MethodHandles.empty(TYPE) : COUNTING);
+            MutableCallSite.syncAll(new MutableCallSite[] {SITE});
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package gossipkit.grading.remote.testrunner;
+
+import gossipkit.grading.remote.host.Limits;
+import gossipkit.grading.remote.host.LongCalls;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What one timeout covers: a run of a test method, or the lambda of an assertion. Steps cannot measure it, since plain
+ * Java takes anything from a tenth of a nanosecond to many microseconds for one. So it sums CPU time.
+ */
+final class TimedScope {
+
+    /** For loading classes and compiling them, which an earlier test may have done under JUnit. */
+    private static final long WARM_UP_MILLIS = 1_000;
+
+    /** More than the kit spends on counting a step, so that counting never uses up a timeout. */
+    private static final long NANOS_OF_STEP = 10;
+
+    private static final long NANOS_OF_CALL = 100;
+
+    private final long allowedNanos;
+    private final long stepsOfCall;
+    private final long stepsBefore;
+    private long usedNanos;
+    private long cpuBefore = Long.MAX_VALUE / 2;
+    private long overheadBefore;
+    private volatile int samplesOverdue;
+
+    /** @param stepsBefore how many the test has taken so far */
+    TimedScope(long millis, CallLimits limits, long stepsBefore) {
+        this.allowedNanos = TimeUnit.MILLISECONDS.toNanos(millis + WARM_UP_MILLIS)
+                * limits.grading().orElseThrow().slowdown();
+        this.stepsOfCall = Math.max(limits.steps(), TimeUnit.MILLISECONDS.toSeconds(millis * Limits.STEPS_OF_SECOND));
+        this.stepsBefore = stepsBefore;
+    }
+
+    long stepsOfCall() {
+        return stepsOfCall;
+    }
+
+    /** Whether the finished calls have taken so many steps that only time can tell whether they are too slow. */
+    boolean outgrowsSteps(long stepsOfTest) {
+        return stepsOfTest - stepsBefore > Math.min(stepsOfCall, Limits.STEPS_OF_SECOND);
+    }
+
+    /** Whether the call under way would take several timeouts to reach its limit of steps. */
+    boolean isCostlyToCount(long stepsTaken) {
+        return stepsOfCall > Limits.STEPS_OF_SLOW_CALL && LongCalls.isPastCut(stepsTaken, stepsOfCall);
+    }
+
+    /** Charges the time since the last sample, if the submission is running. All numbers are running totals. */
+    void sample(long cpuNanos, long steps, long calls, boolean isInSubmission) {
+        long overhead = steps * NANOS_OF_STEP + calls * NANOS_OF_CALL;
+        usedNanos += isInSubmission ? Math.max(0, cpuNanos - cpuBefore - Math.abs(overhead - overheadBefore)) : 0;
+        cpuBefore = cpuNanos;
+        overheadBefore = overhead;
+        samplesOverdue = usedNanos > allowedNanos ? samplesOverdue + 1 : 0;
+    }
+
+    boolean isHalfUsed() {
+        return usedNanos > allowedNanos / 2;
+    }
+
+    int samplesOverdue() {
+        return samplesOverdue;
+    }
+}
