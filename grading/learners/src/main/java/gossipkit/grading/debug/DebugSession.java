@@ -8,14 +8,15 @@ import gossipkit.grading.core.process.Program;
 import gossipkit.grading.core.result.Token;
 import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.core.submission.KitFolder;
-import gossipkit.grading.remote.host.DebugStop;
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** Starts a JVM with the debug agent for one run. A JVM that is already running cannot load that agent. */
 public final class DebugSession {
@@ -24,10 +25,10 @@ public final class DebugSession {
     private static final String LOOPBACK = "127.0.0.1";
 
     private static final int PORT_MAX = 65_535;
-    private static final String LISTENING = "gossipkit-listening";
 
     private final int port;
-    private boolean listened;
+    private final CompletableFuture<Void> announced = new CompletableFuture<>();
+    private volatile boolean listened;
 
     /**
      * @param port 0 for any free one
@@ -55,8 +56,10 @@ public final class DebugSession {
      * @throws GraderFault if the JVM does not get as far as that call
      */
     public void run(KitFolder kit, Subject subject, Token token, int call, PrintWriter out) {
-        try {
-            int status = new Program(command(kit, subject, token, call))
+        try (ServerSocket debuggers = new ServerSocket(port, 0, InetAddress.getByName(LOOPBACK));
+                ServerSocket agent = new ServerSocket(0, 0, debuggers.getInetAddress())) {
+            new Thread(() -> connect(agent, debuggers, out), "debugger-events").start();
+            int status = new Program(command(kit, subject, token, call, agent.getLocalPort()))
                     .mergingErrors()
                     .relay(StandardCharsets.UTF_8, line -> show(line, out));
             if (status != 0 && !listened) {
@@ -67,11 +70,11 @@ public final class DebugSession {
         }
     }
 
-    private List<String> command(KitFolder kit, Subject subject, Token token, int call) {
+    private List<String> command(KitFolder kit, Subject subject, Token token, int call, int agentPort) {
         List<String> command = ThisJava.command();
         command.addAll(InheritedSettings.flags(kit.root()));
         command.addAll(List.of(
-                agent(),
+                "-agentlib:jdwp=transport=dt_socket,suspend=y,address=" + LOOPBACK + ":" + agentPort,
                 "-Dfile.encoding=UTF-8",
                 "-Dstdout.encoding=UTF-8",
                 "-cp",
@@ -83,23 +86,27 @@ public final class DebugSession {
         return command;
     }
 
-    /** With {@code onthrow}, the agent starts at the exception. Once it listens, it launches a command with its port. */
-    private String agent() {
-        String echo = File.separatorChar == '\\' ? "cmd /c echo" : "echo";
-        return "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=" + LOOPBACK + ":" + port + ",onthrow="
-                + DebugStop.class.getName() + ",launch=" + echo + " " + LISTENING;
+    private void connect(ServerSocket agent, ServerSocket debuggers, PrintWriter out) {
+        try (Socket jvm = agent.accept()) {
+            StoppedJvm stopped = new StoppedJvm(jvm);
+            listened = true;
+            // The task for VS Code expects the two lines in this order.
+            announced.thenRun(
+                    () -> show("  Waiting for a debugger on " + LOOPBACK + ":" + debuggers.getLocalPort(), out));
+            stopped.serve(debuggers);
+        } catch (IOException e) {
+            // A JVM that ends before it stops says why itself.
+            if (listened) {
+                show("  The debugger could not attach: " + e.getMessage(), out);
+            }
+        }
     }
 
     private void show(String line, PrintWriter out) {
-        if (line.contains(LISTENING)) {
-            // The agent listens again when the debugger detaches, but then the run goes on.
-            if (!listened) {
-                out.println("  Waiting for a debugger on " + LOOPBACK + ":" + line.replaceAll(".*[ :]", ""));
-            }
-            listened = true;
-        } else if (!line.startsWith("Listening for transport")) {
-            out.println(line);
-        }
+        out.println(line);
         out.flush();
+        if (line.contains(DebuggedRun.ANNOUNCEMENT)) {
+            announced.complete(null);
+        }
     }
 }

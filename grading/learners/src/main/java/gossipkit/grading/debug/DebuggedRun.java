@@ -25,6 +25,8 @@ public final class DebuggedRun {
     /** In place of a call's number, which starts at 1. */
     public static final int FAILING_CALL = 0;
 
+    static final String ANNOUNCEMENT = "  The debugger will stop in ";
+
     private final Origin.Loader loader;
     private final CompiledSubject compiled;
     private final Replay replay;
@@ -100,7 +102,7 @@ public final class DebuggedRun {
     }
 
     private static void announce(String call) {
-        System.out.println("  The debugger will stop in " + call + ". Ctrl-C cancels.");
+        System.out.println(ANNOUNCEMENT + call + ". Ctrl-C cancels.");
     }
 
     private static void stopIf(boolean due) {

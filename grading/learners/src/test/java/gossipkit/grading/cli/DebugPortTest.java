@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.jdi.Bootstrap;
 import com.sun.jdi.LocalVariable;
+import com.sun.jdi.Method;
+import com.sun.jdi.ObjectReference;
 import com.sun.jdi.StackFrame;
 import com.sun.jdi.VirtualMachine;
 import com.sun.jdi.connect.AttachingConnector;
@@ -15,8 +17,10 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
@@ -50,11 +54,13 @@ class DebugPortTest {
 
     @Test
     @Timeout(300)
-    void aDebuggerWithoutBreakpointsStopsInTheFailingCall() throws Exception {
+    void aDebuggerWithoutBreakpointsStopsInTheFailingCallAndCanEvaluateThere() throws Exception {
         CompletableFuture<KitRun> replay =
                 CompletableFuture.supplyAsync(() -> folder.run(REPLAY + "--debug-port 0", out));
         replay.whenComplete((run, fault) -> port.completeExceptionally(new AssertionError("ended: " + run, fault)));
 
+        // An editor may probe the port first.
+        new Socket("127.0.0.1", Integer.parseInt(port.get())).close();
         VirtualMachine jvm = attach(port.get());
         try {
             LocatableEvent stop = nextStop(jvm);
@@ -65,6 +71,12 @@ class DebugPortTest {
                             .get(top.location().lineNumber() - 2))
                     .contains("publish(Rumour rumour)");
             assertThat(top.visibleVariables()).extracting(LocalVariable::name).containsExactly("rumour");
+
+            ObjectReference rumour = (ObjectReference) top.getArgumentValues().get(0);
+            Method getClass = rumour.referenceType().methodsByName("getClass").get(0);
+            assertThat(rumour.invokeMethod(stop.thread(), getClass, List.of(), ObjectReference.INVOKE_SINGLE_THREADED))
+                    .isEqualTo(rumour.referenceType().classObject());
+            assertThat(stop.thread().frame(0).location()).isEqualTo(stop.location());
         } finally {
             jvm.dispose();
         }
