@@ -27,12 +27,22 @@ final class NamedSubject implements Subject.Maker {
      */
     NamedSubject(String names) {
         if (names == null) {
-            throw new IllegalStateException(
-                    "no subject is bound: call Subject.bind first, or name a class by -D" + Subject.PROPERTY + "=...");
+            throw new NotChosen("");
         }
         this.names = names;
         for (String name : names.split(",")) {
             classes.addAll(name.endsWith(WHOLE_PACKAGE) ? publicClassesIn(name) : List.of(load(name)));
+        }
+    }
+
+    /** No implementation is bound or named, as when an editor's run button starts a check. */
+    static final class NotChosen extends IllegalStateException {
+
+        private static final long serialVersionUID = 1;
+
+        NotChosen(String mavenOptions) {
+            super("to run this check on your code, type: mvn test -Pexercise" + mavenOptions
+                    + "\nUse -Psolution for the reference, or name a class by -D" + Subject.PROPERTY + "=...");
         }
     }
 

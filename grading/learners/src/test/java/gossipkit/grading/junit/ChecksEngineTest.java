@@ -2,8 +2,11 @@ package gossipkit.grading.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.remote.testrunner.Engines;
+import gossipkit.tests.Subject;
 import gossipkit.tests.swim.AutoTuneChecks;
 import gossipkit.tests.swim.BootstrapChecks;
+import gossipkit.tests.swim.ClassicMistakeChecks;
 import gossipkit.tests.versions.CompareChecks;
 import gossipkit.tests.versions.MergeChecks;
 import java.util.List;
@@ -56,6 +59,20 @@ class ChecksEngineTest {
     void aMutantOfAnotherLabIsRefused() {
         assertThat(failures(run("mutant:no-indirect-probe", Map.of("lab", "versions"), CompareChecks.class)))
                 .containsExactly("mutant:no-indirect-probe belongs to the lab swim: leave out -Dlab=versions");
+    }
+
+    @Test
+    void aPropertyThatAnEditorStartsNamesTheCommandThatRunsIt() {
+        Subject.bind(null, 1);
+        SummaryGeneratingListener editor = new SummaryGeneratingListener();
+
+        Engines.SHARED.execute("jqwik", List.of(DiscoverySelectors.selectClass(ClassicMistakeChecks.class)), editor);
+
+        assertThat(failures(editor.getSummary()))
+                .anySatisfy(
+                        message -> assertThat(message)
+                                .contains(
+                                        "mvn test -Pexercise -Dlab=swim -Dtest=ClassicMistakeChecks#aTickStaysWithinTheFanout"));
     }
 
     private static List<String> failures(TestExecutionSummary run) {
