@@ -108,6 +108,14 @@ class HandoutTest {
     }
 
     @Test
+    void aGlobalIgnoreOfJarsKeepsTheGrader() throws Exception {
+        String setting = "core.excludesFile=" + Files.writeString(folder.resolve("ignore"), "*.jar\n");
+
+        assertThat(git(handout, "-c", setting, "ls-files", "--cached", "--ignored", "--exclude-standard"))
+                .isEmpty();
+    }
+
+    @Test
     void theRunConfigurationsAreCommittedAndFitTheHandout() throws Exception {
         assertThat(git(handout, "ls-files", ".run", ".vscode").lines())
                 .hasSize(4)

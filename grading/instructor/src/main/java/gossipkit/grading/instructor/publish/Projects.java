@@ -31,9 +31,7 @@ import java.util.stream.Collectors;
 /** The labs that a handout has as the teacher's own projects, and the pages that the kit adds for them. */
 final class Projects {
 
-    private static final Map<String, String> SETTINGS = Map.of(
-            "grading/.gitattributes", "* text=auto eol=lf\n*.cmd text eol=crlf\n*.jar binary\n",
-            "grading/.gitignore", "/target/\n!*.jar\n");
+    private static final String ATTRIBUTES = "* text=auto eol=lf\n*.cmd text eol=crlf\n*.jar binary\n";
 
     private final Map<Lab, ProjectFiles> projects = new LinkedHashMap<>();
 
@@ -93,7 +91,7 @@ final class Projects {
         });
         if (!projects.isEmpty()) {
             files.put(ProjectPlace.FILE, JsonText.of(places).getBytes(StandardCharsets.UTF_8));
-            SETTINGS.forEach((path, text) -> files.put(path, text.getBytes(StandardCharsets.UTF_8)));
+            files.put("grading/.gitattributes", ATTRIBUTES.getBytes(StandardCharsets.UTF_8));
         }
         return files;
     }
