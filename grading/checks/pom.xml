@@ -75,4 +75,29 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- A whole run explains one failure itself, before the score. Maven then lists each red task in a line. -->
+    <profile>
+      <id>whole-run</id>
+      <activation>
+        <property>
+          <name>!test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <statelessTestsetInfoReporter>
+                <disable>true</disable>
+              </statelessTestsetInfoReporter>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -24,7 +24,11 @@
   <repositories>
     <repository>
       <id>grading-jars</id>
-      <url>${project.baseUri}../grading/jars</url>
+      <url>file://${project.basedir}/../grading/jars</url>
+      <!-- These local files have no checksums, which Maven 4 demands by default. -->
+      <releases>
+        <checksumPolicy>ignore</checksumPolicy>
+      </releases>
     </repository>
   </repositories>
 

@@ -21,7 +21,11 @@
   <repositories>
     <repository>
       <id>grading-jars</id>
-      <url>${project.baseUri}jars</url>
+      <url>file://${project.basedir}/jars</url>
+      <!-- These local files have no checksums, which Maven 4 demands by default. -->
+      <releases>
+        <checksumPolicy>ignore</checksumPolicy>
+      </releases>
     </repository>
   </repositories>
 
@@ -44,6 +48,28 @@
   </dependencies>
 
   <profiles>
+    <!-- A whole run explains one failure itself, before the score. Maven then lists each red task in a line. -->
+    <profile>
+      <id>whole-run</id>
+      <activation>
+        <property>
+          <name>!test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <statelessTestsetInfoReporter>
+                <disable>true</disable>
+              </statelessTestsetInfoReporter>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- PIT is about your own tests: the tasks need not pass yet. -->
     <profile>
       <id>mutation</id>

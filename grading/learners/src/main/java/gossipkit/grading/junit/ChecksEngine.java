@@ -93,6 +93,7 @@ public final class ChecksEngine implements TestEngine {
         if (currentChecks != null) {
             currentChecks.close();
             System.out.println("Ran " + selection.describe() + ".");
+            System.out.print(tests.finish(selection.byName()));
         }
     }
 

@@ -14,7 +14,7 @@ import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.CheckReport;
-import gossipkit.grading.core.result.Failure;
+import gossipkit.grading.core.result.FailureGroup;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.core.search.Subjects;
@@ -27,6 +27,7 @@ import gossipkit.grading.report.text.FailureText;
 import gossipkit.grading.report.text.NotGraded;
 import gossipkit.grading.report.text.Paint;
 import gossipkit.grading.report.text.Result;
+import gossipkit.grading.report.text.TextReport;
 import java.net.URI;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -36,7 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
@@ -64,7 +65,7 @@ public final class ItemTests {
     private static final AtomicBoolean HAS_FAILED = new AtomicBoolean();
 
     /** By lab. The test classes of one run share their red tests, so that the earliest task's is replayed first. */
-    private static final Map<String, ItemTests> OF_THIS_RUN = new ConcurrentHashMap<>();
+    private static final Map<String, ItemTests> OF_THIS_RUN = new ConcurrentSkipListMap<>();
 
     private final Lab lab;
     private final Subject starter;
@@ -75,7 +76,9 @@ public final class ItemTests {
     private final SortedMap<CheckInfo, CheckReport> red;
     private final Set<CheckInfo> green = new HashSet<>();
     private Optional<Origin> compiled = Optional.empty();
-    private boolean toldWhyUngradable;
+    private final Set<Item> failedTasks = new HashSet<>();
+    private Optional<GradeReport> lastStep = Optional.empty();
+    private Optional<GradeReport> refusal = Optional.empty();
 
     ItemTests(Subject starter, SubjectLoader loader, CheckCatalogue checks, LastGrades lastGrades) {
         this.lab = starter.lab();
@@ -92,7 +95,8 @@ public final class ItemTests {
 
     /**
      * The tests of an item of a lab, for a method that is a {@link org.junit.jupiter.api.TestFactory}. For a lab
-     * that the learner has not begun, there is only one, which says so.
+     * that the learner has not begun, there is only one, which says so. But if no lab is begun, and it is clear which
+     * one is meant, its tests lead to the first TODO.
      *
      * @throws AssertionFailedError if the learner's class cannot be graded
      */
@@ -109,17 +113,59 @@ public final class ItemTests {
     private static Stream<DynamicTest> of(Lab lab, Item item) {
         Subjects subjects = new Subjects();
         Starters starters = new Starters(subjects.kit());
-        boolean chosen = System.getProperty(CHOSEN_TESTS) != null;
-        if (!chosen && !OF_THIS_RUN.containsKey(lab.id()) && !starters.isBegun(lab)) {
-            boolean noneIsBegun = Labs.all().stream().noneMatch(starters::isBegun);
-            return Stream.of(notBegun(lab, noneIsBegun && !HAS_FAILED.getAndSet(true)));
+        if (System.getProperty(CHOSEN_TESTS) == null && !OF_THIS_RUN.containsKey(lab.id()) && !starters.isBegun(lab)) {
+            boolean fails = Labs.all().stream().noneMatch(starters::isBegun) && !HAS_FAILED.getAndSet(true);
+            boolean labIsClear = !isWholeMavenRun() || Labs.all().size() == 1;
+            if (!fails || !labIsClear || lab.isTestsOnly()) {
+                return Stream.of(notBegun(lab, fails));
+            }
         }
         return OF_THIS_RUN
                 .computeIfAbsent(
                         lab.id(),
                         id -> new ItemTests(
                                 subjects.starter(lab), subjects, CheckCatalogue.of(lab), LastGrades.of(subjects.kit())))
-                .tests(item, chosen);
+                .tests(item, !isWholeMavenRun());
+    }
+
+    private static boolean isWholeMavenRun() {
+        return System.getProperty("surefire.test.class.path") != null && System.getProperty(CHOSEN_TESTS) == null;
+    }
+
+    /** Prints the grade of each lab whose tests have all run. */
+    static void endRun() {
+        OF_THIS_RUN.values().forEach(tests -> System.out.print(tests.finish(!isWholeMavenRun())));
+    }
+
+    /**
+     * Returns the closing lines of a run, or nothing if only some checks have run.
+     *
+     * @param chosen as in {@link #tests}. If not, the poms let Maven print only a line for each red test
+     */
+    String finish(boolean chosen) {
+        return refusal.or(() -> lastStep.flatMap(steps::total))
+                .map(report -> (chosen || refusal.isPresent() ? "" : leadingFailure(report)) + closingLines(report))
+                .orElse("");
+    }
+
+    /** The failure that {@code kit grade} leads to, in full. It becomes the one that {@code replay last} repeats. */
+    private String leadingFailure(GradeReport report) {
+        Optional<CheckReport> leading = report.diagnosis()
+                .firstFailure()
+                .map(FailureGroup::first)
+                .or(() -> report.diagnosis()
+                        .nextTask()
+                        .flatMap(task -> task.failures().stream().findFirst()))
+                .or(report.diagnosis()::leadingGuarantee);
+        leading.ifPresent(check -> lastGrades.rememberTests(starter, List.of(check)));
+        return leading.map(check -> "\n" + fullText(check.replayedByName()).stripTrailing() + "\n")
+                .orElse("");
+    }
+
+    private String closingLines(GradeReport report) {
+        Optional<String> next = Result.next(report).filter(any -> refusal.isEmpty());
+        return "\n" + lab + ": " + Result.of(report) + "\n" + TextReport.score(report, Paint.PLAIN) + "\n"
+                + next.map(task -> "  Next: " + task + "\n").orElse("");
     }
 
     static DynamicTest notBegun(Lab lab, boolean fails) {
@@ -140,7 +186,7 @@ public final class ItemTests {
     /**
      * A check runs only when its test does: an editor may have selected just one.
      *
-     * @param chosen whether Maven was asked for these tests by name, so that none is skipped
+     * @param chosen whether they were chosen by name or in an editor. If not, a task has at most one red test
      */
     Stream<DynamicTest> tests(Item item, boolean chosen) {
         LoadedSubject subject = load(item);
@@ -165,23 +211,27 @@ public final class ItemTests {
             }
             return subject;
         } catch (Ungradable why) {
-            throw notGraded(grader.ungradable(why, Isolation.NONE, SEED, Optional.of(item)));
+            throw notGraded(why);
         }
     }
 
-    private AssertionFailedError notGraded(GradeReport report) {
-        if (toldWhyUngradable) {
+    private AssertionFailedError notGraded(Ungradable why) {
+        GradeReport report = grader.ungradable(why, Isolation.NONE, SEED, Optional.empty());
+        if (refusal.isPresent()) {
             return failure(NotGraded.title(report.verdict()) + ": the lab's first failure says why");
         }
-        toldWhyUngradable = true;
+        refusal = Optional.of(report);
         return failure(NotGraded.text(report));
     }
 
     private void run(LoadedSubject subject, CheckInfo check, boolean chosen) throws Ungradable {
         GradeReport report = steps.gradeCheck(subject, SEED, check);
         if (report.verdict() != Verdict.GRADED) {
-            throw notGraded(report);
+            Assumptions.assumeTrue(failedTasks.add(check.item()) || chosen || refusal.isEmpty(), "not graded");
+            throw notGraded(new Ungradable(
+                    report.verdict(), report.subject(), report.reason().orElseThrow()));
         }
+        lastStep = Optional.of(report);
         CheckReport result = report.allChecks()
                 .filter(one -> one.id().equals(check.id()))
                 .findFirst()
@@ -195,11 +245,10 @@ public final class ItemTests {
                         && red.values().stream().allMatch(CheckReport::isUnwritten)
                         && red.firstKey().item().equals(check.item());
         String next = red.isEmpty() && isNext(check.item()) ? "\n  Next: " + Result.nameOf(check.item()) : "";
-        boolean skipped = !chosen && repeatsAFailure(check, result);
         red.put(check, result);
         lastGrades.rememberTests(starter, List.copyOf(red.values()));
         String reason = FailureText.reason(result, REASON_CHARS_MAX);
-        if (skipped) {
+        if (!failedTasks.add(check.item()) && !chosen) {
             Assumptions.abort(reason);
         }
         Optional<StackTraceElement> frame =
@@ -216,22 +265,6 @@ public final class ItemTests {
                         .takeWhile(check -> !check.item().equals(task))
                         .allMatch(green::contains)
                 && !task.equals(Item.GUARANTEES);
-    }
-
-    /** One red test for a task's TODO, or for a line that throws, is enough: dozens would bury the other bugs. */
-    private boolean repeatsAFailure(CheckInfo check, CheckReport result) {
-        return !red.containsKey(check)
-                && red.entrySet().stream()
-                        .filter(other -> other.getKey().item().equals(check.item()))
-                        .map(Map.Entry::getValue)
-                        .anyMatch(other -> result.isUnwritten()
-                                ? other.isUnwritten()
-                                : thrownAt(result).isPresent()
-                                        && thrownAt(result).equals(thrownAt(other)));
-    }
-
-    private static Optional<Failure.Place> thrownAt(CheckReport check) {
-        return check.message().flatMap(message -> message.failure().place());
     }
 
     private String shortText(CheckReport check, String reason) {

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.AssertionFailedError;
 
@@ -13,7 +14,7 @@ import org.opentest4j.AssertionFailedError;
  * Runs the tests of {@link ItemTests} from a class with a method for each check. Maven and editors can select a method
  * by its name, but not a dynamic test. The learner's code is loaded once for the class.
  */
-public final class TaskChecks implements AfterAllCallback {
+public final class TaskChecks implements BeforeAllCallback, AfterAllCallback {
 
     private final Supplier<Stream<DynamicTest>> factory;
 
@@ -58,6 +59,13 @@ public final class TaskChecks implements AfterAllCallback {
         }
         tests = opened.toList();
         state = State.OPEN;
+    }
+
+    /** JUnit closes what its root context holds after the last test class. */
+    @Override
+    public void beforeAll(ExtensionContext context) {
+        AutoCloseable end = ItemTests::endRun;
+        context.getRoot().getStore(ExtensionContext.Namespace.GLOBAL).put(TaskChecks.class, end);
     }
 
     @Override

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.cli.LastGrades;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Origin;
@@ -15,19 +18,26 @@ import gossipkit.grading.core.submission.Sources;
 import gossipkit.grading.core.submission.SubjectLoader;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.report.text.Paint;
+import gossipkit.grading.report.text.Result;
+import gossipkit.grading.report.text.TextReport;
 import gossipkit.tests.swim.history.Histories;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
 
@@ -117,7 +127,7 @@ class ItemTestsTest {
     }
 
     @Test
-    void aBugAfterATaskThatIsNotWrittenIsStillShownInFull() {
+    void aBugAfterATaskThatIsNotWrittenIsShownInShort() {
         ItemTests tests = testsOf(starter -> {
             SubjectSources forgetful = new Subjects().find("mutant:no-indirect-probe");
             SortedMap<String, String> files = new TreeMap<>(forgetful.files());
@@ -127,7 +137,9 @@ class ItemTestsTest {
         });
         assertThat(outcomes(tests, "bootstrap", false).get(0)).hasMessageStartingWith("not written yet");
 
-        assertThat(outcomes(tests, "indirect_probe", false).get(0).toString()).contains("rule P4", "hint ");
+        assertThat(outcomes(tests, "indirect_probe", false).get(0).toString())
+                .contains("P4, expected")
+                .hasLineCount(2);
     }
 
     @Test
@@ -149,6 +161,28 @@ class ItemTestsTest {
         assertThat(outcomes(tests, "leave", false)).containsOnlyNulls();
         assertThat(compilations).hasValue(1);
         assertThat(members).hasValueBetween(1, Histories.COUNT - 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"exercise", "mutant:no-indirect-probe"})
+    void aWholeRunFailsOnceInATaskAndEndsAsTheGradeDoes(String code) throws Ungradable {
+        ItemTests tests = testsOf(starter -> known(code));
+        for (Item task : Stream.concat(Swim.LAB.exercise().items().stream(), Stream.of(Item.GUARANTEES))
+                .toList()) {
+            assertThat(tests.finish(false)).as("the end of a partial run").isEmpty();
+            assertThat(tests.tests(task, false).map(test -> Assertions.catchThrowable(test.getExecutable()::execute)))
+                    .filteredOn(CheckFailure.class::isInstance)
+                    .hasSizeLessThan(2);
+        }
+
+        GradeReport grade = new Grader(CheckCatalogue.of(Swim.LAB), SuiteSettings.explaining())
+                .grade(known(code), 1, Optional.empty());
+        assertThat(tests.finish(false)).containsOnlyOnce("    found ");
+        assertThat(tests.finish(false).lines())
+                .endsWith(
+                        "swim: " + Result.of(grade),
+                        TextReport.score(grade, Paint.PLAIN),
+                        "  Next: " + Result.next(grade).orElseThrow());
     }
 
     private ItemTests testsOf(SubjectLoader loader) {
@@ -237,6 +271,9 @@ class ItemTestsTest {
                 .hasMessage("not graded: it does not compile:\n  GossipProtocol.java:3: ';' expected");
         assertThatThrownBy(() -> tests.tests(Swim.item("bootstrap"), true))
                 .hasMessage("not graded: it does not compile: the lab's first failure says why");
+        assertThat(tests.finish(false))
+                .contains("does not compile", "0.0 of 100")
+                .doesNotContain("Next");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package gossipkit.grading.endtoend.handout;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -185,6 +186,36 @@ class BuiltHandoutTest {
                 .content()
                 .contains("<testcase name=\"anyHistory\"", "type=\"CheckFailure\"");
         assertThat(reports.resolve("TEST-OldTest.xml")).content().contains("<testcase name=\"leave.any-history\"");
+    }
+
+    @Test
+    void aWholeRunForgetsADeletedTestAndEndsWithTheScore() throws Exception {
+        Path own = Files.createDirectories(handout.resolve("exercise/src/test/java"));
+        String test = "class %s { @org.junit.jupiter.api.Test void runs() { assert %s; } }";
+        Files.writeString(own.resolve("KeptTest.java"), test.formatted("KeptTest", true));
+        Path scratch = Files.writeString(own.resolve("ScratchTest.java"), test.formatted("ScratchTest", false));
+        assertThat(run("mvn", "-B", "-q", "test").all()).contains("ScratchTest");
+        Files.delete(scratch);
+
+        assertThat(run("mvn", "-B", "-q", "test").all())
+                .containsSubsequence("score 0.0 of 100", "not passed", "Next: TODO 1")
+                .containsOnlyOnce("    found ")
+                .containsOnlyOnce("RefutationTest")
+                .doesNotContain("ScratchTest");
+    }
+
+    @Test
+    void anEditorFindsTheGraderBelowAFolderWithAnAccent() throws Exception {
+        assumeTrue("UTF-8".equals(System.getProperty("sun.jnu.encoding")), "file names must allow accents");
+        Path accented = folder.resolve("Übung 1");
+        new Handout(KIT.root(), List.of(Swim.LAB), SECRETS::search).write(accented);
+        Files.write(accented.resolve(".mvn/maven.config"), Files.readAllBytes(handout.resolve(".mvn/maven.config")));
+        forgetTheGrader();
+
+        // An editor compiles without Maven's earlier phases, which would copy the grader.
+        Ran compiled = run(accented, "mvn", "-B", "-q", "compiler:compile", "compiler:testCompile");
+
+        assertThat(compiled.status()).as(compiled.all()).isZero();
     }
 
     @Test

@@ -68,7 +68,7 @@ class MavenLinesIT {
     @Order(1)
     void theStarterIsRedAtItsFirstTodoAndGreenOnceSolved() throws Exception {
         assertThat(run(RED, inReadme("-Pexercise")))
-                .contains("TODO 1: bootstrap", "the checks of swim on your code in " + STARTER)
+                .contains("TODO 1: bootstrap", "the checks of swim on your code in " + STARTER, "Next: TODO 1")
                 .doesNotContain("to target/test-classes", "gossipkit-instructor");
 
         OutputFolder starter = new OutputFolder(clone.resolve(STARTER));
@@ -89,7 +89,7 @@ class MavenLinesIT {
         Files.writeString(clone.resolve(STARTER).resolve("GossipProtocol.java"), "class GossipProtocol {");
 
         assertThat(run(GREEN, inReadme("-Psolution")))
-                .contains("the checks of swim on the reference")
+                .contains("the checks of swim on the reference", "score 100.0 of 100")
                 .containsPattern("Tests run: \\d{3}, Failures: 0, Errors: 0, Skipped: 0");
     }
 
@@ -97,7 +97,7 @@ class MavenLinesIT {
     @Order(3)
     void theMutantIsRedWithItsRuleAndOneDiagram() throws Exception {
         assertThat(run(RED, inReadme("-Dmutant")))
-                .contains("rule P4", "on the mutant no-indirect-probe")
+                .contains("rule P4", "on the mutant no-indirect-probe", "Next: task 5")
                 .containsOnlyOnce("node1 with scripted peers");
     }
 

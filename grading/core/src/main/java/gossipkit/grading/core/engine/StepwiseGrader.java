@@ -4,7 +4,9 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.tests.SharedRuns;
 import java.util.List;
@@ -13,6 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Grades a subject one task or one check at a time, for {@code watch} and for an editor's test runner. */
 public final class StepwiseGrader {
@@ -23,6 +26,9 @@ public final class StepwiseGrader {
 
     /** By check. An item alone has too few passing runs to compare with, and those of older sources can be tried. */
     private final Map<String, List<Sample>> passedInSteps = new TreeMap<>();
+
+    /** The results of {@link #gradeCheck}, and of the dropped checks that ran with it, by id. */
+    private final Map<String, CheckReport> results = new TreeMap<>();
 
     private SharedRuns runsOfTasks = new SharedRuns();
     private boolean tasksUsedOrder;
@@ -97,7 +103,40 @@ public final class StepwiseGrader {
             // A shared run does not remember that it has reached forbidden code.
             runsOfTasks = new SharedRuns();
         }
+        report.allChecks().filter(one -> one.id().equals(check.id())).forEach(one -> results.put(one.id(), one));
+        report.items().forEach(task -> task.dropped().forEach(one -> results.put(one.id(), one)));
         return report;
+    }
+
+    /**
+     * Adds up the results of {@link #gradeCheck}. Empty until all checks that decide the pass have run.
+     *
+     * @param step the report of one check, which gives the header and the verdict
+     */
+    public Optional<GradeReport> total(GradeReport step) {
+        boolean complete = Stream.concat(catalogue.base().stream(), catalogue.guarantees().stream())
+                .map(CheckInfo::id)
+                .filter(grader.lab()::decidesPass)
+                .allMatch(results::containsKey);
+        List<ItemReport> bonus = scored(grader.lab().bonusItems())
+                .filter(task -> !task.checks().isEmpty())
+                .toList();
+        GradeReport total = step.with(scored(grader.lab().exercise().items()).toList(), bonus);
+        return Optional.of(total.withGuarantees(resultsOf(catalogue.guarantees().stream())))
+                .filter(any -> complete);
+    }
+
+    private Stream<ItemReport> scored(List<Item> tasks) {
+        return tasks.stream()
+                .map(task -> Rubric.item(
+                        grader.lab(),
+                        task,
+                        resultsOf(Stream.concat(catalogue.of(task).stream(), catalogue.dropped(task)))));
+    }
+
+    private List<CheckReport> resultsOf(Stream<CheckInfo> checks) {
+        return checks.flatMap(check -> Stream.ofNullable(results.get(check.id())))
+                .toList();
     }
 
     private SuiteResult withEarlierRuns(SuiteResult step) {
