@@ -44,7 +44,7 @@ public final class RuleBroken extends AssertionError {
         return new RuleBroken(clause, expected, found, about, true);
     }
 
-    /** As {@link #asSymptom}: the grader reads from the points whether the task is unfinished. */
+    /** As {@link #asSymptom}: stored checks of earlier releases call it. */
     @API(status = API.Status.INTERNAL)
     public RuleBroken asOmission() {
         return asSymptom();

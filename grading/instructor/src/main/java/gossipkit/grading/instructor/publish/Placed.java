@@ -22,9 +22,10 @@ record Placed(String resource, String path) {
     /** A job also has to fetch Java. */
     private static final long MINUTES_MIN = 30;
 
-    /** The Java release and the labs in a written file. */
+    /** The Java release, the labs and the timeout in a written file. */
     private static final Pattern FILLED_IN = Pattern.compile(
-            "(?<=java-version: |temurin:|\"java\": \")\\d+|(?<=kit grade |gossipkit/exercise/)[a-z]+|(?<=labs=\"|only=\")[a-z ]+");
+            "(?<=java-version: |temurin:|\"java\": \")\\d+|(?<=kit grade |gossipkit/exercise/)[a-z]+|(?<=labs=\"|only=\")[a-z ]+"
++ "|\\d+(?=( minutes)? # set by)");
 
     /**
      * What is in it, for that lab.

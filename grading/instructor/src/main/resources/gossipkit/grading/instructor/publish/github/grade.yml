@@ -11,7 +11,7 @@ permissions:
 jobs:
   grade:
     runs-on: ubuntu-24.04
-    timeout-minutes: @minutes@
+    timeout-minutes: @minutes@ # set by kit package
     steps:
       - uses: actions/checkout@v5
         with:

@@ -2,7 +2,7 @@
 # Learners run their own code in their own repository, so there are no secrets to protect.
 grade:
   image: eclipse-temurin:@java@
-  timeout: @minutes@ minutes
+  timeout: @minutes@ minutes # set by kit package
   script:
     - |
       # A handout of Gossip Kit 1.3 or older cannot tell which labs are begun.
