@@ -25,7 +25,7 @@ record Placed(String resource, String path) {
     /** The Java release, the labs and the timeout in a written file. */
     private static final Pattern FILLED_IN = Pattern.compile(
             "(?<=java-version: |temurin:|\"java\": \")\\d+|(?<=kit grade |gossipkit/exercise/)[a-z]+|(?<=labs=\"|only=\")[a-z ]+"
-+ "|\\d+(?=( minutes)? # set by)");
+                    + "|\\d+(?=( minutes)? # set by)");
 
     /**
      * What is in it, for that lab.
