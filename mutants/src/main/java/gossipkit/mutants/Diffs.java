@@ -16,7 +16,7 @@ import java.util.SortedMap;
 /** Applies and refreshes the diffs that the kit's own tests make against a reference. They need no header. */
 public final class Diffs {
 
-    /** Each has a subfolder for each lab. */
+    /** The folders with diffs. Each has one subfolder per lab. */
     private static final List<String> FOLDERS = List.of(
             "grading/src/test/resources/allowed-edits",
             "grading/src/test/resources/classic-mistakes",
@@ -24,7 +24,7 @@ public final class Diffs {
             "mutants/src/test/resources/corners",
             "mutants/src/test/resources/plausible");
 
-    /** Each stage applies to the result of the one with the next higher number. */
+    /** Diffs that remove one task after another: {@code without-task-9} applies to the result of {@code without-task-10}. */
     private static final String STAGES = "mutants/stages";
 
     private static final Comparator<Path> BY_NUMBER =
@@ -86,7 +86,7 @@ public final class Diffs {
         }
     }
 
-    /** No report shows these diffs, so old line numbers are no reason to rewrite one. */
+    /** Rewrites the diff only if it no longer applies. Outdated line numbers do no harm, since no report shows them. */
     static String fitted(String diff, SortedMap<String, String> sources) {
         try {
             apply(diff, sources);

@@ -30,7 +30,7 @@ class DiffsTest {
     @TempDir
     private Path root;
 
-    /** Finds the diffs without the list of folders, so a folder that the refresh does not know fails too. */
+    /** Searches for the diffs itself, so it also fails if {@code Diffs.FOLDERS} lacks a folder. */
     @ParameterizedTest
     @MethodSource("gossipkit.grading.core.lab.Labs#all")
     void eachDiffOfTheKitsTestsFitsItsReference(Lab lab) throws IOException {

@@ -14,7 +14,7 @@ public final class NamedRules {
 
     /** Is called on the thread of the check. */
     public interface Listener {
-        /** @param tasks the tasks whose findings of that rule or clause would fail the check */
+        /** @param tasks accepts the number of a task if breaking that rule or clause in that task fails the check */
         void named(String name, IntPredicate tasks);
     }
 
@@ -29,7 +29,7 @@ public final class NamedRules {
         }
     }
 
-    /** The running check relies on findings of those rules or clauses in those tasks. */
+    /** Announces that the running check expects the model to judge those rules or clauses in those tasks. */
     public static void report(IntPredicate tasks, String... names) {
         for (String name : names) {
             listener.named(name, tasks);

@@ -18,16 +18,19 @@ import org.apiguardian.api.API;
 
 /**
  * Follows one member through many random choices, and tries to guess each of them. A fair choice is guessed no more
- * often than chance allows. That also holds for dealing from a list that is shuffled after each round, and for taking
- * the neighbours of a random place, so these pass too.
+ * often than chance allows. Two other designs pass too: going through a list that is shuffled after each round, and
+ * taking consecutive peers from a random index.
  */
 @API(status = API.Status.INTERNAL)
 public final class Draws {
 
-    /** How many others the member must know. One of them may be no candidate, as the target of a Ping is. */
+    /** How many peers the member must know. A choice may exclude one of them: a Ping's target cannot be its relay. */
     public static final int PEERS = 20;
 
-    /** For one call of {@link #assertRandom}: 25 counts with {@link #TAIL} each, and the peers that are left out. */
+    /**
+     * An upper bound on the probability that one {@link #assertRandom} fails correct code: {@link #TAIL} for each of
+     * its 25 counts (one per peer, and five for patterns), plus the chance that too many peers are never chosen.
+     */
     public static final double FALSE_ALARM = 4e-12;
 
     private static final double TAIL = 1e-13;
@@ -40,9 +43,9 @@ public final class Draws {
     private final List<Draw> draws;
 
     /**
-     * One choice.
+     * One random choice of peers.
      *
-     * @param pinged whom the member has pinged in that period, if it might choose by that
+     * @param pinged the peers pinged in the same period, to detect a choice that is derived from them
      */
     public record Draw(List<?> chosen, List<?> pinged) {
 
@@ -56,18 +59,18 @@ public final class Draws {
     }
 
     /**
-     * Fails if the choices are predictable. A member that chooses too few or too many has another bug, for which the
-     * bounds do not hold. It is left to the checks of that.
+     * Fails if the choices are predictable. A member that chooses too few or too many peers passes here: the bounds do
+     * not hold for it, and other checks find that bug.
      *
-     * @param calls the calls that choose, in the plural
+     * @param calls what the failure message calls the choices, such as "push ticks"
      * @param size how many peers each call must choose
-     * @param member starts a member with that stream of random numbers, and returns what makes it choose once
+     * @param member starts a member with that stream of random numbers, and returns a supplier of its next choice
      */
     public static void assertRandom(String calls, int size, long stream, LongFunction<Supplier<Draw>> member) {
         Draws twin = new Draws(member.apply(stream + 1), DRAWS_OF_TWIN);
         Draws own = new Draws(member.apply(stream), DRAWS);
         if (own.allChoose(size) && twin.allChoose(size)) {
-            // A fair draw may also avoid its last choice.
+            // Correct code may exclude one peer and its previous choice, which makes a guess more likely to hit.
             double chance = (double) size / (PEERS - 1 - size);
             own.assertSpread(calls, limit(DRAWS, chance));
             own.assertNoPattern(calls, limit(DRAWS, chance));
@@ -111,7 +114,10 @@ public final class Draws {
                 .isLessThanOrEqualTo(limit);
     }
 
-    /** How often it is right to guess what came with the same clue the last time. */
+    /**
+     * Counts the draws that a clue predicts. For example, if node7 was chosen the last time that node3 was pinged, the
+     * guess for the next draw with a Ping to node3 is node7.
+     */
     private long guessedBy(IntFunction<Object> clueOfDraw) {
         Map<Object, Optional<?>> guesses = new HashMap<>();
         long right = 0;
@@ -133,7 +139,10 @@ public final class Draws {
         return guess.filter(newIn(draw)::contains).isPresent();
     }
 
-    /** Guesses are only about these peers, since a window that slides over a shuffled list keeps the others. */
+    /**
+     * The peers of that draw that the previous draw did not have. Only they are guessed, since correct code may slide a
+     * window over a shuffled list, and so choose (a, b) and then (b, c).
+     */
     private List<?> newIn(int draw) {
         List<?> before = draw == 0 ? List.of() : draws.get(draw - 1).chosen();
         return draws.get(draw).chosen().stream()

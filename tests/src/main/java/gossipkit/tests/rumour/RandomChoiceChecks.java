@@ -52,7 +52,7 @@ public class RandomChoiceChecks {
         });
     }
 
-    /** A member that never sends shows no pattern, but must not pass for that. */
+    /** Supplies the receivers of each tick. It fails a member that never sends, which {@link Draws} would let pass. */
     private static Supplier<Draw> drawsOf(
             Class<? extends RumourMessage> kind, Supplier<Actions> tick, String clauseIfSilent) {
         Supplier<Draw> next = () -> new Draw(tick.get().receivers(kind));

@@ -41,7 +41,7 @@ public class RandomChoiceChecks {
     private static final int INDIRECT_PROBE = 5;
     private static final List<Peer> OTHERS = Peer.numbers(2, Draws.PEERS + 1);
 
-    /** Brings news, and is no candidate itself. */
+    /** Sends updates to the member, but is not among the peers that the member chooses from. */
     private static final Peer STRANGER = Peer.number(99);
 
     /** No suspect dies, and messages are small. Periods are short, since an idle timer may fire every 10 ms. */
@@ -74,7 +74,7 @@ public class RandomChoiceChecks {
                 .limit(6)
                 .toList();
 
-        // Missing Pings are another bug.
+        // If Pings are missing, other checks report that.
         if (orders.stream().allMatch(order -> order.size() == 3)) {
             assertThat(orders)
                     .as("different orders in 200 passes over 3 members")

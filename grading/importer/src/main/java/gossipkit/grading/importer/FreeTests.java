@@ -40,7 +40,7 @@ public final class FreeTests {
         this.limits = CallLimits.times(limitFactor);
     }
 
-    /** A warning if such tests earn points in an imported lab, or if its tests cannot be tried. */
+    /** A warning if an imported lab gives points for tests that need no work, or if its tests cannot be run. */
     public static Optional<String> warning(Lab lab, Subjects subjects) {
         if (!lab.isImported()) {
             return Optional.empty();
@@ -71,7 +71,10 @@ public final class FreeTests {
                 && !mayTestAConstant(check);
     }
 
-    /** The setup of an empty test may need the learner's class, so a run without that class does not find the test. */
+    /**
+     * Whether the test's body is empty. {@link #passesWithoutLearner} misses that if the setup needs the learner's
+     * class.
+     */
     boolean isEmpty(CheckInfo check) {
         List<MethodTree> namesakes = sourceOf(check).stream()
                 .flatMap(text -> text.nodes().stream())

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.FilenameUtils;
 
-/** Finds out whether a learner who writes the reference can build the handout. It runs no build script. */
+/** Checks that the handout can be built once the reference solution is put into it. It runs no build script. */
 final class HandoutTrial {
 
     private static final Pattern SCRIPT = Pattern.compile(
@@ -111,7 +111,7 @@ final class HandoutTrial {
                 .toList();
     }
 
-    /** A script may name jars by their folder. */
+    /** Those of the files that the script mentions. A jar also counts if the script mentions only its folder. */
     private Stream<String> namedBy(String script, List<String> files) {
         String text = NO_PATH.matcher(TextFile.decode(handout.get(script))).replaceAll(" ");
         Set<String> named = PATH.matcher(text)

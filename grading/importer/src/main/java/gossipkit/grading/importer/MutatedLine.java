@@ -14,8 +14,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Writes a mutation of PIT into its source line. PIT names no column. But if an expression has as many places that fit
- * as it has such mutations, both are in the order of evaluation.
+ * Shows a mutation of PIT as a changed source line. PIT reports the line but no column, so mutations are matched to
+ * operators in the order of evaluation: in {@code a + b + c}, the second arithmetic mutation belongs to the second
+ * {@code +}. That works only if there are as many matching places as mutations.
  */
 public final class MutatedLine {
 
@@ -122,7 +123,7 @@ public final class MutatedLine {
                 && isTested(node);
     }
 
-    /** Bitwise operators differ in precedence, so another one may take other operands. */
+    /** Whether replacing a bitwise operator could regroup the expression, as from {@code a | b | c} to {@code a | b & c}. */
     private static boolean mayRegroup(TreePath node) {
         return node.getLeaf() instanceof BinaryTree binary
                 && BITWISE.contains(binary.getKind())

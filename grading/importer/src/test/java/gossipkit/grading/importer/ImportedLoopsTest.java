@@ -40,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever limit a method of an imported lab meets, each task has the points that it has alone. */
+/** If a method of an imported lab hits a limit, each task still gets the same points as when it is graded alone. */
 @Tag("slow")
 class ImportedLoopsTest {
 

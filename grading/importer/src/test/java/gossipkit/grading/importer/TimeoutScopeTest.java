@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Timeouts as teachers write them. Each test of the lab is far from its limit, in plain Java too. */
+/** Timeouts as teachers write them. Each sample test is far below or far above its timeout, under plain JUnit too. */
 @Tag("exhaustive")
 class TimeoutScopeTest {
 

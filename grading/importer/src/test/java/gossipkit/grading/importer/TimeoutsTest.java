@@ -15,7 +15,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A timeout means its duration. Each test of the lab ends in the milliseconds that it is to get steps for. */
+/** A test's limits follow from its timeout. Each sample's name ends in the expected milliseconds, as in {@code own60000}. */
 class TimeoutsTest {
 
     private static final String CARD = """

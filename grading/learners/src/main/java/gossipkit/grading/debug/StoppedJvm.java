@@ -90,7 +90,7 @@ final class StoppedJvm {
         return readPacket();
     }
 
-    /** The event may overtake the reply to the command. Only a reply has a flag. */
+    /** Resumes the JVM and returns its next event. That may arrive before or after the reply, whose flags are not 0. */
     private ByteBuffer resumeUntil(byte kind) throws IOException {
         ByteBuffer first = send(command(RESUME));
         ByteBuffer second = readPacket();

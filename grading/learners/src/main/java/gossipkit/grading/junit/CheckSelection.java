@@ -49,7 +49,7 @@ record CheckSelection(Subject subject, CheckCatalogue catalogue, boolean byName)
                 .toList();
     }
 
-    /** A solved exercise is green without its bonus, as in a handout. */
+    /** Bonus checks run only for a bonus mutant or under {@code -Dtest}, so an unsolved bonus does not fail the build. */
     private boolean includesBonus() {
         return subject instanceof Subject.Mutant mutant ? mutant.mutant().bonus() : byName;
     }

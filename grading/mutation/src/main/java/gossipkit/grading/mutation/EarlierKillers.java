@@ -13,7 +13,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
 /** The checks that killed each mutant before an edit. They only decide what runs first, so they may be out of date. */
 final class EarlierKillers {
 
-    /** In place of the hashes of checks and code, which this store outlives. */
+    /** A constant in place of the hashes of checks and code, so that the entries stay valid after an edit. */
     private static final String ANY = "";
 
     private final CheckCatalogue catalogue;

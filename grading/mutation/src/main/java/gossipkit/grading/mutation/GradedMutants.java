@@ -32,13 +32,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Chooses the mutants by which learners' tests are graded. In an imported lab, learners have the visible tests, so what
- * these kill earns nothing. And a mutant that no hidden test kills may be correct code. A lab that an earlier release
- * imported keeps its scores.
+ * Chooses the mutants by which learners' tests are graded. In an imported lab, a mutant counts only if no visible test
+ * kills it, since learners could copy that test, and a hidden test does, since it might otherwise be correct code. A
+ * lab that an earlier release imported without this rule keeps its mutants, so that its scores stay the same.
  */
 public record GradedMutants(KitFolder kit, Lab lab) {
 
-    /** Why an imported lab has none, and what its teacher can do. */
+    /** The message for an imported lab in which no mutant counts. */
     public static final String NONE_LEFT = "learners' own tests cannot be graded: a mutant counts only if a hidden test"
             + " kills it and the tests that learners get do not, and there is none. To grade them, hide or add tests with kit lab"
             + " import --update";
@@ -65,7 +65,10 @@ public record GradedMutants(KitFolder kit, Lab lab) {
                 : onlyHidden;
     }
 
-    /** The share of the mutants that a test kills without comparing a result, as far as the teacher's calls show it. */
+    /**
+     * Estimates the share of mutants that a test kills by merely calling the code: those that return null, and those
+     * that throw or loop under the teacher's tests.
+     */
     public double shareOfBareCalls() {
         CheckCatalogue catalogue = catalogue();
         FailureRecord record = recordOf(catalogue);
@@ -79,7 +82,7 @@ public record GradedMutants(KitFolder kit, Lab lab) {
                 .orElse(0);
     }
 
-    /** Learners also have the tests of a task that the course drops. */
+    /** Includes the tasks that the course drops, since learners still get their tests. */
     private CheckCatalogue catalogue() {
         return CheckCatalogue.of(Labs.whole(lab.id()).with(lab.java()));
     }
@@ -100,7 +103,10 @@ public record GradedMutants(KitFolder kit, Lab lab) {
         return mutant.withTitle(ChangedLines.describe(reference(), filesOf(mutant)));
     }
 
-    /** The starter may have tests that are no checks, such as the first rows of a private test. */
+    /**
+     * Leaves out the mutants that the starter's tests kill. Those tests need not be among the lab's checks: the starter
+     * may show the first rows of a hidden parameterized test.
+     */
     private Stream<KnownMutant> missedByStarter(List<KnownMutant> mutants) {
         PublicMutants candidates = published(mutants.stream());
         Sha256 inputs = new Sha256().addPart(candidates.toString());
@@ -153,7 +159,7 @@ public record GradedMutants(KitFolder kit, Lab lab) {
         return lab.isProject() ? Optional.of("only mutants that the given tests miss earn points") : Optional.empty();
     }
 
-    /** In a project, tests can run although they earn nothing. */
+    /** Refuses a lab without mutants, except an imported project: its learners can still run their tests, for no points. */
     public static void requireEnough(Lab lab, List<KnownMutant> known) {
         if (known.isEmpty() && !lab.isProject()) {
             throw new UsageError("the lab " + lab + " has no mutants to grade tests by: see kit mutants -h");

@@ -41,10 +41,11 @@ public final class IncrementalMatrix {
     }
 
     /**
-     * Finds out what becomes of each mutant. Only those that survive their earlier killers meet all checks.
+     * Finds out whether each mutant is killed. The checks that killed it before run first, and the others only if it
+     * survives those.
      *
-     * @param otherWork is done in this process while the other cores begin
-     * @return results of which only the status is final
+     * @param otherWork runs in this process while the workers start on the mutants
+     * @return results whose status is final, but whose lists of killers may be incomplete
      */
     public List<MutantResult> decide(Runnable otherWork, Progress progress) {
         MutantQueue queue = new MutantQueue(run, progress);
@@ -67,7 +68,7 @@ public final class IncrementalMatrix {
         return results();
     }
 
-    /** One for each mutant and seed. */
+    /** Where the result of each mutant with each seed comes from, such as the record or the cache. */
     public List<Origin> origins() {
         return rows.stream().map(row -> row.origin).toList();
     }
@@ -107,7 +108,8 @@ public final class IncrementalMatrix {
             if (recorded.isPresent() && unrecorded.isEmpty()) {
                 completeWith(recorded.get(), Origin.RECORD);
             } else if (recorded.flatMap(MutantFailures::first).isPresent()) {
-                // A recorded survivor is graded in full instead, since a check of the course may be its first failure.
+                // The record has a failure, so only the course's checks are missing. A recorded survivor needs the full
+                // grade of the next branch, since a course's check may be its first failure.
                 known = recorded.get();
                 origin = Origin.RECORD_AND_NOW;
                 cache.find(mutant, unrecorded).ifPresent(found -> addToRecorded(found, Origin.RECORD_AND_CACHE));

@@ -13,8 +13,8 @@ import gossipkit.grading.core.submission.Ungradable;
 import java.util.Optional;
 
 /**
- * Loads the mutants of one lab without compiling their unchanged files again. Such a subject has no origin, so a grade
- * of it could not name suspicious lines.
+ * Loads the mutants of one lab without compiling their unchanged files again. A mutant that is loaded this way keeps no
+ * link to its sources, so its grade cannot name suspicious lines.
  */
 final class MutantLoader implements SubjectLoader {
 

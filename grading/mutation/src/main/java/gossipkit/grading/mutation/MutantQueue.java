@@ -47,7 +47,7 @@ final class MutantQueue {
         this.progress = progress;
     }
 
-    /** A queue for PIT's mutants, which may fill the heap or hang. */
+    /** A queue for PIT's mutants. They never run in this process, since they may fill the heap or hang. */
     static MutantQueue withWorkersOnly(KitFolder kit, Progress progress) {
         return new MutantQueue(kit, Optional.empty(), progress);
     }
@@ -94,7 +94,7 @@ final class MutantQueue {
         drainAfter(() -> {});
     }
 
-    /** Lets the workers begin while this process does other work. It then joins them. */
+    /** Starts the workers, runs {@code otherWork} in this process, and then helps with the remaining jobs. */
     void drainAfter(Runnable otherWork) {
         int cores = Runtime.getRuntime().availableProcessors();
         int workers = localRun.map(run -> workersBeside(run, cores)).orElse(cores);
@@ -110,7 +110,7 @@ final class MutantQueue {
         workLocally();
     }
 
-    /** A worker looks up the lab's checks itself, so it cannot help with any others. */
+    /** The number of workers to start. It is 0 if the run has a custom set of checks, since a worker loads the lab's own. */
     private int workersBeside(MutantRun run, int cores) {
         int useful = Math.min(cores - 1, waiting.size() / JOBS_PER_WORKER_MIN);
         CheckCatalogue used = run.catalogue();
@@ -132,7 +132,8 @@ final class MutantQueue {
             if (answer.problem().isEmpty()) {
                 deliver(next.result(), answer);
             } else if (next.locally().isPresent()) {
-                // This worker retires. A faulty job thus reaches this process, which shows the user its own error.
+                // Stop using this worker, and put the job back. If it fails in each worker, this process runs it in the
+                // end, and the user sees the original exception.
                 waiting.add(next);
                 return;
             } else {

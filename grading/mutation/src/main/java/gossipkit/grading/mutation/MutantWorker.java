@@ -36,7 +36,7 @@ final class MutantWorker {
     /** The last answer to a request has the result of its job, or a problem. */
     record Answer(Optional<MutantFailures> written, Optional<PitRun.Stretch> pit, Optional<String> problem) {
 
-        /** Precedes the last answer, once for each mutant. */
+        /** A progress message, sent after each mutant and before the job's result. */
         static final Answer MUTANT_DONE = new Answer(Optional.empty(), Optional.empty(), Optional.empty());
 
         static Answer failed(String problem) {
@@ -81,7 +81,7 @@ final class MutantWorker {
         } catch (GraderFault fault) {
             return Answer.failed(fault.getMessage());
         } catch (RuntimeException | LinkageError bug) {
-            // Nobody reads what a worker prints, and its death would be blamed on memory.
+            // Send the error as an answer: a worker's output is not shown, and a crash is reported as lack of memory.
             return Answer.failed(bug + " at "
                     + Stream.of(bug.getStackTrace()).limit(FRAMES_SHOWN).toList());
         }

@@ -17,8 +17,9 @@ import java.util.stream.Stream;
 final class PitParts {
 
     /**
-     * The variants wait for the references, so workers share a large one. Each part begins with a whole grade. The size
-     * is fixed, because which check kills a mutant depends on the mutants before it.
+     * A reference with more mutants is split among the workers, since no variant starts until the references are done.
+     * Parts are large, because each first grades the unchanged class. Their size does not depend on the number of
+     * cores, because which check kills a mutant depends on the earlier mutants of its part.
      */
     private static final int PART_MUTANTS_MAX = 300;
 

@@ -32,7 +32,10 @@ public record UnmutatedMethod(String method, int line, String reason) {
         return new UnmutatedMethod(name, line, reason);
     }
 
-    /** Whether somebody wrote a calculation, a decision or a call there. Initialisers call only to fill their fields. */
+    /**
+     * Whether the method's source has a calculation, a branch or a call. Calls in constructors and static initialisers
+     * do not count, since they usually just fill fields.
+     */
     static boolean hasLogic(ClassTree type, MethodTree method) {
         if (isGenerated(type, method)) {
             return false;

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** After each kind of edit, score and matrix are those of a run from nothing. */
+/** After each kind of edit, the score and the matrix equal those of a run without any record or cache. */
 @Tag("long")
 class IncrementalMatrixTest {
 

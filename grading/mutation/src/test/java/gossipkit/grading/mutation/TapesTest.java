@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tapes change only the speed. The oracle is a run in which each check is real. */
+/** Tapes change only the speed: the results equal those of a run without tapes. */
 @Tag("exhaustive")
 class TapesTest {
 

@@ -85,7 +85,7 @@ class CpuMarginTest {
         CheckCatalogue checks = CheckCatalogue.of(design.lab());
         Grader grader = new Grader(checks, SuiteSettings.outcomesOnly());
         try (IsolatedSubjects sandbox = IsolatedSubjects.withCallLimit(Limits.COMPUTING_OF_CALL.dividedBy(3))) {
-            // What is enough for the whole grade is enough for each task.
+            // If the whole grade stays within the margin of one task, each task does.
             if (staysInMargin(sandbox.load(design), subject -> grader.grade(subject, SEED, Optional.empty()))) {
                 return;
             }

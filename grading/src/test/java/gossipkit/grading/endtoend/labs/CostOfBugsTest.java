@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A bug costs points in the task that owns its code, and all of them only if the task's purpose is missed. */
+/** A bug costs points in the task that its code belongs to. That task scores 0 only if its main feature does not work. */
 @Tag("slow")
 @Tag("long")
 class CostOfBugsTest {

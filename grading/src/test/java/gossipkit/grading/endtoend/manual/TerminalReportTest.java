@@ -94,7 +94,7 @@ class TerminalReportTest {
         }
     }
 
-    /** A learner's own grade names its runs by their checks. */
+    /** The screen of a local grade, whose replay commands have a check's id in place of a token. */
     private static String screen(GradeReport report, int hints) {
         Paint paint = Paint.PLAIN.within(COLUMNS);
         GradeReport local = report.withEachCheck(CheckReport::replayedByName);

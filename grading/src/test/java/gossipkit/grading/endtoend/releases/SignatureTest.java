@@ -15,7 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.tree.ClassNode;
 
-/** A new record leaves out what is marked as internal. Comparisons with earlier records still see it. */
+/**
+ * The API that is recorded for a release omits what is marked as internal. The API that is compared with earlier
+ * releases includes it.
+ */
 class SignatureTest {
 
     private static final String SAMPLE = "gossipkit/tests/Sample";

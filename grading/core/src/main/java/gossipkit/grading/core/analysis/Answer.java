@@ -14,7 +14,7 @@ record Answer(Object value, Throwable thrown) {
         }
     }
 
-    /** The messages of exceptions are free. */
+    /** Compares values by content, and exceptions only by class, since their messages are unspecified. */
     boolean isSameAs(Answer other) {
         return thrown == null || other.thrown == null
                 ? thrown == other.thrown && Objects.deepEquals(value, other.value)

@@ -25,7 +25,7 @@ import net.jqwik.api.lifecycle.TryExecutionResult;
 import net.jqwik.api.lifecycle.TryExecutor;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Records a {@link Tape} of each try of one suite's run. It spoils those whose try depends on more than the answers. */
+/** Records a {@link Tape} of each try of one suite's run, and marks the tapes that cannot replace their try. */
 final class TapeRecorder implements Suite.Interceptor {
 
     private static final Set<String> READING = Set.of(
@@ -61,7 +61,7 @@ final class TapeRecorder implements Suite.Interceptor {
         this.tapes = tapes;
     }
 
-    /** Takes the calls that are made between two tries. */
+    /** A tape that is never replayed, for the calls that are made between two tries. */
     private static Tape unusedTape() {
         Tape tape = new Tape();
         tape.spoil();
@@ -73,7 +73,7 @@ final class TapeRecorder implements Suite.Interceptor {
         current = new Tape();
         try {
             TryExecutionResult result = real.execute(sample);
-            // A course's check may judge all its tries together, through a static collection.
+            // No try of a course's check may be skipped: it might collect results in a static field.
             if (result.isSatisfied() && !ActiveCourse.has(check.type())) {
                 tapes.put(check, sample, current);
             }
@@ -120,7 +120,7 @@ final class TapeRecorder implements Suite.Interceptor {
         };
     }
 
-    /** A mutant could change an array, and the next one would then get other arguments. */
+    /** Array arguments cannot be replayed: a mutant could change the recorded array before the next mutant gets it. */
     private static boolean hasArray(Object... values) {
         for (Object value : values) {
             if (value != null && value.getClass().isArray()) {
@@ -130,7 +130,10 @@ final class TapeRecorder implements Suite.Interceptor {
         return false;
     }
 
-    /** A check that changes a result, or reads it after a later call, finds out whether the subject still uses it. */
+    /**
+     * Wraps a returned collection, and marks the tape as unreplayable if the check changes it or reads it after a later
+     * call. Such a check can tell a copy from the subject's internal collection, and a replay cannot.
+     */
     private static Object watched(Object result, Tape tape) {
         if (result instanceof Optional<?> optional) {
             return optional.map(held -> watched(held, tape));

@@ -16,9 +16,9 @@ import java.util.Map;
 import net.jqwik.api.lifecycle.TryExecutionResult;
 
 /**
- * The tries that a correct class has passed with one seed. Replaying their calls on a mutant costs a fraction of the
- * checks with their models. A tape only spares a try: each failure comes from the real check. This is for trusted
- * mutants in this process, and never for a submission.
+ * The recorded calls of the tries that a correct class has passed with one seed. Replaying them on a mutant is much
+ * cheaper than running the checks. If the mutant gives the same answers, the try is skipped. Otherwise the real check
+ * runs, so a tape never causes a failure. Use this only for trusted mutants in this process, never for a submission.
  */
 public final class Tapes {
 
@@ -30,7 +30,7 @@ public final class Tapes {
 
     private record Key(String check, List<Object> sample) {}
 
-    /** Without a recording, it spares no try. */
+    /** Starts empty: no try is skipped until {@link #record} has run. */
     public Tapes(long seed) {
         this.seed = seed;
     }
@@ -39,7 +39,7 @@ public final class Tapes {
         return seed;
     }
 
-    /** Whether that lab is not a course's own, and its tapes have room. */
+    /** Tapes are used only for built-in labs, and only if the heap is large enough. */
     public static boolean suit(Lab lab) {
         return !ActiveCourse.owns(lab.id()) && Runtime.getRuntime().maxMemory() >= HEAP_BYTES_MIN;
     }
@@ -61,7 +61,8 @@ public final class Tapes {
                 seed,
                 (check, sample, real) ->
                         playback.passes(check, sample) ? TryExecutionResult.satisfied() : real.execute(sample));
-        // The run with another order of sets takes its calls from the real checks.
+        // If the mutant has read the order of a hash set, the check of determinism repeats the calls of the other
+        // checks with another order. Skipped tries give it no calls, so such a mutant is graded without tapes.
         return usedOrder(mutant.instances())
                         || mutant.bonus().usable().filter(Tapes::usedOrder).isPresent()
                 ? grader.gradeTasks(mutant, seed)
@@ -90,11 +91,12 @@ public final class Tapes {
         /** Whether the mutant is known to pass that try. It may hang, so call this under a kill switch. */
         public boolean passes(CheckInfo check, List<Object> sample) {
             Tape tape = tapes.get(new Key(check.id(), sample));
-            // What a limit costs depends on the steps of each method, which only the real checks count.
+            // A mutant that may have hit a limit gets the real checks: its result then depends on the steps of each
+            // method, which a replay does not count.
             return tape != null && mutant.budget().shareUsed() < 1 && fits(tape);
         }
 
-        /** How many calls of methods the tapes have spared since this was last asked. */
+        /** The number of method calls in skipped tries. Reading it resets the count. */
         long takeCalls() {
             long taken = calls;
             calls = 0;

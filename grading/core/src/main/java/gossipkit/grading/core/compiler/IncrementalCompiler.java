@@ -43,7 +43,7 @@ public final class IncrementalCompiler {
     }
 
     /**
-     * The classes of those sources, before the gate; empty if they need a whole compilation.
+     * Compiles those sources, without checking them for forbidden code. Empty if all files must be compiled again.
      *
      * @param edited may lack files that its other files do not use, such as those of a bonus
      */

@@ -36,7 +36,10 @@ record DroppedRun(CheckCatalogue catalogue, SuiteSettings settings) {
                 .checks();
     }
 
-    /** A test that shares its class with a dropped one may have failed only because it builds on that. */
+    /**
+     * Runs a failed test again, now with the dropped tests, and returns the better result. The test may need state that
+     * a dropped test of its class sets up.
+     */
     private CheckResult retried(CheckResult first, LoadedSubject subject, long seed) {
         CheckInfo check = first.check();
         if (first.passed()

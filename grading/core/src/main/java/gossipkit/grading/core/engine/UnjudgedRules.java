@@ -27,7 +27,10 @@ public final class UnjudgedRules {
     private final Map<String, Set<Integer>> tasksByRule = new HashMap<>();
     private final Set<String> problems = new ConcurrentSkipListSet<>();
 
-    /** A task can break the rules that the lab's own checks of it name, including those that a course drops. */
+    /**
+     * Collects the tasks for which each rule can be reported: those in which one of the lab's own checks names the
+     * rule, even if the course drops that check.
+     */
     public UnjudgedRules(Lab graded) {
         lab = Labs.whole(graded.id());
         for (CheckInfo check : CheckCatalogue.unverified(lab).checks()) {
@@ -45,7 +48,7 @@ public final class UnjudgedRules {
         return NamedRules.reportingTo(this::examine, grade);
     }
 
-    /** One line for each name, with its place and the remedy. */
+    /** One message for each rule or clause that is never judged, with the check's file and line, and the reason. */
     public List<String> problems() {
         return List.copyOf(problems);
     }

@@ -46,7 +46,7 @@ final class Timeouts {
 
     private Timeouts() {}
 
-    /** The method's timeouts come before those of its class, and a class's before those around or above it. */
+    /** The nearest timeout: that of the method, or else of its class, of a superclass, or of an enclosing class. */
     static Optional<Long> millisOf(CheckInfo check) {
         ListedTests tests = check.lab().project().listed();
         Method test = check.method();
@@ -57,7 +57,7 @@ final class Timeouts {
                         tests.code(test.getDeclaringClass()).stream().flatMap(code -> asserted(code, test.getName()))));
     }
 
-    /** The timeout of an annotation or a rule. That of an assertion covers only its lambda. */
+    /** The timeout from an annotation or a JUnit 4 rule. Ignores {@code assertTimeout}, which covers only its lambda. */
     static Optional<Long> ofWholeMethod(CheckInfo check) {
         return nearest(check, annotated(check.method()));
     }
@@ -112,7 +112,7 @@ final class Timeouts {
                 .map(field -> storedIn(type, field.name));
     }
 
-    /** The assertion may be in another method of the class. */
+    /** The timeouts of the {@code assertTimeout} calls in that test, and in the methods of its class that it calls. */
     private static Stream<Optional<Long>> asserted(ClassNode type, String test) {
         return Reachable.from(
                         List.of(test),
@@ -175,7 +175,10 @@ final class Timeouts {
         return push.getOpcode() == Opcodes.LCONST_1 ? Optional.of(1L) : Optional.empty();
     }
 
-    /** Frames stay in, so that the last branch of a condition does not pass for its value. */
+    /**
+     * The preceding instructions, nearest first. They include stack map frames, which mark where branches join.
+     * Otherwise {@code slow ? 900 : 20} would be read as the constant 20.
+     */
     private static Stream<AbstractInsnNode> before(AbstractInsnNode instruction) {
         return Stream.iterate(instruction.getPrevious(), Objects::nonNull, AbstractInsnNode::getPrevious)
                 .filter(one -> one.getOpcode() >= 0 || one.getType() == AbstractInsnNode.FRAME);

@@ -29,7 +29,10 @@ import org.apache.commons.lang3.ClassUtils;
  */
 final class DirectCalls {
 
-    /** What works only inside jqwik's engine. In a class file, the length of a name precedes it. */
+    /**
+     * Finds uses of jqwik features that need its engine. A class file stores a name after its length, so
+     * {@code \x06sample} matches exactly the name {@code sample}.
+     */
     private static final Pattern NEEDS_ENGINE = Pattern.compile(
             "net/jqwik/api/(lifecycle|statistics|footnotes|domains|sessions|state|stateful)/|\\x06sample|\\x0csampleStream");
 
@@ -39,7 +42,12 @@ final class DirectCalls {
     private static final Map<Method, Boolean> ALLOWED = new ConcurrentHashMap<>();
     private static final Map<Scan, Boolean> SCANS = new ConcurrentHashMap<>();
 
-    /** The kit's harness is known to need no engine, and reading all of it would delay each grade. */
+    /**
+     * A search of class files for {@link #NEEDS_ENGINE}.
+     *
+     * @param withHarness whether to search the code that the class uses too. Released checks skip that to save time,
+     *     since their harness is known to need no engine.
+     */
     private record Scan(Class<?> checks, boolean withHarness) {
 
         boolean needsEngine() {
@@ -59,7 +67,10 @@ final class DirectCalls {
         return property.getDeclaringClass() == checks && ALLOWED.computeIfAbsent(property, DirectCalls::decide);
     }
 
-    /** The list has no full package names, or each lab's fingerprint would depend on all labs. */
+    /**
+     * Whether a release has shipped that check. The list omits the prefix {@code gossipkit.tests.}, because a full
+     * package name would count as a dependency, and each lab's fingerprint would then cover all labs.
+     */
     static boolean isReleased(Method check) {
         String checks = check.getDeclaringClass().getName().replace("gossipkit.tests.", "");
         return RELEASED.contains(Stream.of(check.getParameterTypes())
@@ -77,7 +88,7 @@ final class DirectCalls {
                 && !SCANS.computeIfAbsent(new Scan(checks, !released), Scan::needsEngine);
     }
 
-    /** jqwik uses one instance for all tries, and closes it at the end. */
+    /** jqwik keeps one instance for all tries and then closes it. A direct call of one try cannot reproduce that. */
     private static boolean isStateless(Class<?> checks) {
         return !AutoCloseable.class.isAssignableFrom(checks)
                 && Stream.<Class<?>>iterate(checks, type -> type != null, Class::getSuperclass)
@@ -86,14 +97,17 @@ final class DirectCalls {
                                 Modifier.isStatic(field.getModifiers()) && Modifier.isFinal(field.getModifiers()));
     }
 
-    /** An object of the subject, or a harness around one, would outlive the try that has made it. */
+    /** Whether a field could keep an object of the tested class, or a harness around one, from one try to the next. */
     private static boolean mayHoldSubject(Class<?> checks) {
         return Stream.of(checks.getDeclaredFields())
                 .map(Field::getType)
                 .anyMatch(type -> type.getName().startsWith("gossipkit.") && !type.isRecord() && !type.isEnum());
     }
 
-    /** A history, or a scalar from jqwik's own generators. A teacher's generator of anything else may call the subject. */
+    /**
+     * Whether a replay token can hold that argument: a history, or a scalar from jqwik's default generators. Any other
+     * generator may call the tested class, and a token would not repeat those calls.
+     */
     private static boolean fitsToken(Parameter parameter) {
         ForAll source = parameter.getAnnotation(ForAll.class);
         if (source == null) {
@@ -103,7 +117,7 @@ final class DirectCalls {
         return isDefault && isScalar(parameter.getType()) || isHistory(parameter);
     }
 
-    /** The steps of a history are types of the checks, and not of the JDK or the lab's API. */
+    /** A history is a list of steps that are plain data, of a type that the checks declare. {@code List<String>} is none. */
     private static boolean isHistory(Parameter parameter) {
         Type type = parameter.getParameterizedType();
         String ownPackage =

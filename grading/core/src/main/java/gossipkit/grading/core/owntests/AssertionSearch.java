@@ -25,7 +25,10 @@ record AssertionSearch(List<MethodNode> methods, Map<String, String> given) {
             "[aA]ssert(?!ionStatus)|/truth/|BDDMockito.then|junit/rules/|\\.(fail|check|verify|require|orElseThrow)(?![a-z])");
     private static final Pattern ASSERTING_SOURCE = Pattern.compile("assert|throw");
 
-    /** Whether there is one outside those tests. Helpers always count: JUnit may call them itself. */
+    /**
+     * Whether the code has an assertion if those tests are ignored, unless other code calls them. Methods that are not
+     * tests are always searched, since JUnit may call them, as it does with {@code @AfterEach}.
+     */
     boolean findsOneOutside(List<MethodNode> tests) {
         List<MethodNode> start = methods.stream()
                 .filter(method -> !tests.contains(method) && !method.name.startsWith("lambda$"))

@@ -13,7 +13,7 @@ import java.util.SortedMap;
 
 /** What a handout needs to grade tests as the instructor's kit does, in a lab where learners write only tests. */
 public record PublicMutants(SortedMap<String, String> reference, List<Mutant> mutants) {
-    /** Its file in the index of the project. */
+    /** The name of the file that holds this record in the project's index. */
     public static final String FILE = "mutants.json";
 
     /** @param change names the lines that differ from the reference */
@@ -30,7 +30,7 @@ public record PublicMutants(SortedMap<String, String> reference, List<Mutant> mu
         });
     }
 
-    /** Compiles them, and names each mutant by its change. */
+    /** Compiles the reference and the mutants, and names each mutant by its change. */
     public TestBench bench(Lab lab) {
         SubjectSources given = new SubjectSources("the given code", lab, reference);
         List<SubjectSources> sources = new ArrayList<>(List.of(given));

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import org.objectweb.asm.Opcodes;
 
 /**
- * A lab's Mockito, for learners' tests. It gets no agent, with which a test could change classes of the JDK or the kit
- * for later runs. So each mock is a subclass.
+ * A lab's Mockito, set up for learners' tests. It makes mocks by subclassing and runs without its Java agent, because
+ * the agent would let a test change classes of the JDK or the kit for later runs.
  */
 public final class GuardedMockito {
 
@@ -25,7 +25,7 @@ public final class GuardedMockito {
 
     private GuardedMockito() {}
 
-    /** Its place beside the jars of all labs, since labs may have different versions. */
+    /** Each lab has its own Mockito jar, since labs may use different versions. */
     static Path jarOf(Lab lab, Path folder) {
         return folder.resolve("mockito-jars/" + lab + ".jar");
     }

@@ -3,7 +3,7 @@ package gossipkit.grading.core.submission;
 import gossipkit.grading.core.base.GraderFault;
 import java.lang.reflect.InvocationHandler;
 
-/** Frees the objects of a property's earlier tries, since a thousand tries could fill the sandbox with correct objects. */
+/** Frees the objects of a property's earlier tries. Otherwise even correct code could run out of memory in 1,000 tries. */
 public final class TryObjects {
 
     private static final int OBJECTS_KEPT = 50;
@@ -19,7 +19,7 @@ public final class TryObjects {
         this.subject = subject;
     }
 
-    /** A try has passed. Without this call, nothing is freed. */
+    /** Call this after each try that passes, so that its objects can be freed. */
     public void endTry() {
         currentTry++;
     }
@@ -40,7 +40,7 @@ public final class TryObjects {
         return freedTooEarly;
     }
 
-    /** Wraps a new object. Once that is freed, a call ends the property, with and without a sandbox. */
+    /** Wraps a new object so that a call throws once the object is freed. A run without a sandbox thus behaves the same. */
     public InvocationHandler watch(InvocationHandler object) {
         int ownTry = currentTry;
         return (proxy, method, arguments) -> {

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A claim about all elements of an empty list holds, so the properties that authors copy must not rely on one. */
+/**
+ * An assertion on each element of an empty list always passes. Authors copy these properties, so no try may pass that
+ * way.
+ */
 class ClassicMistakeChecksTest {
 
     private final CheckCatalogue catalogue = CheckCatalogue.of(Swim.LAB);

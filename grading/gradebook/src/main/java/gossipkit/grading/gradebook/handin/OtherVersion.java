@@ -17,12 +17,15 @@ public record OtherVersion(Submission code, Optional<Long> lateDays, Notice noti
         return lateDays.map(own::forVersion).orElse(own);
     }
 
-    /** Whether the graded code may be the instructor's. It must then not cost the learner this version's mark. */
+    /** Whether this version's mark replaces a lower one. It does if the graded code may be the instructor's work. */
     public boolean countsIfBetter() {
         return notice.kind() == Notice.Kind.VERSION;
     }
 
-    /** The notice with this version's mark. Work that would gain neither points nor a pass needs none. */
+    /**
+     * The notice, with this version's mark added. Empty if this version gets neither more points nor a pass that the
+     * learner lacks, unless {@link #countsIfBetter} holds.
+     */
     public Optional<Notice> noticeFor(Optional<Mark> given, Optional<Mark> other) {
         if (other.isEmpty()) {
             return Optional.of(new Notice(
@@ -39,7 +42,7 @@ public record OtherVersion(Submission code, Optional<Long> lateDays, Notice noti
                 .filter(any -> gainsPoints || gainsPass || countsIfBetter());
     }
 
-    /** The notice that this version's mark is given in place of that one. */
+    /** Tells the instructor that the learner gets this version's mark instead of the mark of the graded code. */
     public Notice noticeThatItReplaces(Optional<Mark> graded) {
         return new Notice(
                 notice.kind(),

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The code for which the instructor has entered late days. Those days also apply to any later code, however late. */
+/**
+ * Remembers which code a learner had handed in when the instructor entered late days. Those days also apply to code
+ * that arrives later, so the instructor gets a notice if the code changes.
+ */
 final class TypedDaysRecord {
 
     private static final String FILE = "code-with-days.csv";
@@ -37,7 +40,10 @@ final class TypedDaysRecord {
         }
     }
 
-    /** Records the code, unless the same days were entered for other code. So the notice repeats until it is answered. */
+    /**
+     * Records the code's hash, or returns a notice if the same days were entered for other code. The old hash then
+     * stays, so each batch repeats the notice until the instructor changes the days or deletes the line.
+     */
     Optional<Notice> add(Learner learner, BigDecimal days, String hash) {
         String key = Words.key(learner.key());
         Entry now = new Entry(graded, days.stripTrailingZeros().toPlainString(), hash);

@@ -9,12 +9,12 @@ import java.util.Optional;
 /**
  * A learner's final mark, as {@link MarkingScheme} computes it.
  *
- * @param score what the kit gave the submission, of 100; with parts, its code
- * @param points the final mark, of 100
- * @param passed whether that passes
- * @param remark why, in a line
- * @param account the sum for the learner's report, a line each; empty if the mark is just the score
- * @param capped whether the course's limit for marks without a pass has lowered it
+ * @param score the kit's score, out of 100; if the mark has several parts, the score of the code
+ * @param points the final mark, out of 100
+ * @param passed whether the learner passes
+ * @param remark a one-line explanation of the mark
+ * @param account the lines of the calculation, for the learner's report; empty if the mark is just the score
+ * @param capped whether the course's {@code maxIfNotPassed} has lowered the mark
  */
 public record Mark(Points score, Points points, boolean passed, String remark, List<String> account, boolean capped) {
 
@@ -37,7 +37,7 @@ public record Mark(Points score, Points points, boolean passed, String remark, L
                 && (passed || other.filter(Mark::passed).isEmpty());
     }
 
-    /** This mark, for a report that shows the checks of later code. */
+    /** Adds a note that this mark is for an earlier version than the code in the learner's report. */
     public Mark ofEarlierCode() {
         List<String> sum = new ArrayList<>(
                 account.isEmpty()

@@ -13,7 +13,10 @@ import gossipkit.grading.instructor.batch.JobResult;
 import gossipkit.grading.instructor.batch.Pipeline;
 import java.util.Optional;
 
-/** Enters the scores of versions that only notices show. They get no report, and are no part of the cohort. */
+/**
+ * Enters the scores of learners' other commits into the gradebook, which compares them with the graded ones. These
+ * commits get no report, and do not count in the cohort's statistics.
+ */
 record OtherScores(Pipeline.ScoredReports reports, Gradebook gradebook) implements Pipeline.Reports {
 
     @Override

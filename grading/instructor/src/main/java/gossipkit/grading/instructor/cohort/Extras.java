@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 /** Runs the parts of a batch that no mark depends on. If one fails, the instructor gets a notice, and still the marks. */
 public record Extras(Gradebook gradebook) {
 
-    /** @param what the work, as it follows "could not" */
+    /** @param what completes the notice "the kit could not ...", so it starts with a verb */
     public <T> Optional<T> attempt(String what, Supplier<T> work) {
         try {
             return Optional.of(work.get());

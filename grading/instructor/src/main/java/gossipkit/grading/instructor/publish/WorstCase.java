@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 /** Estimates how long the code of a submission is graded if each task uses up its CPU time. */
 public final class WorstCase {
 
-    /** For starting and compiling, and for the runs that explain a failure. */
+    /** Time for starting and compiling, and for the runs that explain a failure. */
     private static final Duration OVERHEAD = Duration.ofMinutes(2);
 
-    /** A slow test first runs without the optimising compiler, and then in a new process. */
+    /** Extra time for each test: a slow one first runs without the optimising compiler, and restarts in a new process. */
     private static final Duration RESTART = Duration.ofSeconds(5);
 
     private WorstCase() {}

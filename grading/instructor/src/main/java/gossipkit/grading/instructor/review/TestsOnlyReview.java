@@ -45,7 +45,7 @@ public record TestsOnlyReview(KitFolder kit, Lab lab) {
                                 + "\n" + String.join("\n", grade.reasons()).indent(2) + REMEDY);
     }
 
-    /** The end of an import: the grade of the teacher's tests, and advice on the pass mark. */
+    /** The text that an import prints last: the grade of the teacher's tests, and advice on the pass mark. */
     public String text() {
         long bare = Math.round(100 * new GradedMutants(kit, lab).shareOfBareCalls());
         String advice = bare == 100

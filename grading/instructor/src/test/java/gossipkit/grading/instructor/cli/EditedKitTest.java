@@ -50,7 +50,7 @@ class EditedKitTest {
     @BeforeEach
     void recordLab() throws IOException {
         copy(REFERENCE);
-        // A pass of the unchanged reference may be in the user's cache.
+        // Change the reference, so that no result in the user's cache applies to it.
         edit(REFERENCE + "/VersionedRegister.java", "\\z", "class Unused {}\n");
         subjects = new Subjects(new KitFolder(root));
         mutant = KnownMutants.of(LAB, subjects.mutants().list()).get(0);

@@ -18,7 +18,7 @@ public record EarlyPage(Map<Lab, List<String>> findings) {
             + " The command replaces it when it ends. If you have stopped the command, run it again."
             + " Any JSON files and mutation-report.html beside it are from an earlier report.";
 
-    /** For the layout. */
+    /** The page's title, in the form that the layout template takes. */
     public Page page() {
         return Page.of("How good the checks are (incomplete) - Gossip Kit");
     }

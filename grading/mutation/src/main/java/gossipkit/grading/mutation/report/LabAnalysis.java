@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Makes the report of a lab, and before it the score. It grades only what neither the record nor the cache has. */
+/** Computes a lab's mutation score first, and then its full report. It reuses recorded and cached results. */
 public final class LabAnalysis {
 
     private final KitFolder kit;
@@ -64,7 +64,8 @@ public final class LabAnalysis {
         try {
             decided = kills.decide(this::gradeReference, progress);
         } catch (GraderFault fault) {
-            // A check that throws on the reference too cannot grade a mutant. The score names that check.
+            // Ignore the fault only if the reference fails a check too. The result then names that check instead of
+            // giving a score.
             if (grade == null || hasScore()) {
                 throw fault;
             }
@@ -78,7 +79,10 @@ public final class LabAnalysis {
         return grade.result().allFailures().isEmpty();
     }
 
-    /** Whether the report will follow the score at once. What outdates the reference's grade outdates the verdicts too. */
+    /**
+     * Whether {@link #report} has nothing slow left to run. The classic mutants' verdicts are taken to be cached if the
+     * reference's grade was, since an edit of the checks or the reference invalidates both.
+     */
     public boolean isComplete() {
         return !hasScore() || kills.isComplete() && grade.origin() == Origin.CACHE;
     }
@@ -121,7 +125,10 @@ public final class LabAnalysis {
         }
     }
 
-    /** A report holds points, texts of the card and line numbers, so it depends on more than a mutant's line. */
+    /**
+     * A cache for whole reports. They hold points and texts of {@code lab.yaml}, so a change of those invalidates this
+     * cache, although the kill matrix stays valid.
+     */
     private ResultStore reports(String name) {
         return new ResultStore(
                 ResultStore.inCache(kit, lab, name), "", Fingerprint.ofSuite(lab.id(), true) + Fingerprint.of(lab));

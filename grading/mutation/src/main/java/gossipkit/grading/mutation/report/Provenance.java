@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where the results of a report come from. Those of PIT say it in their {@link PitOutcome}.
+ * Whether each result of a report was recorded, cached or computed now. For PIT's results, see {@link PitOutcome}.
  *
- * @param mutants one for each mutant of the matrix and each seed
- * @param classicRuns one for each classic mutant's verdict and smallest run
- * @param reference that of the reference's grade
+ * @param mutants the origin of each mutant's result with each seed
+ * @param classicRuns the origin of each classic mutant's verdict and smallest run
+ * @param reference the origin of the reference's grade
  * @param cache the folder with the lab's cached results
  */
 public record Provenance(List<Origin> mutants, List<Origin> classicRuns, Origin reference, Path cache) {

@@ -7,10 +7,10 @@ import gossipkit.grading.mutation.MutantResult;
 import java.util.List;
 
 /**
- * The way from a rule to its code.
+ * A rule of the lab, with the checks and the mutants that cover it.
  *
  * @param checks the class and method of each check that names the rule, as Maven's {@code -Dtest} takes them
- * @param mutants the written mutants that break it
+ * @param mutants the written mutants that break the rule
  */
 public record RuleCoverage(Rule rule, List<String> checks, List<MutantResult> mutants) {
 

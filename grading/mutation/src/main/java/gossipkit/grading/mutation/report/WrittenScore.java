@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What becomes of a lab's written mutants. This is known long before the whole matrix.
+ * Which of a lab's written mutants are killed. This is known long before the whole kill matrix.
  *
  * @param matrix may be incomplete, except for each mutant's status
  */
@@ -53,7 +53,10 @@ public record WrittenScore(KillMatrix matrix) {
         return lines;
     }
 
-    /** Null if an old report has no such score, and its mutants may include generated ones. */
+    /**
+     * The score of the written mutants in an earlier report. An old report has only a total, which is used if the lab
+     * has no generated mutants. Otherwise the result is null.
+     */
     private Score scoreIn(Snapshot report) {
         boolean allAreWritten =
                 matrix.mutants().stream().map(MutantResult::mutant).noneMatch(KnownMutant::isGenerated);

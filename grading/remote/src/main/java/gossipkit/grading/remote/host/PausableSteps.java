@@ -6,8 +6,9 @@ import java.lang.invoke.MethodType;
 import java.lang.invoke.MutableCallSite;
 
 /**
- * How the classes of an imported lab report their {@link Steps}. Counting can make a tight loop ten times slower, so it
- * pauses while a timeout is measured. Unlike a flag, a call site then costs compiled code nothing.
+ * Counts the {@link Steps} of an imported lab's classes. Counting can make a tight loop ten times slower, so it can
+ * pause while a timeout is measured. The switch is a {@link MutableCallSite}, because the JIT compiler removes a paused
+ * call entirely, whereas a flag would be read at each step.
  */
 public final class PausableSteps {
 

@@ -18,7 +18,7 @@ public final class Recursion {
 
     private Recursion() {}
 
-    /** {@code merge (Node.java:12) repeats}; empty unless this is a stack overflow in which the submission repeats. */
+    /** A text such as {@code merge (Node.java:12) repeats}; empty unless the submission's recursion overflowed the stack. */
     public static Optional<String> in(Throwable thrown, Predicate<String> isOfSubmission) {
         if (!(thrown instanceof StackOverflowError)) {
             return Optional.empty();

@@ -5,15 +5,15 @@ import gossipkit.grading.remote.host.LongCalls;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What one timeout covers: a run of a test method, or the lambda of an assertion. Steps cannot measure it, since plain
- * Java takes anything from a tenth of a nanosecond to many microseconds for one. So it sums CPU time.
+ * Sums the CPU time of the code under one timeout: a run of a test method, or the lambda of an assertion. Counting
+ * steps would not do, since a step takes anything from a tenth of a nanosecond to many microseconds.
  */
 final class TimedScope {
 
-    /** For loading classes and compiling them, which an earlier test may have done under JUnit. */
+    /** Extra time for class loading and JIT compilation. Under plain JUnit, an earlier test may already have done both. */
     private static final long WARM_UP_MILLIS = 1_000;
 
-    /** More than the kit spends on counting a step, so that counting never uses up a timeout. */
+    /** An upper bound on the time for counting one step. It is subtracted, so that counting never uses up a timeout. */
     private static final long NANOS_OF_STEP = 10;
 
     private static final long NANOS_OF_CALL = 100;

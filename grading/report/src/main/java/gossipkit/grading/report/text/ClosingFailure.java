@@ -8,10 +8,10 @@ import gossipkit.grading.core.result.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The failure at the end of a terminal: first the end of its run, and then all that a learner needs to act. */
+/** The failure that a grade prints last: the end of its sequence diagram, and then its message, hint and replay command. */
 record ClosingFailure(Paint paint, String subject, int hintSteps, CheckCatalogue checks) {
 
-    /** Of 24 rows, the others hold the next task, the score and the shell's prompt. */
+    /** Leaves room on a terminal of 24 rows for the next task, the score and the shell's prompt. */
     private static final int ROWS_MAX = 18;
 
     private static final int DIAGRAM_ROWS_MAX = 16;
@@ -43,7 +43,7 @@ record ClosingFailure(Paint paint, String subject, int hintSteps, CheckCatalogue
         return String.join("\n", lines) + "\n";
     }
 
-    /** Whether it counts the random choices of one member. No single step of such a run is wrong. */
+    /** Whether a statistical check of one member has failed. It gets no diagram, since no single step is wrong. */
     private boolean isAboutChance(CheckReport check) {
         return check.alone()
                 && check.outcome() == Outcome.FAILED

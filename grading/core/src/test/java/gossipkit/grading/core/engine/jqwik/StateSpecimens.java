@@ -14,7 +14,7 @@ public class StateSpecimens {
 
     private final Register field = Claim.register();
 
-    /** Plain jqwik would run in a new JVM each time. */
+    /** Resets the counter, as the new JVM of an ordinary jqwik run would. */
     public static void forgetCalls() {
         calls = 0;
     }

@@ -13,7 +13,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.lifecycle.BeforeTry;
 
-/** Properties with a fixture, at the limits of what the kit runs. */
+/** Properties with a fixture that are hard on the grader: they shrink, make many objects, reuse old ones, or throw. */
 @Checks("overwrite")
 public class TeacherSpecimens {
 
