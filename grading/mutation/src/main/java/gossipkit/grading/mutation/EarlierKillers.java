@@ -14,7 +14,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
 final class EarlierKillers {
 
     /** A constant in place of the hashes of checks and code, so that the entries stay valid after an edit. */
-    private static final String ANY = "";
+    private static final String NO_HASH = "";
 
     private final CheckCatalogue catalogue;
     private final FailureRecord committed;
@@ -23,16 +23,16 @@ final class EarlierKillers {
     EarlierKillers(KitFolder kit, CheckCatalogue catalogue, FailureRecord committed) {
         this.catalogue = catalogue;
         this.committed = committed;
-        this.store = new ResultStore(ResultStore.inCache(kit, catalogue.lab(), "earlier killers"), "", ANY);
+        this.store = new ResultStore(ResultStore.inCache(kit, catalogue.lab(), "earlier killers"), "", NO_HASH);
     }
 
     void remember(KnownMutant mutant, MutantFailures found) {
-        store.put(mutant.id(), ANY, found);
+        store.put(mutant.id(), NO_HASH, found);
     }
 
     /** The killers that still exist, the cheapest first. */
     List<CheckInfo> of(KnownMutant mutant) {
-        Map<String, String> failed = store.find(mutant.id(), ANY, MutantFailures.class)
+        Map<String, String> failed = store.find(mutant.id(), NO_HASH, MutantFailures.class)
                 .or(() -> committed.findEarlier(mutant))
                 .map(MutantFailures::checks)
                 .orElse(Map.of());

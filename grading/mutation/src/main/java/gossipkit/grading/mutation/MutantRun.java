@@ -157,7 +157,7 @@ public final class MutantRun {
 
     /** Only one seed gets tapes, since they are large. */
     private GradeReport gradeTasks(LoadedSubject mutant, long one) {
-        if (grades++ == GRADES_WITHOUT_TAPES && Tapes.suit(grader.lab())) {
+        if (grades++ == GRADES_WITHOUT_TAPES && Tapes.areUsableFor(grader.lab())) {
             tapes = Ungradable.orFault(() -> recordReference(one));
         }
         return tapes != null && tapes.seed() == one ? tapes.grade(mutant, grader) : grader.gradeTasks(mutant, one);

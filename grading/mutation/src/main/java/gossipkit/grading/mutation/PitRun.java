@@ -55,7 +55,7 @@ final class PitRun {
      * @throws gossipkit.grading.core.base.GraderFault if the unchanged class does not pass the checks
      */
     Stretch run(CheckCatalogue checks, int first, int end, Progress progress) throws Ungradable {
-        return run(checks, first, end, progress, Tapes.suit(checks.lab()));
+        return run(checks, first, end, progress, Tapes.areUsableFor(checks.lab()));
     }
 
     /** @param taped changes only the speed */

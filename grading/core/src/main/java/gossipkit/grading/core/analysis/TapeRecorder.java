@@ -28,7 +28,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
 /** Records a {@link Tape} of each try of one suite's run, and marks the tapes that cannot replace their try. */
 final class TapeRecorder implements Suite.Interceptor {
 
-    private static final Set<String> READING = Set.of(
+    private static final Set<String> READ_ONLY_METHODS = Set.of(
             "size",
             "isEmpty",
             "get",
@@ -64,7 +64,7 @@ final class TapeRecorder implements Suite.Interceptor {
     /** A tape that is never replayed, for the calls that are made between two tries. */
     private static Tape unusedTape() {
         Tape tape = new Tape();
-        tape.spoil();
+        tape.markUnreplayable();
         return tape;
     }
 
@@ -94,9 +94,9 @@ final class TapeRecorder implements Suite.Interceptor {
     }
 
     private void share(Object run) {
-        Set<Tape> judges = bySharedRun.computeIfAbsent(run, first -> new LinkedHashSet<>());
-        current.shareWith(judges);
-        judges.add(current);
+        Set<Tape> tapesOfRun = bySharedRun.computeIfAbsent(run, first -> new LinkedHashSet<>());
+        current.shareWith(tapesOfRun);
+        tapesOfRun.add(current);
     }
 
     private InvocationHandler make(Instances instances, Part part, Object[] given) throws Throwable {
@@ -106,14 +106,14 @@ final class TapeRecorder implements Suite.Interceptor {
         int member = tape.addMember(part, arguments, clock.instant());
         Answer made = Answer.of(() -> instances.make(arguments));
         if (made.thrown() != null || hasArray(arguments)) {
-            tape.spoil();
+            tape.markUnreplayable();
         }
         InvocationHandler object = (InvocationHandler) made.deliver();
         return (proxy, method, values) -> {
             Answer answer = Answer.of(() -> object.invoke(proxy, method, values));
             if (tape != current || values != null && hasArray(values)) {
-                tape.spoil();
-                current.spoil();
+                tape.markUnreplayable();
+                current.markUnreplayable();
             }
             tape.addCall(member, method, values, clock.instant(), answer);
             return watched(answer.deliver(), tape);
@@ -142,7 +142,7 @@ final class TapeRecorder implements Suite.Interceptor {
         }
         Class<?> type = result instanceof List ? List.class : result instanceof Set ? Set.class : Map.class;
         if (!type.isInstance(result) || elementsOf(result).stream().limit(1).anyMatch(TapeRecorder::mayChange)) {
-            tape.spoil();
+            tape.markUnreplayable();
             return result;
         }
         return watched(result, type, tape, tape.size());
@@ -150,8 +150,8 @@ final class TapeRecorder implements Suite.Interceptor {
 
     private static Object watched(Object result, Class<?> type, Tape tape, int callsSoFar) {
         return Proxy.newProxyInstance(Tape.class.getClassLoader(), new Class<?>[] {type}, (proxy, method, values) -> {
-            if (tape.size() != callsSoFar || !READING.contains(method.getName())) {
-                tape.spoil();
+            if (tape.size() != callsSoFar || !READ_ONLY_METHODS.contains(method.getName())) {
+                tape.markUnreplayable();
             }
             Object read = ReflectionSupport.invokeMethod(method, result, values);
             return VIEWS.contains(method.getReturnType())

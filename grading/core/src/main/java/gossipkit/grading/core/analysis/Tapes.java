@@ -40,7 +40,7 @@ public final class Tapes {
     }
 
     /** Tapes are used only for built-in labs, and only if the heap is large enough. */
-    public static boolean suit(Lab lab) {
+    public static boolean areUsableFor(Lab lab) {
         return !ActiveCourse.owns(lab.id()) && Runtime.getRuntime().maxMemory() >= HEAP_BYTES_MIN;
     }
 
@@ -107,7 +107,7 @@ public final class Tapes {
             if (fitting.containsKey(tape)) {
                 return fitting.get(tape);
             }
-            boolean fits = tape.premises().stream().allMatch(this::fits) && tape.fits(mutant);
+            boolean fits = tape.prerequisites().stream().allMatch(this::fits) && tape.fits(mutant);
             calls += fits ? tape.methodCalls() : 0;
             if (tape.isShared()) {
                 fitting.put(tape, fits);

@@ -28,9 +28,9 @@ import gossipkit.grading.instructor.cohort.ClassReport;
 import gossipkit.grading.instructor.cohort.ClassReport.Setting;
 import gossipkit.grading.instructor.cohort.ClassSchema;
 import gossipkit.grading.instructor.cohort.Entry;
-import gossipkit.grading.instructor.cohort.Extras;
 import gossipkit.grading.instructor.cohort.Gathering;
 import gossipkit.grading.instructor.cohort.KnownMistakes;
+import gossipkit.grading.instructor.cohort.OptionalSteps;
 import gossipkit.grading.report.platform.ReportFiles;
 import gossipkit.grading.report.text.Feedback;
 import gossipkit.grading.report.text.NotGraded;
@@ -69,7 +69,7 @@ public final class ReportWriter implements Pipeline.ScoredReports {
     private final Grader grader;
     private final Gathering gathering;
     private final Gradebook gradebook;
-    private final Extras extras;
+    private final OptionalSteps optionalSteps;
     private final Course course;
     private final Mistakes mistakes;
     private final ClassSchema schema;
@@ -95,10 +95,10 @@ public final class ReportWriter implements Pipeline.ScoredReports {
         this.mistakes = mistakes;
         this.schema = schema;
         this.starterHash = starterHash(subjects);
-        this.extras = new Extras(gradebook);
-        this.gathering = new Gathering(
-                extras.attempt("leave the starter out of the search for similar code", () -> starter(subjects))
-                        .orElse(List.of()));
+        this.optionalSteps = new OptionalSteps(gradebook);
+        this.gathering = new Gathering(optionalSteps
+                .attempt("leave the starter out of the search for similar code", () -> starter(subjects))
+                .orElse(List.of()));
         course.known()
                 .forEach(known ->
                         gathering.compareWith(known.name(), known.files().values()));
@@ -149,7 +149,8 @@ public final class ReportWriter implements Pipeline.ScoredReports {
                         .filter(file -> kind.changesGiven(sources.files().get(file)))
                         .toList());
         gradebook.inputs().add(submission.name(), Input.CODE, GradeKey.hash(sources));
-        extras.attempt(
+        optionalSteps
+                .attempt(
                         "search a submission for similar code",
                         () -> comparedByHash.computeIfAbsent(
                                 GradeKey.hash(sources),
@@ -251,7 +252,8 @@ public final class ReportWriter implements Pipeline.ScoredReports {
         List<List<String>> failures = gathering.failures();
         KnownMistakes known = failures.isEmpty()
                 ? KnownMistakes.of(List.of())
-                : extras.attempt(
+                : optionalSteps
+                        .attempt(
                                 "compare the submissions with the mutants",
                                 () -> mistakes.find(failures, () -> writeClassReport(out, PENDING)))
                         .orElse(KnownMistakes.absent("the comparison failed"));

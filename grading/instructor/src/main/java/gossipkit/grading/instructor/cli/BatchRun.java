@@ -115,7 +115,7 @@ final class BatchRun {
         }
         BatchResult result;
         try (ProgressLine line = terminal.progress("other commits");
-                Pipeline pipeline = pipeline(new OtherScores(reports, gradebook), line)) {
+                Pipeline pipeline = pipeline(new OtherVersionScores(reports, gradebook), line)) {
             result = pipeline.run(others, graders);
         }
         if (result.faults() > 0) {
@@ -131,7 +131,7 @@ final class BatchRun {
     private Pipeline pipeline(Pipeline.Reports reports, ProgressLine line) {
         // The other commits and the submissions share a cache, so both runs would say the same about it.
         Consumer<String> notices = text -> {
-            if (reports instanceof OtherScores ? toldForOthers.add(text) : !toldForOthers.contains(text)) {
+            if (reports instanceof OtherVersionScores ? toldForOthers.add(text) : !toldForOthers.contains(text)) {
                 terminal.notice(text);
             }
         };

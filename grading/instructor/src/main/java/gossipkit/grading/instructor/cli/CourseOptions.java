@@ -16,7 +16,7 @@ import gossipkit.grading.instructor.batch.HandInReader;
 import gossipkit.grading.instructor.batch.Submissions;
 import gossipkit.grading.instructor.batch.Unpacked;
 import gossipkit.grading.instructor.cohort.Comments;
-import gossipkit.grading.instructor.cohort.Extras;
+import gossipkit.grading.instructor.cohort.OptionalSteps;
 import gossipkit.grading.instructor.cohort.SharedMistake;
 import gossipkit.grading.mutation.Samples;
 import java.nio.file.Path;
@@ -65,7 +65,7 @@ final class CourseOptions {
                 .map(table -> Comments.of(table, SharedMistake.possibleKeys(lab, checks)))
                 .orElse(Comments.NONE);
         List<SubjectSources> known = new ArrayList<>();
-        new Extras(opened.gradebook())
+        new OptionalSteps(opened.gradebook())
                 .attempt("search for copies of the lab's solutions", () -> Samples.right(lab, equipment.kit()))
                 .ifPresent(known::addAll);
         earlier.forEach(folder -> addEarlier(folder, order, known, opened.terms()::tell));

@@ -14,7 +14,7 @@ import gossipkit.grading.instructor.guard.CourseGuard;
 import gossipkit.grading.instructor.guard.ReferenceGuard;
 import gossipkit.grading.instructor.publish.GradedLabs;
 import gossipkit.grading.instructor.publish.Platform;
-import gossipkit.grading.instructor.publish.WorstCase;
+import gossipkit.grading.instructor.publish.WorstCaseTime;
 import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.report.platform.MarkCoverage;
 import java.nio.file.Path;
@@ -88,7 +88,8 @@ final class PackageCommand extends Subcommand {
         }
         explainTime(
                 chosen,
-                handout.map(labs -> labs.limitedTo(lab.name()).minutes()).orElseGet(() -> WorstCase.minutes(graded)));
+                handout.map(labs -> labs.limitedTo(lab.name()).minutes())
+                        .orElseGet(() -> WorstCaseTime.minutes(graded)));
         if (chosen == Platform.GRADESCOPE) {
             explainGradescope(chosen.coverage(graded));
         }

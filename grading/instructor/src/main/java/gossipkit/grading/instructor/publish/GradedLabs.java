@@ -30,7 +30,7 @@ public record GradedLabs(List<String> names, int java, Optional<String> only) {
     /** The sum of their worst cases. A handout may have labs of a course that this command has not loaded. */
     public long minutes() {
         return only.map(List::of).orElse(names).stream()
-                .mapToLong(name -> Labs.has(name) ? WorstCase.minutes(Labs.of(name)) : MINUTES_OF_UNKNOWN_LAB)
+                .mapToLong(name -> Labs.has(name) ? WorstCaseTime.minutes(Labs.of(name)) : MINUTES_OF_UNKNOWN_LAB)
                 .sum();
     }
 

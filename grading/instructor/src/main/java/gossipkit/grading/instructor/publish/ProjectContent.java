@@ -34,11 +34,13 @@ public final class ProjectContent {
         SortedMap<String, byte[]> given = read(project, Role.GIVEN);
         SortedMap<String, byte[]> tests = read(project, Role.TESTS);
         given.putAll(tests);
-        SortedMap<String, byte[]> begun = starterFiles(project, starterFolder);
+        SortedMap<String, byte[]> fromStarter = starterFiles(project, starterFolder);
         Set<String> testFiles = new HashSet<>(tests.keySet());
-        Set<String> edited = new HashSet<>(begun.keySet());
+        Set<String> edited = new HashSet<>(fromStarter.keySet());
         edited.removeIf(path -> project.hasNamedStarter() && !path.endsWith(".java"));
-        begun.keySet().stream().filter(path -> isOfTests(path, begun.get(path))).forEach(testFiles::add);
+        fromStarter.keySet().stream()
+                .filter(path -> isOfTests(path, fromStarter.get(path)))
+                .forEach(testFiles::add);
         for (String path : List.copyOf(given.keySet())) {
             project.copyInStarter(path)
                     .map(file -> PathOrder.nameIn(starterFolder, file))
@@ -51,7 +53,7 @@ public final class ProjectContent {
                     });
         }
         if (!project.hasNamedStarter()) {
-            begun.keySet().removeAll(given.keySet());
+            fromStarter.keySet().removeAll(given.keySet());
             edited.removeAll(given.keySet());
         }
         if (project.isTestsOnly()) {
@@ -60,16 +62,16 @@ public final class ProjectContent {
                 String target = project.copyInStarter(path)
                         .map(file -> PathOrder.nameIn(starterFolder, file))
                         .orElse(path);
-                begun.put(target, Files.readAllBytes(project.project().resolve(path)));
+                fromStarter.put(target, Files.readAllBytes(project.project().resolve(path)));
                 edited.remove(target);
             }
         }
         all.putAll(given);
-        all.putAll(begun);
+        all.putAll(fromStarter);
         layout = new ProjectLayout(
                 all,
                 testFiles,
-                Optional.of(new ProjectLayout.NamedStarter(begun.keySet(), project.texts(Role.LEARNER)))
+                Optional.of(new ProjectLayout.NamedStarter(fromStarter.keySet(), project.texts(Role.LEARNER)))
                         .filter(any -> project.hasNamedStarter()),
                 earlier);
         all.forEach((path, content) -> {

@@ -36,9 +36,9 @@ public final class LabAnalysis {
     private final List<KnownMutant> known;
     private final MutantRun run;
     private final IncrementalMatrix kills;
-    private Found<GradeReport> grade;
+    private ResultWithOrigin<GradeReport> grade;
 
-    private record Found<T>(T result, Origin origin) {}
+    private record ResultWithOrigin<T>(T result, Origin origin) {}
 
     /** @param known the mutants of that reference */
     public LabAnalysis(KitFolder kit, SubjectSources reference, List<KnownMutant> known, MutantRun run) {
@@ -97,7 +97,7 @@ public final class LabAnalysis {
         List<Origin> ofClassics = new ArrayList<>();
         for (MutantResult result : ClassicMutants.among(matrix.compiled(), lab)) {
             String inputs = run.files(result.mutant()) + " " + run.seeds() + ClassicMutants.killerOf(result);
-            Found<MutantVerdict> verdict =
+            ResultWithOrigin<MutantVerdict> verdict =
                     cached(verdicts, result.mutant().id(), inputs, MutantVerdict.class, () -> run.verdict(result));
             classics.add(new ExplainedMutant(result, verdict.result()));
             ofClassics.add(verdict.origin());
@@ -134,10 +134,10 @@ public final class LabAnalysis {
                 ResultStore.inCache(kit, lab, name), "", Fingerprint.ofSuite(lab.id(), true) + Fingerprint.of(lab));
     }
 
-    private static <T extends Record> Found<T> cached(
+    private static <T extends Record> ResultWithOrigin<T> cached(
             ResultStore store, String id, String code, Class<T> type, Supplier<T> running) {
         return store.find(id, code, type)
-                .map(result -> new Found<>(result, Origin.CACHE))
-                .orElseGet(() -> new Found<>(store.get(id, code, type, running), Origin.NOW));
+                .map(result -> new ResultWithOrigin<>(result, Origin.CACHE))
+                .orElseGet(() -> new ResultWithOrigin<>(store.get(id, code, type, running), Origin.NOW));
     }
 }

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Estimates how long the code of a submission is graded if each task uses up its CPU time. */
-public final class WorstCase {
+public final class WorstCaseTime {
 
     /** Time for starting and compiling, and for the runs that explain a failure. */
     private static final Duration OVERHEAD = Duration.ofMinutes(2);
@@ -20,7 +20,7 @@ public final class WorstCase {
     /** Extra time for each test: a slow one first runs without the optimising compiler, and restarts in a new process. */
     private static final Duration RESTART = Duration.ofSeconds(5);
 
-    private WorstCase() {}
+    private WorstCaseTime() {}
 
     /** In minutes on one core, rounded up. */
     public static long minutes(Lab lab) {

@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ExtrasTest {
+class OptionalStepsTest {
 
     @Test
     void aFailureBecomesANotice(@TempDir Path folder, @TempDir Path out) throws IOException {
@@ -28,7 +28,7 @@ class ExtrasTest {
                 Schemes.plain(MarkingScheme.Work.CODE));
         gradebook.withhold("ada", "not graded");
 
-        assertThat(new Extras(gradebook).attempt("count", () -> Integer.parseInt("many")))
+        assertThat(new OptionalSteps(gradebook).attempt("count", () -> Integer.parseInt("many")))
                 .isEmpty();
 
         assertThat(gradebook.summary(folder)).containsIgnoringWhitespaces("could not count", "many");

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Runs the parts of a batch that no mark depends on. If one fails, the instructor gets a notice, and still the marks. */
-public record Extras(Gradebook gradebook) {
+public record OptionalSteps(Gradebook gradebook) {
 
     /** @param what completes the notice "the kit could not ...", so it starts with a verb */
     public <T> Optional<T> attempt(String what, Supplier<T> work) {

@@ -17,7 +17,7 @@ import java.util.Optional;
  * Enters the scores of learners' other commits into the gradebook, which compares them with the graded ones. These
  * commits get no report, and do not count in the cohort's statistics.
  */
-record OtherScores(Pipeline.ScoredReports reports, Gradebook gradebook) implements Pipeline.Reports {
+record OtherVersionScores(Pipeline.ScoredReports reports, Gradebook gradebook) implements Pipeline.Reports {
 
     @Override
     public JobKind kind() {
