@@ -21,7 +21,6 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
-          cache: maven
       - name: Check that the tag names the version
         run: |
           version=$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' pom.xml)

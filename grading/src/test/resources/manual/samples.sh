@@ -23,16 +23,15 @@ END
 sed 's/AccountTest/OverdraftTest/; s/10, 3/7, 8/' bank/AccountTest.java > bank/OverdraftTest.java
 
 cd term
-correct="$KIT_FOLDER/mutants/variants/versions/compares-first/VersionedRegister.java"
-for folder in submissions/abyron teams/otters last-year/cbabbage; do
+# RecipesIT inserts the commands at the top of that page, which also set $correct.
+@submissions@
+for folder in teams/otters last-year/cbabbage; do
     mkdir -p "$folder"
     cp "$correct" "$folder"
 done
 sed -n '/^package gossipkit.exercise.versions;/,/^}/p' "$KIT_FOLDER/exercise/versions/README.md" \
     > submissions/abyron/VersionedRegisterTest.java
-mkdir submissions/ghopper clones
-sed 's/Context both = /if (left == null) { return Order.EQUAL; } &/' "$correct" \
-    > submissions/ghopper/VersionedRegister.java
+mkdir clones
 printf '%s\n' Name,ID 'Ada Byron,abyron' 'Grace Hopper,ghopper' 'Alan Turing,aturing' > roster.csv
 
 commit() {

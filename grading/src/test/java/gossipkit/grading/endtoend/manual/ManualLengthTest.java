@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 class ManualLengthTest {
 
     @Test
-    void theTutorialHasUnder1000Words() {
-        assertThat(words(Checkout.path("grading/docs/TUTORIAL.md"))).isLessThan(1_000);
+    void theTutorialHasUnder700Words() {
+        assertThat(words(Checkout.path("grading/docs/TUTORIAL.md"))).isLessThan(700);
     }
 
     private static int words(Path page) {

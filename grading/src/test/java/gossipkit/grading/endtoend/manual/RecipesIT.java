@@ -3,9 +3,12 @@ package gossipkit.grading.endtoend.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.KitVersion;
+import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Programs;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.endtoend.install.Machine;
+import gossipkit.grading.endtoend.subjects.EditedReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +21,7 @@ import org.commonmark.node.Link;
 import org.commonmark.node.Node;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,7 +52,13 @@ class RecipesIT {
         Stream.of("unzip", "git").forEach(Programs::require);
         Programs.requireSandbox();
         run("unzip -q '" + Checkout.path(Machine.ZIP).toAbsolutePath() + "'", shared, 0);
-        String samples = Files.readString(Checkout.path("grading/src/test/resources/manual/samples.sh"));
+        String samples = Files.readString(Checkout.path("grading/src/test/resources/manual/samples.sh"))
+                .replace(
+                        "@submissions@",
+                        Markdown.read(DOCS.resolve("HOW-DO-I.md"))
+                                .all(FencedCodeBlock.class)
+                                .get(0)
+                                .getLiteral());
         run(samples, Files.createDirectory(shared.resolve("samples")), 0);
     }
 
@@ -80,6 +90,17 @@ class RecipesIT {
     @Tag("weekly")
     void everyOtherRecipeGivesTheResultThatItShows(String link) throws Exception {
         follow(link, copyOfSamples());
+    }
+
+    @Test
+    void theFirstThreeTasksGetAllPointsInTheTwoHourLab() throws Exception {
+        Path term = copyOfSamples();
+        follow("YOUR-COURSE.md#a-two-hour-lab", term);
+        EditedReference.afterTask(Labs.of("swim"), 3)
+                .files()
+                .forEach((name, text) -> OutputFolder.writeFile(term.resolve("ada/" + name), text));
+
+        assertThat(run("kit grade ada --course course", term, 0)).contains("passed: 100.0 of 100");
     }
 
     private Path copyOfSamples() throws Exception {

@@ -28,12 +28,6 @@ class TutorialIT {
 
     private static final Path ZIP = Checkout.path(Machine.ZIP);
 
-    /** The README shows these for a checkout. */
-    private static final String OTHER_USES = """
-            kit package github --out handout
-            kit report --lab versions --out report
-            """;
-
     @TempDir
     private Path folder;
 
@@ -55,17 +49,20 @@ class TutorialIT {
         List<FencedCodeBlock> blocks =
                 Markdown.read(Checkout.path("grading/docs/TUTORIAL.md")).all(FencedCodeBlock.class);
 
-        run(blocks.stream().map(TutorialIT::script).collect(Collectors.joining()) + OTHER_USES);
+        run(blocks.stream().map(TutorialIT::script).collect(Collectors.joining()));
 
-        Path results = folder.resolve("submissions-grades");
+        Path results = folder.resolve("swim-grades");
         assertThat(results.resolve("gradebook.csv")).hasSameTextualContentAs(folder.resolve("shown.csv"));
         assertThat(CodeSources.filesIn(results).values())
                 .filteredOn(file ->
                         file.toString().endsWith(".json") && !file.getParent().endsWith("kept"))
                 .contains(results.resolve("exports.json"))
                 .allSatisfy(Schemas::assertValid);
-        assertThat(folder.resolve("handout/.github/workflows/grade.yml")).isNotEmptyFile();
-        assertThat(folder.resolve("report/index.html")).isNotEmptyFile();
+        assertThat(folder.resolve("swim-handout/.github/workflows/grade.yml")).isNotEmptyFile();
+        assertThat(results.resolve("reports/aturing/report.html")).content().contains("no indirect probe");
+        assertThat(folder.resolve("mutation/report.html"))
+                .content()
+                .containsSubsequence("no-indirect-probe", "aSilentMemberIsProbedThroughOthers");
     }
 
     /** The tutorial has one block of each kind that is not a command, so the kind tells the file. */
