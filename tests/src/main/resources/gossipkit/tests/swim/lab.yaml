@@ -1564,7 +1564,8 @@ guarantees:
   false-suspicions-are-rare:
     says: lost messages rarely make a running member a suspect
     dependsOn: [P4.relays-are-asked, P4.broken-link-is-bridged, P5.not-too-early, P5.only-after-failed-probe,
-      P5.no-suspect-without-loss, P6.ack-ends-probe, P6.ack-after-timeout, P7.relay-does-not-probe]
+      P5.no-suspect-without-loss, P6.ack-ends-probe, P6.ack-after-timeout, P7.relay-does-not-probe,
+      P7.target-is-pinged, P7.ack-is-forwarded, P7.forwarded-ack-fields]
     hints:
       - When a link loses a Ping or its Ack, which other way can the answer take, and how long do you wait?
       - Follow a probe from probeTimeout (P4) through a relay (P7) to the forwarded Ack (P6). When do you suspect (P5)?

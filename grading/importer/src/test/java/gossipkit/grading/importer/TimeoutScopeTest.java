@@ -45,6 +45,11 @@ class TimeoutScopeTest {
             @Timeout(1) class Quick {
                 @Test void cheapCalls() { for (int i = 0; i < 30_000_000; i++) Shelf.get(i & 7); }
                 @Test void cheapSteps() { for (int i = 0; i < 40_000; i++) Shelf.find(1); }
+                @Test void keysWithoutHashCode() { Shelf.drain(6_000); }
+                @Test @Timeout(5) void manyLambdas() {
+                    for (int i = 0; i < 40_000; i++) Assertions.assertTimeout(Duration.ofSeconds(1), () -> Shelf.find(1));
+                }
+                @Test void deepRecursion() { for (int i = 0; i < 300; i++) Shelf.depth(9_000); }
                 @RepeatedTest(25) void rows() { for (int i = 0; i < 1_000; i++) Shelf.search(); }
                 @Test @Timeout(100) void outsideTheLambda() {
                     Shelf.spin(30_000_000);
@@ -69,6 +74,12 @@ class TimeoutScopeTest {
                 static int find(int book) { for (int i = 0; i < size(); i++) if (get(i) == book) return i; return -1; }
                 static boolean search() { return list.contains(1); }
                 static void spin(long times) { for (long i = 0; i != times; i++) hash = (hash * hash + i) % 1_000_003; }
+                static int depth(int n) { return n == 0 ? 0 : 1 + depth(n - 1); }
+                static void drain(int size) {
+                    var all = new java.util.HashSet<Shelf>();
+                    while (all.size() < size) all.add(new Shelf());
+                    for (Shelf last = null; !all.isEmpty(); all.remove(last)) for (Shelf one : all) last = one;
+                }
             }
             """;
 

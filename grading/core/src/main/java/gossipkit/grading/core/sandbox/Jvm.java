@@ -55,8 +55,12 @@ public final class Jvm {
             "-XX:MaxDirectMemorySize=16m");
 
     /** Two test engines and an assertion library are in it too. */
-    private static final List<String> TESTS =
-            List.of("-Xmx256m", "-Xmn12m", "-Xss1m", "-XX:MaxMetaspaceSize=128m", "-XX:MaxDirectMemorySize=16m");
+    private static final List<String> TESTS = List.of(
+            "-Xmx256m",
+            "-Xmn12m",
+            "-Xss" + Limits.STACK_BYTES,
+            "-XX:MaxMetaspaceSize=128m",
+            "-XX:MaxDirectMemorySize=16m");
 
     /** A JVM may crash on a damaged archive. At another address, each process would need a copy of its own. */
     private static final List<String> CACHED_ARCHIVE =

@@ -15,7 +15,7 @@ public class AbandonableThread extends Thread {
     private volatile boolean abandoned;
 
     protected AbandonableThread(Runnable work, String name) {
-        super(work, name);
+        super(null, work, name, Limits.STACK_BYTES);
     }
 
     /** Also wakes the thread, if it waits. */

@@ -37,6 +37,9 @@ public final class Limits {
     /** What the compiler may compute for one submission. */
     public static final Duration COMPILING = Duration.ofSeconds(10);
 
+    /** The stack of an imported test. {@link PausableSteps} makes small frames 2.5 times as large as in plain Java. */
+    public static final int STACK_BYTES = 2_560 << 10;
+
     /** How many megabytes of objects a submission may keep. */
     public static final int MEMORY_MEGABYTES = 128;
 

@@ -16,6 +16,7 @@ public final class LongCalls {
 
     private static final int LOOKS_BETWEEN_HEAP_READINGS = 64;
     private static final int SHORT_CALL_DIVISOR = 16;
+    private static final long STEPS_OF_LONG_CALL = 150_000_000;
 
     private final Map<Loop, Long> allowances = new ConcurrentHashMap<>();
     private final Set<Loop> endless = ConcurrentHashMap.newKeySet();
@@ -53,9 +54,11 @@ public final class LongCalls {
         PausableSteps.setPaused(false);
     }
 
-    /** Whether a call has got past the point at which a known endless loop is cut short. */
-    public static boolean isPastCut(long taken, long budget) {
-        return taken > budget / (SHORT_CALL_DIVISOR - 1);
+    /** Whether counting can still cut that call short: for growing data, or in a loop that has stopped an earlier call. */
+    public boolean needsSteps(long taken, long budget) {
+        boolean knowsLoop =
+                allowances.keySet().stream().anyMatch(loop -> loop.task().equals(task));
+        return taken <= (knowsLoop ? budget / (SHORT_CALL_DIVISOR - 1) : STEPS_OF_LONG_CALL);
     }
 
     void beginCall() {
@@ -78,7 +81,9 @@ public final class LongCalls {
         } else if (timeIsUp && ranAtHalfTime) {
             remember(loop, (wasPaused ? budget : taken) / SHORT_CALL_DIVISOR);
         } else if (!timeIsUp) {
-            return taken > allowances.getOrDefault(loop, budget) ? revisit(loop, line) : Optional.empty();
+            boolean isLong = taken > allowances.getOrDefault(loop, budget)
+                    || traced && taken > STEPS_OF_LONG_CALL && allowances.containsKey(loop);
+            return isLong ? revisit(loop, line) : Optional.empty();
         }
         return Optional.of(EndlessCall.tooLongAt(line));
     }

@@ -3,6 +3,7 @@ package gossipkit.grading.remote.testrunner;
 import gossipkit.grading.remote.host.AsItIs;
 import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.ForbiddenCall;
+import gossipkit.grading.remote.host.LongCalls;
 import gossipkit.grading.remote.host.PausableSteps;
 import gossipkit.grading.remote.host.StarterTodo;
 import gossipkit.grading.remote.host.Steps;
@@ -107,7 +108,8 @@ public final class CallMeter {
         if (next != scope && isCurrent()) {
             countCall();
             scope = next;
-            PausableSteps.setPaused(false);
+            // Each switch discards compiled code, so a pause lasts through the lambdas inside a timed method.
+            PausableSteps.setPaused(PausableSteps.isPaused() && next != null && stop == null);
             if (stop == null) {
                 Steps.limit(next == null ? untimedSteps() : next.stepsOfCall());
             }
@@ -115,7 +117,7 @@ public final class CallMeter {
     }
 
     /** Charges the test's CPU time to the timeout that covers it now, if one does. Another thread calls this. */
-    static Optional<TimedScope> sample(LongSupplier cpuNanos, BooleanSupplier isInSubmission) {
+    static Optional<TimedScope> sample(LongSupplier cpuNanos, BooleanSupplier isInSubmission, LongCalls judge) {
         CallMeter meter = current;
         synchronized (meter) {
             Optional<TimedScope> running = Optional.ofNullable(meter.scope).filter(any -> meter.stop == null);
@@ -125,7 +127,9 @@ public final class CallMeter {
                         meter.steps + Steps.taken(),
                         meter.callsOfAnyCode,
                         isInSubmission.getAsBoolean());
-                if (Steps.spent() == null && timed.samplesOverdue() == 0 && timed.isCostlyToCount(Steps.taken())) {
+                if (Steps.spent() == null
+                        && timed.samplesOverdue() == 0
+                        && timed.isCostlyToCount(Steps.taken(), judge)) {
                     PausableSteps.setPaused(true);
                 }
             });

@@ -13,11 +13,16 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Describes what has ended a test. The methods of an exception may be the submission's, so steps must still be counted. */
 record Endings(TestLoader loader) {
     private static final int CAUSES_MAX = 20;
+    /** The kit's replacements for parts of the JDK, and the collections that the sandbox does not compile. */
+    private static final Pattern SLOWER_IN_KIT = Pattern.compile(
+            "gossipkit.(tests.purity|grading.(?!.*Steps$))|com.google.common.jimfs|java.util.ImmutableCollections");
+
     private static final int CHARS_MAX = 20_000;
 
     /**
@@ -110,6 +115,17 @@ record Endings(TestLoader loader) {
         return new SlowCall(
                 own.isEmpty() ? "" : callName(own.get(own.size() - 1)) + " at " + place(own.get(0)),
                 frames(stack, loader::defines).findFirst().map(Endings::place).orElse(""));
+    }
+
+    /** Whether the submission is running on that stack, outside all that is slower in the kit than in plain Java. */
+    boolean runsAsInPlainJava(StackTraceElement[] stack) {
+        boolean isSlowedDown = false;
+        boolean isPlain = false;
+        for (StackTraceElement frame : stack) {
+            isSlowedDown |= SLOWER_IN_KIT.matcher(frame.getClassName()).lookingAt();
+            isPlain = loader.isWrittenByLearner(frame.getClassName()) ? !isSlowedDown : isPlain;
+        }
+        return isPlain;
     }
 
     private static Stream<StackTraceElement> frames(StackTraceElement[] stack, Predicate<String> isWanted) {

@@ -96,7 +96,8 @@ final class SlowCallWatch extends TimerTask implements Consumer<CheckProgress> {
         if (cpuMillisMax > 0) {
             CallMeter.sample(
                             () -> ManagementFactory.getThreadMXBean().getThreadCpuTime(tester.getId()),
-                            () -> !endings.callIn(tester.getStackTrace()).call().isEmpty())
+                            () -> endings.runsAsInPlainJava(tester.getStackTrace()),
+                            longCalls)
                     .ifPresent(this::checkTimeout);
             ProcessHandle.current()
                     .info()

@@ -44,8 +44,8 @@ final class TimedScope {
     }
 
     /** Whether the call under way would take several timeouts to reach its limit of steps. */
-    boolean isCostlyToCount(long stepsTaken) {
-        return stepsOfCall > Limits.STEPS_OF_SLOW_CALL && LongCalls.isPastCut(stepsTaken, stepsOfCall);
+    boolean isCostlyToCount(long stepsTaken, LongCalls judge) {
+        return stepsOfCall > Limits.STEPS_OF_SLOW_CALL && !judge.needsSteps(stepsTaken, stepsOfCall);
     }
 
     /** Charges the time since the last sample, if the submission is running. All numbers are running totals. */

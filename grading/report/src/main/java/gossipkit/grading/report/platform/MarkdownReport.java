@@ -93,8 +93,8 @@ final class MarkdownReport {
             text.append(room.take("\n## First failure\n\n" + fenced(failures.full(checks.get(0)))));
         }
         if (checks.size() > unfolded) {
-            line("\n<details><summary>Other failures, which may follow from the first: " + (checks.size() - unfolded)
-                    + "</summary>");
+            line("\n<details><summary>Other failures" + (unfolded > 0 ? ", which may follow from the first: " : ": ")
+                    + (checks.size() - unfolded) + "</summary>");
             checks.stream()
                     .skip(unfolded)
                     .forEach(check -> text.append(room.take("\n" + fenced(failures.full(check)))));

@@ -43,7 +43,10 @@ public final class ItemTable {
                 Locale.ROOT, "%5s / %2d", report.points(), report.item().points());
         if (paint.columns() < COLUMNS_WITH_BARS_MIN) {
             return (name.substring(0, width + 3) + points + "  "
-                            + remark(report).replace(" checks failed, including", " failed, including"))
+                            + remark(report)
+                                    .replaceFirst(
+                                            " checks failed, including (\\w+ essential one)[\\w, ]*",
+                                            " failed, including $1"))
                     .stripTrailing();
         }
         return (name + bar(report) + "  " + points + "   " + paint.weak(note) + remark(report)).stripTrailing();

@@ -161,6 +161,7 @@ public final class Result {
     /** What prevents the pass, as a noun: {@code classic mistake A (no indirect probe)}. */
     public static Optional<String> cause(GradeReport report) {
         return mistakes(report)
+                .map(mistakes -> namesMistakes(report) ? mistakes : tooFew(report) + ", and the symptom of " + mistakes)
                 .or(() -> unmetGuarantee(report)
                         .map(check -> (check.breaksGuarantee()
                                         ? "breaking "
