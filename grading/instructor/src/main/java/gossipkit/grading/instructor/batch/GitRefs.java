@@ -98,7 +98,7 @@ final class GitRefs {
                 add(text(log), REPLACED, places);
             }
         }
-        tables.logsOf(BRANCH_NAME.asMatchPredicate()).forEach(line -> add(line, REPLACED, places));
+        tables.branchLogs().forEach(line -> add(line, REPLACED, places));
         requireAtMost(places.size(), IDS_MAX);
         return places;
     }

@@ -1,20 +1,23 @@
 package gossipkit.grading.instructor.batch;
 
 import java.io.IOException;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.zip.DataFormatException;
+import java.util.zip.Inflater;
 import org.apache.commons.io.function.IOConsumer;
 import org.eclipse.jgit.internal.storage.io.BlockSource;
-import org.eclipse.jgit.internal.storage.reftable.LogCursor;
 import org.eclipse.jgit.internal.storage.reftable.RefCursor;
 import org.eclipse.jgit.internal.storage.reftable.ReftableReader;
+import org.eclipse.jgit.lib.Constants;
+import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.lib.Ref;
-import org.eclipse.jgit.lib.ReflogEntry;
 
 /** Reads untrusted reftables, and gives refs and reflogs as git's text files would have them. */
 final class Reftables {
@@ -24,7 +27,10 @@ final class Reftables {
 
     private static final int FILE_HEADER_BYTES = 24;
 
-    private final List<ReftableReader> tables = new ArrayList<>();
+    /** The footer has the position of the first log block this far from the end of the file. */
+    private static final int LOG_POSITION_FROM_END = 20;
+
+    private final List<byte[]> tables = new ArrayList<>();
     private final IOConsumer<Integer> budget;
 
     /** @param budget is told of all bytes that are read or unpacked, and throws if they are too many */
@@ -34,14 +40,17 @@ final class Reftables {
 
     /** Adds a table, which overrides the earlier ones. */
     void add(byte[] bytes) {
-        ReftableReader table = new ReftableReader(new ChargedBlocks(BlockSource.from(bytes)));
-        table.setIncludeDeletes(true);
-        tables.add(table);
+        tables.add(bytes);
     }
 
     Map<String, String> refs() throws IOException {
         Map<String, String> refs = new TreeMap<>();
-        readEach(table -> {
+        for (byte[] bytes : tables) {
+            if (logBytesAt(ByteBuffer.wrap(bytes), FILE_HEADER_BYTES) > 0) {
+                continue;
+            }
+            ReftableReader table = new ReftableReader(new ChargedBlocks(BlockSource.from(bytes)));
+            table.setIncludeDeletes(true);
             try (RefCursor cursor = table.allRefs()) {
                 while (cursor.next()) {
                     Ref ref = cursor.getRef();
@@ -56,42 +65,98 @@ final class Reftables {
                                         : ref.getObjectId().name());
                     }
                 }
+            } catch (OutOfMemoryError e) {
+                // JGit allocates the length that a record claims for its name, before it looks at the block's size.
+                throw new IOException("a name in a reftable is too long", e);
             }
-        });
+        }
         return refs;
     }
 
-    /** The old and the new id of each move of those refs. */
-    Collection<String> logsOf(Predicate<String> refs) throws IOException {
+    /**
+     * The old and the new id of each move of a branch. JGit cannot read the logs: it takes git's time zone 1100 for
+     * minutes, and refuses it. A damaged log is skipped like a damaged line of text, since no mark needs a log.
+     */
+    Collection<String> branchLogs() throws IOException {
         Map<String, String> moves = new TreeMap<>();
-        readEach(table -> {
-            try (LogCursor cursor = table.allLogs()) {
-                while (cursor.next()) {
-                    String key = cursor.getRefName() + " " + cursor.getUpdateIndex();
-                    budget.accept(RECORD_BYTES + key.length());
-                    ReflogEntry move = cursor.getReflogEntry();
-                    if (move == null) {
-                        moves.remove(key);
-                    } else if (refs.test(cursor.getRefName())) {
-                        moves.put(
-                                key,
-                                move.getOldId().name() + " " + move.getNewId().name());
-                    }
+        for (byte[] bytes : tables) {
+            Inflater zlib = new Inflater();
+            try {
+                ByteBuffer table = ByteBuffer.wrap(bytes);
+                table.position((int) Math.max(FILE_HEADER_BYTES, table.getLong(bytes.length - LOG_POSITION_FROM_END)));
+                while (logBytesAt(table, table.position()) > 0) {
+                    readLogs(inflate(table, zlib), moves);
                 }
+            } catch (DataFormatException
+                    | IndexOutOfBoundsException
+                    | IllegalArgumentException
+                    | BufferUnderflowException damaged) {
+                continue;
+            } finally {
+                zlib.end();
             }
-        });
+        }
+        moves.keySet().removeIf(key -> !key.startsWith(Constants.R_HEADS) && !key.startsWith(Constants.R_REMOTES));
         return moves.values();
     }
 
-    private void readEach(IOConsumer<ReftableReader> reader) throws IOException {
-        try {
-            for (ReftableReader table : tables) {
-                reader.accept(table);
+    /** A log block begins with a g, and three bytes for its unpacked size. Any other block gives 0. */
+    private static int logBytesAt(ByteBuffer table, int start) {
+        return table.limit() >= start + Integer.BYTES && table.get(start) == 'g' ? table.getInt(start) & 0xffffff : 0;
+    }
+
+    /** The records of the next log block. They are followed by offsets of three bytes each, and the count of those. */
+    private ByteBuffer inflate(ByteBuffer table, Inflater zlib) throws IOException, DataFormatException {
+        ByteBuffer block = ByteBuffer.allocate(logBytesAt(table, table.position()));
+        budget.accept(block.capacity());
+        zlib.reset();
+        zlib.setInput(table.position(table.position() + Integer.BYTES));
+        int end = zlib.inflate(block) - Short.BYTES;
+        return block.slice(0, end - 3 * block.getChar(end));
+    }
+
+    /** A key is a ref's name, a zero and the move's number. It is stored without what it shares with the last key. */
+    private void readLogs(ByteBuffer records, Map<String, String> moves) throws IOException {
+        String key = "";
+        while (records.hasRemaining()) {
+            String prefix = key.substring(0, varint(records));
+            int lengthAndType = varint(records);
+            key = prefix + StandardCharsets.ISO_8859_1.decode(take(records, lengthAndType >> 3));
+            budget.accept(RECORD_BYTES + key.length());
+            if ((lengthAndType & 7) == 0) {
+                moves.remove(key);
+            } else {
+                moves.put(key, readMove(records));
             }
-        } catch (OutOfMemoryError e) {
-            // JGit allocates the length that a record claims for its name, before it looks at the block's size.
-            throw new IOException("a name in a reftable is too long", e);
         }
+    }
+
+    private static String readMove(ByteBuffer record) {
+        byte[] ids = new byte[2 * Constants.OBJECT_ID_LENGTH];
+        record.get(ids);
+        take(record, varint(record)); // name
+        take(record, varint(record)); // address
+        varint(record); // time
+        record.getShort(); // zone
+        take(record, varint(record)); // message
+        return ObjectId.fromRaw(ids).name() + " "
+                + ObjectId.fromRaw(ids, Constants.OBJECT_ID_LENGTH).name();
+    }
+
+    private static ByteBuffer take(ByteBuffer from, int bytes) {
+        ByteBuffer taken = from.slice(from.position(), bytes);
+        from.position(from.position() + bytes);
+        return taken;
+    }
+
+    private static int varint(ByteBuffer from) {
+        int value = -1;
+        byte next;
+        do {
+            next = from.get();
+            value = (value + 1) << 7 | next & 0x7f;
+        } while (next < 0);
+        return value;
     }
 
     /** Charges each read, which stops a table whose blocks form a loop or unpack to too much. */
@@ -106,11 +171,7 @@ final class Reftables {
         public ByteBuffer read(long position, int size) throws IOException {
             budget.accept(Math.max(size, RECORD_BYTES));
             ByteBuffer block = source.read(position, size);
-            int start = position == 0 ? FILE_HEADER_BYTES : 0;
-            // A compressed block begins with a g, and three bytes for its unpacked size.
-            if (block.position() >= start + Integer.BYTES && block.get(start) == 'g') {
-                budget.accept(block.getInt(start) & 0xffffff);
-            }
+            budget.accept(logBytesAt(block, position == 0 ? FILE_HEADER_BYTES : 0));
             return block;
         }
 

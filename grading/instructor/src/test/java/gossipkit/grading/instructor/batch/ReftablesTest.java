@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
 import org.apache.commons.io.function.IOConsumer;
 import org.eclipse.jgit.internal.storage.reftable.ReftableWriter;
@@ -25,11 +28,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** JGit writes the tables, since git before 2.45 cannot. */
+/** The tables are stored, or written by JGit, since git before 2.45 cannot write them. */
 class ReftablesTest {
 
     private static final String MAIN = "refs/heads/main";
     private static final PersonIdent ANN = new PersonIdent("Ann", "ann@uni.example", Instant.EPOCH, ZoneOffset.UTC);
+    private static final Map<String, String> BRANCHES_OF_GIT = Map.of(
+            "0070961f6f76569d0a35dfcaec757576712235a9", "on the branch main",
+            "0366e2ba56ce3e8e9feed971ded7289452024b93", "on the branch work");
 
     @TempDir
     private Path git;
@@ -61,6 +67,34 @@ class ReftablesTest {
                         "on the branch origin/work",
                         id(1).name(),
                         "no longer on a branch, as after a forced push"));
+    }
+
+    @Test
+    void logsThatGitWroteAreReadInEveryTimeZone() throws IOException {
+        addTablesOfGit();
+
+        assertThat(new GitRefs(git).places())
+                .containsAllEntriesOf(BRANCHES_OF_GIT)
+                .containsEntry(
+                        "04a6e3745d74a3462b2bdb5e89a16391bb7ce910", "no longer on a branch, as after a forced push")
+                .as("the 19 commits that main has had, and the zeros before the first")
+                .hasSize(20);
+    }
+
+    @Test
+    void aDamagedLogCostsNoBranch() throws IOException {
+        for (Path table : addTablesOfGit()) {
+            byte[] sound = Files.readAllBytes(table);
+            int logs = (int) Math.max(24, ByteBuffer.wrap(sound).getLong(sound.length - 20));
+            for (int at = logs + 1; at < sound.length - 68; at += 7) {
+                byte[] damaged = sound.clone();
+                damaged[at]++;
+                Files.write(table, damaged);
+
+                assertThat(new GitRefs(git).places()).containsAllEntriesOf(BRANCHES_OF_GIT);
+            }
+            Files.write(table, sound);
+        }
     }
 
     @ParameterizedTest
@@ -98,6 +132,20 @@ class ReftablesTest {
 
         assertThat(refs.head()).isEqualTo(id(1));
         assertThatThrownBy(refs::places).hasMessageContaining("too many branches");
+    }
+
+    /**
+     * Git 2.56.0 wrote these, with blocks of 512 bytes. The first has three commits in each of the zones +1100, +1345,
+     * -1100, +0530, -0800 and +0000. The second deletes a branch and amends main. The third only expires a log.
+     */
+    private List<Path> addTablesOfGit() throws IOException {
+        List<Path> tables = List.of(list("1.ref"), list("2.ref"), list("3.ref"));
+        for (Path table : tables) {
+            try (InputStream stored = getClass().getResourceAsStream("reftable/" + table.getFileName())) {
+                Files.copy(stored, table);
+            }
+        }
+        return tables;
     }
 
     private void addTable(int index, IOConsumer<ReftableWriter> content) throws IOException {
