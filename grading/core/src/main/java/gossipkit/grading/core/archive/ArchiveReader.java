@@ -37,9 +37,6 @@ final class ArchiveReader {
 
     private static final String UNUSUAL = "uses a rare method of compression: hand in a zip with the default settings";
 
-    /** A larger jar inside an archive is a library, and would use up the limit for nothing. */
-    private static final int JAR_BYTES_MAX = 1_000_000;
-
     private static final int PATH_CHARS_MAX = 1_000;
     private static final byte[] NOT_READ = {};
 
@@ -205,8 +202,7 @@ final class ArchiveReader {
             return false;
         }
         String file = pathOf(entry);
-        boolean isLibrary = file.endsWith(".jar") && entry.getSize() > JAR_BYTES_MAX;
-        if (isLibrary || climbsOut(file) || !FileKinds.isAuthored(file)) {
+        if (FileKinds.isLibrary(file, entry.getSize()) || climbsOut(file) || !FileKinds.isAuthored(file)) {
             return false;
         }
         limit.countName(inSubject(file));

@@ -11,7 +11,14 @@ public final class FileKinds {
     private static final Pattern ENDING =
             Pattern.compile("\\.(zip|jar|7z|tar|t?gz|t?bz2?|t?xz|rar|zipx|t?zst|lz|lzma|lz4|cab|7z\\.001)$");
 
+    private static final int JAR_BYTES_MAX = 1_000_000;
+
     private FileKinds() {}
+
+    /** Whether that file of an archive or a commit is a large jar, which would use up the limits for nothing. */
+    public static boolean isLibrary(String file, long bytes) {
+        return file.endsWith(".jar") && bytes > JAR_BYTES_MAX;
+    }
 
     /** Whether a file of that name is an archive. */
     public static boolean isArchive(String file) {

@@ -1,20 +1,24 @@
 package gossipkit.grading.core.search;
 
+import gossipkit.grading.core.archive.UnpackLimit;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apache.commons.io.function.IOSupplier;
 
 /**
  * What one learner has handed in. It is not trusted: whatever is wrong with it is its verdict, and nobody else's.
@@ -23,6 +27,7 @@ import java.util.TreeMap;
  * @param learnerId the number that a learning platform has given its author; empty if a person has named it
  * @param folder what the folder of its reports is called, safe everywhere and only its own
  * @param uploads one folder, archive or Java file; or several files, by the names that their author gave them
+ * @param snapshot opens the files that count in place of the uploads, such as those of a commit
  * @param defect why it cannot be graded, if that is known before it is opened
  */
 public record Submission(
@@ -30,18 +35,27 @@ public record Submission(
         Optional<String> learnerId,
         String folder,
         SortedMap<String, Path> uploads,
+        Optional<IOSupplier<OpenTree>> snapshot,
         Optional<Ungradable> defect) {
 
     private static final long FILE_BYTES_MAX = 100_000_000;
 
+    /** Files that can be read until they are closed. */
+    public interface OpenTree extends SourceTree, Closeable {}
+
     /** A submission without a known defect. */
     public Submission(String name, Optional<String> learnerId, String folder, SortedMap<String, Path> uploads) {
-        this(name, learnerId, folder, uploads, Optional.empty());
+        this(name, learnerId, folder, uploads, Optional.empty(), Optional.empty());
     }
 
     /** Another version of this submission, which consists of those files. */
     public Submission withUploads(Map<String, Path> files) {
         return new Submission(name, learnerId, folder, new TreeMap<>(files));
+    }
+
+    /** Another version of this submission, whose files are opened each time that it is read. */
+    public Submission withSnapshot(IOSupplier<OpenTree> files) {
+        return new Submission(name, learnerId, folder, uploads, Optional.of(files), Optional.empty());
     }
 
     /** This submission, unreadable for that reason. */
@@ -51,7 +65,7 @@ public record Submission(
 
     /** This submission, which gets that verdict in place of a grade. */
     public Submission refused(Ungradable why) {
-        return new Submission(name, learnerId, folder, uploads, Optional.of(why));
+        return new Submission(name, learnerId, folder, uploads, snapshot, Optional.of(why));
     }
 
     /** Where it lies; of several files, the first. */
@@ -128,6 +142,11 @@ public record Submission(
             throw defect.get();
         }
         try {
+            if (snapshot.isPresent()) {
+                try (OpenTree files = snapshot.get().get()) {
+                    return reader.read(new Inventory(name, files, new UnpackLimit(name), new HashMap<>()));
+                }
+            }
             for (Path upload : uploads.values()) {
                 requireOrdinary(upload);
             }

@@ -129,8 +129,7 @@ public final class Attribution {
 
     /** A group may be a tutorial, so a file with one member's name is never the others' too. */
     public String teamHint(Learner learner) {
-        Optional<Teams.Team> team =
-                roster.teams().of(learner).filter(found -> found.members().size() <= TEAM_SIZE_MAX);
+        Optional<Teams.Team> team = teamOf(learner);
         List<Submission> ofMembers = team.stream()
                 .flatMap(found -> found.members().stream())
                 .flatMap(member -> submissionsOf(member).stream())
@@ -139,6 +138,10 @@ public final class Attribution {
                 ? "; if " + ofMembers.get(0).name() + " is the work of the whole team, rename it to "
                         + team.orElseThrow().name()
                 : "";
+    }
+
+    Optional<Teams.Team> teamOf(Learner learner) {
+        return roster.teams().of(learner).filter(found -> found.members().size() <= TEAM_SIZE_MAX);
     }
 
     private static String some(List<Submission> all) {

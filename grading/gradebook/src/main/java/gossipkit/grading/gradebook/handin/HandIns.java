@@ -13,6 +13,7 @@ import gossipkit.grading.gradebook.platform.PlatformDate;
 import gossipkit.grading.gradebook.platform.Roster;
 import gossipkit.grading.gradebook.platform.RosterFormat;
 import gossipkit.grading.gradebook.platform.SubmissionStatus;
+import gossipkit.grading.gradebook.platform.Teams;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,8 +47,6 @@ public final class HandIns {
     private final Map<Learner, List<Notice>> doubts = new HashMap<>();
     private final Map<Learner, LocalDateTime> recordedTimes = new HashMap<>();
     private final Map<String, List<LocalDateTime>> replacedAttempts = new HashMap<>();
-    private final Map<String, List<String>> clonesBySource = new HashMap<>();
-
     private final Map<Learner, List<OtherVersion>> otherVersions = new HashMap<>();
     private final Set<String> unusable = new HashSet<>();
     private Optional<HandInRecord> record = Optional.empty();
@@ -138,20 +137,13 @@ public final class HandIns {
         replacedAttempts.computeIfAbsent(submission, first -> new ArrayList<>()).add(time);
     }
 
-    /** Notes the commit that a clone has its code from, and lists all clones that share it. */
-    public void addSource(String submission, String commit) {
-        List<String> clones = clonesBySource.computeIfAbsent(commit, first -> new ArrayList<>());
-        clones.add(submission);
-        Notice shared = new Notice(
-                Notice.Kind.VERSION,
-                "the graded code is from " + commit + ", which another clone has too",
-                "if that is your published answer, set mark in --adjust");
-        if (clones.size() == 2) {
-            addNotice(clones.get(0), shared);
-        }
-        if (clones.size() > 1) {
-            addNotice(submission, shared);
-        }
+    /** Whether two submissions are from the same learner or team. */
+    public boolean isSameTeam(String submission, String other) {
+        return submission.equals(other)
+                || attribution.authorsOf(submission).stream()
+                        .flatMap(author ->
+                                attribution.teamOf(author).map(Teams.Team::members).orElse(Set.of(author)).stream())
+                        .anyMatch(attribution.authorsOf(other)::contains);
     }
 
     /** Reads the hand-ins that a results folder has recorded. Only those with the same {@code graded} are compared. */

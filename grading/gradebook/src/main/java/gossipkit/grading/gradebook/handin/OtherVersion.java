@@ -10,22 +10,15 @@ import java.util.Optional;
  *
  * @param code has a name of its own, under which its scores are entered
  * @param lateDays empty if the version's time does not matter
+ * @param countsIfBetter whether the learner gets this version's mark if it is the better one
  */
-public record OtherVersion(Submission code, Optional<Long> lateDays, Notice notice) {
+public record OtherVersion(Submission code, Optional<Long> lateDays, Notice notice, boolean countsIfBetter) {
 
     public LearnerTerms termsFor(LearnerTerms own) {
         return lateDays.map(own::forVersion).orElse(own);
     }
 
-    /** Whether this version's mark replaces a lower one. It does if the graded code may be the instructor's work. */
-    public boolean countsIfBetter() {
-        return notice.kind() == Notice.Kind.VERSION;
-    }
-
-    /**
-     * The notice, with this version's mark added. Empty if this version gets neither more points nor a pass that the
-     * learner lacks, unless {@link #countsIfBetter} holds.
-     */
+    /** The notice with this version's mark, if it would gain something, or the given points may be somebody else's. */
     public Optional<Notice> noticeFor(Optional<Mark> given, Optional<Mark> other) {
         if (other.isEmpty()) {
             return Optional.of(new Notice(
@@ -37,9 +30,11 @@ public record OtherVersion(Submission code, Optional<Long> lateDays, Notice noti
         boolean gainsPass = mark.passed() && given.filter(Mark::passed).isEmpty();
         boolean gainsPoints =
                 given.map(own -> own.points().compareTo(mark.points()) < 0).orElse(true);
+        boolean doubtsPoints = notice.kind() == Notice.Kind.VERSION
+                && given.filter(own -> own.points().tenths() > 0).isPresent();
         String text = notice.text() + (gainsPass && !gainsPoints ? ". Only the other code passes" : "");
         return Optional.of(new Notice(notice.kind(), text, notice.remedy(), Optional.of(mark.points())))
-                .filter(any -> gainsPoints || gainsPass || countsIfBetter());
+                .filter(any -> gainsPoints || gainsPass || doubtsPoints);
     }
 
     /** Tells the instructor that the learner gets this version's mark instead of the mark of the graded code. */

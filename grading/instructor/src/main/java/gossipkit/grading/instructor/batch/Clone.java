@@ -11,23 +11,14 @@ import gossipkit.grading.gradebook.handin.HandIns;
 import gossipkit.grading.gradebook.handin.Receipt;
 import gossipkit.grading.instructor.batch.GitHistory.UnusableException;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** A submission that is a git clone. Chooses the version to grade, and gives the gradebook its receipt. */
-record Clone(
-        Submission submission,
-        CourseTerms course,
-        GradedCode code,
-        HandIns handIns,
-        Unpacked unpacked,
-        SharedCommits shared) {
+record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns handIns, SharedCommits shared) {
 
     private static final int LATER_COMMITS_MAX = 20_000;
 
@@ -52,15 +43,13 @@ record Clone(
         }
     }
 
-    /** A second reader has its own limits, so that other commits cannot use up those of the graded one. */
+    /** Reads the commit once, so that damage counts as the clone's defect, and not later as the grader's fault. */
     Submission snapshot(Commit commit) throws IOException {
-        Path zip = unpacked.newFolder().resolve("commit.zip");
-        zip.toFile().deleteOnExit();
-        try (GitHistory second = new GitHistory(CloneFolder.gitFolderOf(submission));
-                OutputStream out = Files.newOutputStream(zip)) {
-            second.archive(commit, out);
+        Path git = CloneFolder.gitFolderOf(submission);
+        try (Snapshot files = new Snapshot(git, commit)) {
+            code.hashOf(submission.name(), files);
         }
-        return submission.withUploads(Map.of("commit.zip", zip));
+        return submission.withSnapshot(() -> new Snapshot(git, commit));
     }
 
     /** The choice among the commits of what is checked out. */
@@ -94,7 +83,11 @@ record Clone(
             Optional<String> note = Optional.of("graded " + due.text(last)).filter(any -> atDeadline || skipsHead);
             Optional<LocalDateTime> time = due.lastMinute().map(any -> due.local(handIn.time()));
             handIns.add(submission.name(), new Receipt(time, false, note, Optional.empty()));
-            compareWithOtherClones(handIn);
+            try {
+                checkOrigin(handIn, Instant.MAX);
+            } catch (UnusableException e) {
+                notices().incomplete(e);
+            }
             notices().checkLatest(handIn);
             return graded;
         }
@@ -133,7 +126,7 @@ record Clone(
                         notices().published(tips.get(0));
                     }
                     changedLater = isChangedAfter(chosen);
-                    compareWithOtherClones(chosen);
+                    checkOrigin(chosen, end);
                 }
                 if (changedLater) {
                     notices().checkRebased(later);
@@ -169,39 +162,59 @@ record Clone(
 
         /** The last commits before the end that may be graded, one for each code. The first counts. */
         private List<Commit> lastBefore(Instant end) throws IOException {
-            List<Commit> tips =
-                    git.lastWhere(List.of(head), commit -> commit.time().isBefore(end) && handout.mayBeGraded(commit));
+            return lastBefore(end, any -> false);
+        }
+
+        private List<Commit> lastBefore(Instant end, GitHistory.Condition skipped) throws IOException {
+            List<Commit> tips = git.lastWhere(
+                    List.of(head),
+                    commit -> commit.time().isBefore(end) && handout.mayBeGraded(commit) && !skipped.test(commit));
             return tips.size() > 1 ? history.latestOf(tips) : tips;
         }
 
-        /** An answer that no update of the handout follows looks like a learner's commit, but others have pulled it too. */
-        private void compareWithOtherClones(Commit graded) throws IOException {
-            Instant end = deadline().end();
-            if (isLateBeforeUpdate(graded)) {
-                List<Commit> without = git.lastWhere(
-                        List.of(head),
-                        commit -> (!atDeadline || !commit.time().isAfter(graded.time()))
-                                && handout.mayBeGraded(commit)
-                                && !isLateBeforeUpdate(commit));
+        /** Lists graded code that may be the instructor's answer, with what would be graded without it. */
+        private void checkOrigin(Commit graded, Instant end) throws IOException {
+            // Comparing the ids first spares most clones the search through their older code.
+            if (git.ancestorsOf(List.of(graded)).stream().anyMatch(this::isSharedEdit) && hasSharedCode(graded)) {
+                Commit origin = history.originOf(graded);
+                notices().shared(origin, lastBefore(end, this::hasSharedCode).get(0));
+                // A late answer may have replaced the punctual work of partners who are not entered as a team.
+                Commit punctual = lastBefore(end, this::hasLateCode).get(0);
+                if (hasLateCode(graded) && hasSharedCode(punctual)) {
+                    notices().shared(origin, punctual);
+                }
+            } else if (isLateBeforeUpdate(graded)) {
                 Commit late = history.originOf(graded);
-                notices().precedesUpdate(late, history.latestOf(without).get(0));
+                notices()
+                        .precedesUpdate(
+                                late, lastBefore(end, this::isLateBeforeUpdate).get(0));
                 // An answer may also have replaced the learner's own late work.
                 for (Commit parent : git.parentsOf(late)) {
                     if (isLateBeforeUpdate(parent)) {
                         notices().precedesUpdate(late, parent);
                     }
                 }
-            } else if (!handout.isEmpty() && !graded.time().isBefore(end)) {
-                history.handInOf(history.codeOf(graded), end, handout::mayBeGraded)
-                        .filter(first -> !first.time().isBefore(end))
-                        .ifPresent(first -> handIns.addSource(submission.name(), due().text(first)));
             }
         }
 
-        /** Such code may be an answer that only a few learners have pulled. */
+        private boolean hasSharedCode(Commit commit) throws IOException {
+            return isSharedEdit(history.originOf(commit));
+        }
+
+        private boolean isSharedEdit(Commit commit) {
+            return commit.isEdit()
+                    && shared.holdersOf(commit).stream()
+                            .anyMatch(other -> !handIns.isSameTeam(submission.name(), other));
+        }
+
+        /** Such code may be an answer that only this learner has got. */
         private boolean isLateBeforeUpdate(Commit commit) throws IOException {
-            return handout.isLearnersDespiteUpdate(commit)
-                    && deadline().lateDays(history.originOf(commit).time()) > 0;
+            return handout.isLearnersDespiteUpdate(commit) && hasLateCode(commit);
+        }
+
+        private boolean hasLateCode(Commit commit) throws IOException {
+            Commit origin = history.originOf(commit);
+            return origin.isEdit() && deadline().lateDays(origin.time()) > 0;
         }
 
         private DueTime deadline() {

@@ -112,8 +112,20 @@ record CloneNotices(Clone repository, DueTime due, GitHistory git, CodeHistory h
     void precedesUpdate(Commit late, Commit without) throws IOException {
         String text = "the graded code is from " + due.text(late) + ", after the deadline and before an update."
                 + " Fewer than five clones have it, so the code counts as the learner's";
+        doubtOrigin(text, without, false);
+    }
+
+    /** @param without what would be graded if the shared commit were the instructor's */
+    void shared(Commit origin, Commit without) throws IOException {
+        String text = "the graded code is from " + due.text(origin) + ", which another clone has too."
+                + " The kit cannot tell who wrote it, so the code counts as the learner's";
+        doubtOrigin(text, without, true);
+    }
+
+    private void doubtOrigin(String text, Commit without, boolean countsIfBetter) throws IOException {
         String remedy = "if the learner's work ends with " + due.text(history.originOf(without)) + ", " + SET_MARK;
-        compare(without, new Notice(Notice.Kind.VERSION, text, remedy));
+        OtherVersion version = versionOf(without, new Notice(Notice.Kind.VERSION, text, remedy), countsIfBetter);
+        repository.handIns().addOtherVersion(repository.submission().name(), version);
     }
 
     void uncommitted() {
@@ -177,7 +189,7 @@ record CloneNotices(Clone repository, DueTime due, GitHistory git, CodeHistory h
         String text = (isLate ? "late" : "older") + " code replaces " + due.text(work) + ", which was on time";
         Notice notice =
                 new Notice(Notice.Kind.OTHER_WORK, text, "to count that commit, " + SET_MARK + HandIns.OR_CONFIRM_DAYS);
-        repository.handIns().addReplacedVersion(repository.submission().name(), versionOf(work, notice));
+        repository.handIns().addReplacedVersion(repository.submission().name(), versionOf(work, notice, false));
     }
 
     private void leftOut(Commit work, Branches branches) throws IOException {
@@ -192,10 +204,10 @@ record CloneNotices(Clone repository, DueTime due, GitHistory git, CodeHistory h
     }
 
     private void compare(Commit other, Notice notice) throws IOException {
-        repository.handIns().addOtherVersion(repository.submission().name(), versionOf(other, notice));
+        repository.handIns().addOtherVersion(repository.submission().name(), versionOf(other, notice, false));
     }
 
-    private OtherVersion versionOf(Commit commit, Notice notice) throws IOException {
+    private OtherVersion versionOf(Commit commit, Notice notice, boolean countsIfBetter) throws IOException {
         Submission files;
         try {
             files = repository.snapshot(commit);
@@ -206,9 +218,11 @@ record CloneNotices(Clone repository, DueTime due, GitHistory git, CodeHistory h
         String name = files.name() + "/" + commit.id().name();
         Instant time = history.originOf(commit).time();
         return new OtherVersion(
-                new Submission(name, files.learnerId(), files.folder(), files.uploads(), files.defect()),
+                new Submission(
+                        name, files.learnerId(), files.folder(), files.uploads(), files.snapshot(), files.defect()),
                 due.lastMinute().map(any -> due.lateDays(time)),
-                notice);
+                notice,
+                countsIfBetter);
     }
 
     private String extend(Commit commit) {

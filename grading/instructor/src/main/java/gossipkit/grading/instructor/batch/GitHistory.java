@@ -1,11 +1,9 @@
 package gossipkit.grading.instructor.batch;
 
 import gossipkit.grading.core.archive.FileKinds;
-import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -24,10 +22,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
-import org.apache.commons.io.TaggedIOException;
-import org.apache.commons.io.output.TaggedOutputStream;
 import org.eclipse.jgit.errors.MissingObjectException;
 import org.eclipse.jgit.internal.storage.file.ObjectDirectory;
 import org.eclipse.jgit.lib.Config;
@@ -209,19 +203,9 @@ final class GitHistory implements AutoCloseable {
         return Commit.of(id, read, parents);
     }
 
-    /** Writes a commit as a zip, which is then read like any other. No path of the commit reaches the disk. */
-    void archive(Commit commit, OutputStream out) throws IOException {
-        long bytesLeft = BYTES_MAX;
-        try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(new TaggedOutputStream(out)))) {
-            for (Map.Entry<String, Optional<ObjectId>> entry : filesOf(commit).entrySet()) {
-                ObjectId blob = entry.getValue()
-                        .orElseThrow(() -> new UnusableException("has a link in place of " + entry.getKey()));
-                bytesLeft -= count(blob, bytesLeft);
-                zip.putNextEntry(new ZipEntry(entry.getKey()));
-                reader.open(blob).copyTo(zip);
-            }
-        } catch (TaggedIOException cannotWrite) {
-            throw cannotWrite.getCause();
+    long sizeOf(ObjectId blob) throws IOException {
+        try {
+            return reader.getObjectSize(blob, Constants.OBJ_BLOB);
         } catch (IOException | RuntimeException e) {
             throw damaged(e);
         }
@@ -288,7 +272,7 @@ final class GitHistory implements AutoCloseable {
         long size = reader.getObjectSize(id, ObjectReader.OBJ_ANY);
         if (size > bytesMax) {
             throw new UnusableException(
-                    "is too large: a commit may hold 100 MB, and its message or one folder's list 5 MB");
+                    "is too large: a file may hold 100 MB, and a commit's message or one folder's list 5 MB");
         }
         charge(size);
         return size;

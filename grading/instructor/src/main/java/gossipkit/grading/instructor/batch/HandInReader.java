@@ -70,7 +70,7 @@ public record HandInReader(BatchOrder order, boolean atDeadline, Unpacked unpack
         boolean isUpload = !attempts.isEmpty() || one.learnerId().isPresent();
         if (CloneFolder.isClone(one) && !isUpload) {
             requireZone();
-            return new Clone(one, order.lab().terms(), code, handIns, unpacked, shared).read(atDeadline);
+            return new Clone(one, order.lab().terms(), code, handIns, shared).read(atDeadline);
         }
         if (atDeadline && !isUpload) {
             handIns.add(one.name(), Receipt.undated("this is no git clone, so it is graded as it is"));

@@ -28,10 +28,6 @@ final class HandoutCommits {
         hasOnlyStarters = commits.stream().allMatch(Commit::isStarter);
     }
 
-    boolean isEmpty() {
-        return commits.isEmpty();
-    }
-
     /** Whether the commit's code comes from the handout. A learner who wrote the same code first keeps it. */
     boolean gave(Commit commit) throws IOException {
         return hasPulledCode(commit) && !isLearnersDespiteUpdate(commit);

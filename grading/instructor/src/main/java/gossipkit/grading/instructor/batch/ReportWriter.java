@@ -215,10 +215,11 @@ public final class ReportWriter implements Pipeline.ScoredReports {
         return new Grade(submission.name(), report.verdict(), report.passed());
     }
 
-    /** Loose files lie among those of others, and unpacked ones are temporary: a replay needs them in a folder. */
+    /** Loose files lie among those of others, unpacked ones are temporary, and a commit has none: a replay needs a folder. */
     private Path placeOf(Submission submission, GradeReport report) {
-        boolean staysInPlace =
-                submission.uploads().size() == 1 && submission.path().startsWith(order.folder());
+        boolean staysInPlace = submission.snapshot().isEmpty()
+                && submission.uploads().size() == 1
+                && submission.path().startsWith(order.folder());
         if (staysInPlace || report.verdict() != Verdict.GRADED) {
             return submission.path();
         }

@@ -3,36 +3,49 @@ package gossipkit.grading.instructor.batch;
 import gossipkit.grading.core.search.Submission;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.commons.io.function.IOFunction;
 
-/** How many clones of a batch have a commit. Most batches never ask, so the clones are read on demand. */
+/** Which clones of a batch have a commit. */
 final class SharedCommits {
-
-    private final List<Submission> submissions;
 
     // The keys are text, which keeps a map fast even if made-up keys all have one hash code.
     private final Map<String, Integer> clonesByCommit = new HashMap<>();
+    private final Map<String, Set<String>> holdersByCommit = new HashMap<>();
 
     SharedCommits(List<Submission> submissions) {
-        this.submissions = submissions;
+        submissions.stream().filter(CloneFolder::isClone).forEach(clone -> {
+            Set<Commit> checkedOut = commitsOf(clone, git -> Set.of(git.head()));
+            checkedOut.forEach(commit -> clonesByCommit.merge(commit.id().name(), 1, Integer::sum));
+            addHolder(clone, checkedOut);
+            addHolder(clone, commitsOf(clone, git -> git.places().keySet()));
+        });
+    }
+
+    private void addHolder(Submission clone, Set<Commit> commits) {
+        for (Commit commit : commits) {
+            holdersByCommit
+                    .computeIfAbsent(commit.id().name(), first -> new HashSet<>())
+                    .add(clone.name());
+        }
     }
 
     /** Counts the clones that have the commit in the history of what is checked out. */
     int countClonesWith(Commit commit) {
-        if (clonesByCommit.isEmpty()) {
-            submissions.stream()
-                    .filter(CloneFolder::isClone)
-                    .flatMap(clone -> commitsOf(clone).stream())
-                    .forEach(one -> clonesByCommit.merge(one.id().name(), 1, Integer::sum));
-        }
         return clonesByCommit.getOrDefault(commit.id().name(), 0);
     }
 
-    private static Set<Commit> commitsOf(Submission clone) {
+    /** The names of the clones that have the commit, checked out or not. */
+    Set<String> holdersOf(Commit commit) {
+        return holdersByCommit.getOrDefault(commit.id().name(), Set.of());
+    }
+
+    private static Set<Commit> commitsOf(Submission clone, IOFunction<GitHistory, Set<Commit>> tips) {
         try (GitHistory git = new GitHistory(CloneFolder.gitFolderOf(clone))) {
-            return git.ancestorsOf(List.of(git.head()));
+            return git.ancestorsOf(tips.apply(git));
         } catch (IOException | RuntimeException reportedWhenThatCloneIsRead) {
             return Set.of();
         }

@@ -34,7 +34,7 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import org.apache.commons.io.IOUtils;
 
-/** The temporary copies that a batch grades: the files of a downloaded zip, and those of commits. */
+/** The temporary copies that a batch grades: the files of a downloaded zip. */
 public final class Unpacked implements AutoCloseable {
 
     private static final int FILES_MAX = 500_000;
@@ -165,7 +165,7 @@ public final class Unpacked implements AutoCloseable {
     }
 
     /** A batch that is interrupted may end before {@link #close}, so files are also marked for deletion at exit. */
-    Path newFolder() {
+    private Path newFolder() {
         TemporaryFolder folder = TemporaryFolder.create("submissions");
         folder.path().toFile().deleteOnExit();
         folders.add(folder);

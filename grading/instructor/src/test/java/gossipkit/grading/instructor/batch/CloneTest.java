@@ -1,7 +1,6 @@
 package gossipkit.grading.instructor.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import gossipkit.grading.core.base.Verdict;
@@ -70,33 +69,13 @@ class CloneTest {
         assertThat(refusal(false).reason()).contains("its own ancestor");
     }
 
-    @Test
-    void aFailedWriteIsNoDamageOfTheRepository() throws IOException {
-        checkOut("tree " + store(Constants.OBJ_TREE, "") + SIGNED);
-        OutputStream closed = OutputStream.nullOutputStream();
-        closed.close();
-
-        try (GitHistory history = new GitHistory(git)) {
-            assertThatThrownBy(() -> history.archive(history.head(), closed))
-                    .isExactlyInstanceOf(IOException.class)
-                    .hasMessage("Stream closed");
-        }
-    }
-
     /** The clone gets no hand-ins. That stands for a bug, which strikes when a sound commit is dated. */
     private Ungradable refusal(boolean atDeadline) {
         Submission bare = new Submission("ann", Optional.empty(), "ann", new TreeMap<>(Map.of("ann", git)));
-        try (Unpacked unpacked = new Unpacked()) {
-            Submission read = new Clone(
-                            bare,
-                            lab.terms(),
-                            new GradedCode(lab, true, false),
-                            null,
-                            unpacked,
-                            new SharedCommits(List.of()))
-                    .read(atDeadline);
-            return assertThrows(Ungradable.class, () -> read.read(lab));
-        }
+        Submission read = new Clone(
+                        bare, lab.terms(), new GradedCode(lab, true, false), null, new SharedCommits(List.of()))
+                .read(atDeadline);
+        return assertThrows(Ungradable.class, () -> read.read(lab));
     }
 
     private void checkOut(String commit) throws IOException {

@@ -14,8 +14,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -372,14 +374,91 @@ class ClonesTest {
     }
 
     @Test
-    void anAnswerInOneCloneDoesNotCostTheLateWorkBeforeIt() throws Exception {
+    void anAnswerInOneCloneIsListedWithTheMarkOfTheLateWorkBeforeIt() throws Exception {
         commit("ann", 10, EARLY);
         commit("ann", 100, LATE);
         commit("ann", 98, LATER);
+        mark(COURSE);
+        assertThat(marks()).containsExactly("68.0");
         update("ann");
 
-        assertThat(mark(COURSE)).containsOnlyOnce("the better mark, which is given");
-        assertThat(marks()).startsWith("90.0");
+        assertThat(mark(COURSE)).containsOnlyOnce("(other mark: 90.0); mark given: 68.0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--at-deadline", "--late-cost=10"})
+    void punctualWorkBeforeAnUpdateIsListedIfOthersHaveItToo(String option) throws Exception {
+        handOut("ann", "bob", "cy", "dag", "eve");
+        commit("ann", 90, IN_TIME);
+        commitAsKit("ann");
+        commit("../handout", 100, IN_TIME);
+        commitAsKit("../handout");
+        git("bob", LATER, "pull");
+        git("cy", LATER, "pull");
+
+        assertThat(mark(COURSE, option))
+                .contains("2 notices", "check bob", "check cy", "(other mark: 10.0); mark given: 100.0");
+        assertThat(marks()).containsExactly("90.0", "100.0", "100.0", "10.0", "10.0");
+    }
+
+    @Test
+    void aCommitThatAnotherTeamHasOnlyFetchedIsListedWithoutAHandoutOrADeadline() throws Exception {
+        commit("ann", 10, EARLY);
+        git("bob", EARLY, "clone", "../ann", ".");
+        commit("ann", 100, IN_TIME);
+        git("bob", LATER, "fetch");
+
+        assertThat(mark("hints: 1")).containsPattern("check ann: .*another clone has too.*other mark: 10.0");
+        Path roster = Files.writeString(folder.resolve("roster.csv"), "Name,Team\nann,owls\nbob,owls\n");
+        assertThat(mark("hints: 1", "--roster=" + roster)).doesNotContain("another clone");
+    }
+
+    @Test
+    void aCorrectedStarterThatEarnsNothingIsNotListedAsShared() throws Exception {
+        commit("../handout", 0, EARLY);
+        write("../handout/src/VersionedRegister.java", DownloadsTest.source("VersionedRegister", "long score = 0;"));
+        commitAll("../handout", EARLY);
+        git("ann", EARLY, "clone", "../../handout", ".");
+        git("bob", EARLY, "clone", "../../handout", ".");
+
+        assertThat(mark(COURSE)).doesNotContain("another clone");
+    }
+
+    @Test
+    void aSharedLateCommitCostsNoPunctualWorkWithOrWithoutAnUpdate() throws Exception {
+        commit("ann", 10, EARLY);
+        commit("ann", 100, IN_TIME);
+        commit("ann", 98, LATE);
+        git("bob", LATER, "clone", "../ann", ".");
+        update("bob");
+
+        assertThat(mark(COURSE)).contains("(other mark: 88.0); mark given: 100.0");
+        assertThat(marks()).containsExactly("100.0", "100.0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lib/tool.jar, 1 mark written", "src/Part.java, UNREADABLE the repository cannot be read"})
+    void damageCountsOnlyInAFileThatTheGradeReads(String file, String result) throws Exception {
+        write("ann/" + file, Arrays.toString(new Random(1).ints(5_000).toArray()));
+        commit("ann", 60, IN_TIME);
+        String id = git("ann", LATE, "rev-parse", "HEAD:" + file);
+        Path blob = folder.resolve("in/ann/.git/objects/" + id.substring(0, 2) + "/" + id.substring(2));
+        assertThat(blob.toFile().setWritable(true)).isTrue();
+        Files.write(blob, Arrays.copyOf(Files.readAllBytes(blob), 10_000));
+
+        assertThat(mark(COURSE, "--at-deadline")).contains(result);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"work.zip", "work.jar"})
+    void sourcesInACommittedArchiveAreGraded(String archive) throws Exception {
+        commit("../work", 60, IN_TIME);
+        git("ann", IN_TIME, "init");
+        git("../work", IN_TIME, "archive", "--format=zip", "--output=../in/ann/" + archive, "HEAD");
+        commitAll("ann", IN_TIME);
+        mark(COURSE, "--at-deadline");
+
+        assertThat(marks()).containsExactly("60.0");
     }
 
     @Test
@@ -756,10 +835,11 @@ class ClonesTest {
         git(clone, time, "commit", "-am", "Work", "--author", author);
     }
 
+    /** The message keeps two clones from making the very same commit. */
     private void commitAll(String clone, String time) throws Exception {
         git(clone, time, "init");
         git(clone, time, "add", ".");
-        git(clone, time, "commit", "-m", "Work");
+        git(clone, time, "commit", "-m", "Work in " + clone);
     }
 
     private void addLateCommits(String clone, int count) throws Exception {

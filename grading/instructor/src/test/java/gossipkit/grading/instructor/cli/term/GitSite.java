@@ -1,12 +1,14 @@
 package gossipkit.grading.instructor.cli.term;
 
 import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.instructor.cli.StoredScores;
 import gossipkit.grading.instructor.cli.term.Term.Student;
 import gossipkit.grading.instructor.cli.term.Term.Team;
 import gossipkit.grading.instructor.cli.term.Term.Upload;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -19,6 +21,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.eclipse.jgit.api.Git;
+import org.eclipse.jgit.api.errors.GitAPIException;
 import org.eclipse.jgit.lib.CommitBuilder;
 import org.eclipse.jgit.lib.Constants;
 import org.eclipse.jgit.lib.FileMode;
@@ -27,6 +31,7 @@ import org.eclipse.jgit.lib.ObjectInserter;
 import org.eclipse.jgit.lib.PersonIdent;
 import org.eclipse.jgit.lib.Repository;
 import org.eclipse.jgit.lib.TreeFormatter;
+import org.eclipse.jgit.revwalk.RevCommit;
 import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
 
 /** Real repositories. Each upload arrives by a random workflow, none of which may change its mark. */
@@ -55,7 +60,7 @@ final class GitSite implements Site {
                             .setWorkTree(clone.toFile())
                             .build();
                     ObjectInserter objects = repository.newObjectInserter()) {
-                Committer git = new Committer(objects, term.zone);
+                Committer git = new Committer(objects, term.zone, "Team " + team.number());
                 if (line.isEmpty()) {
                     repository.create();
                     line.add(git.commit(StoredScores.source(0), term.deadline.minusDays(30)));
@@ -72,6 +77,33 @@ final class GitSite implements Site {
                     clone.resolve(".git/HEAD"), line.get(line.size() - 1).id.name() + "\n");
             OutputFolder.writeFile(clone.resolve(FILE), team.last().source());
         }
+    }
+
+    /** What {@code handout --update} does in each repository from a template: it continues the first commit, and merges. */
+    static void update(Path folder) throws IOException, GitAPIException {
+        for (Path clone : PathOrder.list(folder, Files::isDirectory)) {
+            try (Git git = Git.open(clone.toFile());
+                    ObjectInserter objects = git.getRepository().newObjectInserter()) {
+                List<RevCommit> log = new ArrayList<>();
+                git.log().call().forEach(log::add);
+                RevCommit first = log.stream()
+                        .filter(one -> one.getParentCount() == 0)
+                        .findAny()
+                        .orElseThrow();
+                ObjectId merge = commitAsKit(objects, log.get(0), log.get(0), commitAsKit(objects, first, first));
+                OutputFolder.writeFile(clone.resolve(".git/HEAD"), merge.name() + "\n");
+            }
+        }
+    }
+
+    private static ObjectId commitAsKit(ObjectInserter objects, RevCommit files, ObjectId... parents)
+            throws IOException {
+        CommitBuilder commit = new CommitBuilder();
+        commit.setTreeId(files.getTree());
+        commit.setParentIds(parents);
+        commit.setAuthor(LearnerClone.KIT);
+        commit.setCommitter(LearnerClone.KIT);
+        return objects.insert(commit);
     }
 
     private Commit push(Committer git, Commit head, Upload upload) throws IOException {
@@ -104,7 +136,7 @@ final class GitSite implements Site {
         };
     }
 
-    private record Committer(ObjectInserter objects, ZoneId zone) {
+    private record Committer(ObjectInserter objects, ZoneId zone, String author) {
 
         Commit commit(String source, LocalDateTime time, Commit... parents) throws IOException {
             return commit(source, time, time, parents);
@@ -128,7 +160,7 @@ final class GitSite implements Site {
         }
 
         private PersonIdent person(LocalDateTime time) {
-            return new PersonIdent("A", "a@uni.example", time.atZone(zone).toInstant(), ZoneOffset.ofHours(-8));
+            return new PersonIdent(author, "a@uni.example", time.atZone(zone).toInstant(), ZoneOffset.ofHours(-8));
         }
     }
 

@@ -40,7 +40,7 @@ final class LearnerClone {
     private static final String CODE = "exercise/src/main/java/gossipkit/exercise/versions/" + Site.FILE;
 
     /** Released handouts have this author and date in every commit of the kit. */
-    private static final PersonIdent KIT = new PersonIdent(
+    static final PersonIdent KIT = new PersonIdent(
             "Gossip Kit", "gossip-kit@example.invalid", Instant.parse("2026-01-01T00:00:00Z"), ZoneOffset.UTC);
 
     record Commit(ObjectId id, Map<String, String> files) {

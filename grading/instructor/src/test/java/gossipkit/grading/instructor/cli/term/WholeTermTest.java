@@ -151,6 +151,21 @@ class WholeTermTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, false", "1, false", "2, true"})
+    @Tag("slow")
+    @Tag("long")
+    void anUpdateThatLeavesTheLabAloneChangesNoMark(long seed, boolean atDeadline) throws Exception {
+        Site site = atDeadline ? new GitSite(seed, "--at-deadline") : new GitSite(seed);
+        marksFollowTheModelAndEachChangeIsListedWithItsCause(seed, site);
+        Map<String, String> before = marks;
+
+        GitSite.update(folder.resolve("in"));
+        batch(List.of());
+
+        assertThat(marks).isEqualTo(before);
+    }
+
     private boolean isLateByTheKitsCount(Expected mark) {
         return mark.lateDays() > 0 && !mark.setByHand() && !givenTables.containsKey("late");
     }
