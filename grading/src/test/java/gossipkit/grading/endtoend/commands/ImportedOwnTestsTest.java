@@ -41,7 +41,8 @@ class ImportedOwnTestsTest {
         Programs.requireSandbox();
         write(
                 "Scale.java",
-                "package scale; public class Scale extends java.util.Properties { public static int tare() { return 2; } }");
+                "package scale; public class Scale extends java.util.Properties { public static int tare() { return 2; }"
+                        + " public static void warmUp() { new Thread().start(); } }");
         write("course/course.yaml", "");
         write("in/Stamp.java", """
                 package post;
@@ -91,6 +92,7 @@ class ImportedOwnTestsTest {
                         assertTrue(new java.io.File("price.txt").renameTo(moved));
                         assertEquals(9, Stamp.express(new java.util.Scanner(moved).nextInt()));
                     }
+                    @Test public void inside() { scale.Scale.warmUp(); }
                     @Test public void bean() { org.hamcrest.Matchers.hasProperty("class").matches(this); }
                     @Test public void runner() throws Exception { new org.junit.runners.JUnit4(Four.class); }
                     @Test public void inherited() throws Exception { new scale.Scale().loadFromXML(null); }
@@ -139,6 +141,7 @@ class ImportedOwnTestsTest {
 
     @ParameterizedTest
     @CsvSource({
+        "Four.inside, Thread",
         "Four.bean, hasProperty",
         "Four.runner, JUnit4",
         "Four.inherited, loadFromXML",

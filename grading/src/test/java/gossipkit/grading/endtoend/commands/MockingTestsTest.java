@@ -37,23 +37,28 @@ class MockingTestsTest {
         Programs.requireSandbox();
         write("course/course.yaml", "");
         write("in/pom.xml", "<project><dependency><groupId>junit</groupId></dependency></project>");
-        write("in/Scale.java", "package shop; public final class Scale { public final int grams() { return 0; } }");
+        write(
+                "in/Scale.java",
+                "package shop; public final class Scale { public final int grams() { return 0; } public void tare() {} }");
         write(
                 "in/Post.java",
-                "package shop; public class Post { public Scale scale;\npublic int cents() { return 3 * scale.grams(); } }");
+                "package shop; public class Post { public Scale scale;\npublic int cents() { scale.tare(); return 3 * scale.grams(); } }");
         write("in/PostTest.java", HEAD + """
                 class PostTest {
                     @Test void stubs() {
                         Post post = new Post();
                         post.scale = when(mock(Scale.class).grams()).thenReturn(7).getMock();
                         assert post.cents() == 21;
+                        verify(post.scale).tare();
                     }
                 }
                 """);
         for (String type : List.of("org.mockito.Mock", "net.bytebuddy.agent.Installer", "org.objenesis.Objenesis")) {
             Files.copy(CodeSources.of(Class.forName(type)), folder.resolve("in/" + type + ".jar"));
         }
-        assertThat(kit("lab import post in --tests-only")).contains("Your own tests get 100", "Choose a passMark");
+        assertThat(kit("lab import post in --tests-only"))
+                .contains("Your own tests get 100", "an estimated 0 points", "A good one is 50")
+                .doesNotContain("VM warning");
 
         writeOwnTests();
         kit("grade-tests ada --out out");
@@ -69,9 +74,21 @@ class MockingTestsTest {
                     @Spy ArrayList<Integer> paid;
                     @Captor ArgumentCaptor<Integer> price;
                     @InjectMocks Post post;
+                    record Parcel(int grams) {}
+                    enum Size { SMALL }
+                    record Label(Size size) {}
+                    @org.junit.Test public void recordsKeepARepeatableHash() {
+                        assert Objects.hashCode(new Label(Size.SMALL)) == Objects.hashCode(Size.SMALL);
+                    }
+                    @org.junit.Test public void ownTypesAndCollections() {
+                        assert mock(Parcel.class).grams() == 0;
+                        assert spy(new ArrayList<>(List.of(4))).get(0) == 4;
+                        assert spy(new HashMap<>(Map.of(4, 5))).get(4) == 5;
+                    }
                     @org.junit.Test public void injects() {
                         doAnswer(call -> 7).when(scale).grams();
                         paid.add(post.cents());
+                        verify(scale).tare();
                         inOrder(paid).verify(paid, times(1)).add(price.capture());
                         org.hamcrest.MatcherAssert.assertThat(price.getValue(), org.hamcrest.Matchers.is(21));
                     }
@@ -121,7 +138,7 @@ class MockingTestsTest {
         assertThat(report.get("tests"))
                 .filteredOn(test -> !test.has("fault"))
                 .map(test -> test.get("name").asText())
-                .containsExactly("Four.injects");
+                .containsExactly("Four.injects", "Four.ownTypesAndCollections", "Four.recordsKeepARepeatableHash");
     }
 
     private static void write(String path, String text) {

@@ -51,6 +51,7 @@ final class LinkedBench {
         }
         usesMockito = metered.values().stream()
                 .anyMatch(bytes -> new String(bytes, StandardCharsets.ISO_8859_1).contains("org/mockito/"));
+        metered.replaceAll((name, bytes) -> mockable(bytes));
         this.tests = metered;
         this.process = process;
         process.load(new CompiledTests(tests.name(), tests.leftOut(), metered), seed);
@@ -81,10 +82,12 @@ final class LinkedBench {
     private LinkedClasses link(Lab lab, Map<String, byte[]> own) {
         LinkedClasses all = Linker.link(lab, own, Map.of());
         Libraries.ofOwnTests(lab).linkedFor(tests).forEach(all.classes()::putIfAbsent);
-        if (usesMockito) {
-            all.classes().replaceAll((name, bytes) -> GuardedMockito.extensible(bytes));
-        }
+        all.classes().replaceAll((name, bytes) -> mockable(bytes));
         return all;
+    }
+
+    private byte[] mockable(byte[] classFile) {
+        return usesMockito ? GuardedMockito.extensible(classFile) : classFile;
     }
 
     /** The service. */

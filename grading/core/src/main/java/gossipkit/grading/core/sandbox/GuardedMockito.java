@@ -52,7 +52,10 @@ public final class GuardedMockito {
         return ClassFiles.edited(classFile, type -> {
             type.access &= ~Opcodes.ACC_FINAL;
             type.innerClasses.forEach(inner -> inner.access &= ~Opcodes.ACC_FINAL);
-            type.methods.forEach(method -> method.access &= ~Opcodes.ACC_FINAL);
+            // By its final hashCode(), the kit knows a record to which it must give a repeatable order in sets.
+            type.methods.stream()
+                    .filter(method -> type.recordComponents == null || !method.name.equals("hashCode"))
+                    .forEach(method -> method.access &= ~Opcodes.ACC_FINAL);
         });
     }
 }

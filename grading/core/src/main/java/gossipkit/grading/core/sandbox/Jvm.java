@@ -113,6 +113,8 @@ public final class Jvm {
             command.set(option + 1, command.get(option + 1) + File.pathSeparator + mockito);
             // A mock copies annotations, and in Java 17 that of Random is in this package.
             command.add(option, "--add-exports=java.base/jdk.internal.util.random=ALL-UNNAMED");
+            // A spy copies the fields of a collection.
+            command.add(option, "--add-opens=java.base/java.util=ALL-UNNAMED");
         }
         return command;
     }

@@ -31,9 +31,11 @@ public record TestResult(
         return outcome == Outcome.TIMED_OUT || outcome == Outcome.CRASHED;
     }
 
-    /** Whether it has failed, or has met a counted limit. A limit of time or memory may differ between machines. */
+    /** Whether it has failed, or met a trap or a counted limit. Limits of time or memory differ between machines. */
     public boolean detects() {
-        return outcome == Outcome.FAILED || outcome == Outcome.TIMED_OUT && message.equals(TestProtocol.TOO_MANY_STEPS);
+        return trapped
+                || outcome == Outcome.FAILED
+                || outcome == Outcome.TIMED_OUT && message.equals(TestProtocol.TOO_MANY_STEPS);
     }
 
     /** The result if all rows count but these. */

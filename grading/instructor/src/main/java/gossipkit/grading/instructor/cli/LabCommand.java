@@ -148,7 +148,7 @@ final class LabCommand extends Subcommand {
                 // Only a new process has the new lab on its class path.
                 List<String> review =
                         List.of("lab", "review", name, "--course", course.root().toString());
-                Program.Result run = new Program(KitProcess.command(List.of(), review))
+                Program.Result run = new Program(KitProcess.command(List.of("-XX:-PrintWarnings"), review))
                         .mergingErrors()
                         .run();
                 summary += (run.succeeded() ? "\n" : "\nYour own tests were not graded: ") + run.output();

@@ -50,8 +50,8 @@ public record TestsOnlyReview(KitFolder kit, Lab lab) {
         long bare = Math.round(100 * new GradedMutants(kit, lab).shareOfBareCalls());
         String advice = bare == 100
                 ? "Write mutants that give wrong results."
-                : "Choose a passMark well above that in lab.yaml, such as " + (100 + bare + 1) / 2 + "; it is "
-                        + lab.passMark() + ".";
+                : "The passMark in lab.yaml is " + lab.passMark() + ". A good one is " + (100 + bare + 1) / 2
+                        + " or more.";
         return warning().orElse("Your own tests get 100 as a submission.")
                 + "\nBare calls with one weak assertion earn an estimated " + bare
                 + " points, from mutants that throw, loop or return null.\n" + advice;

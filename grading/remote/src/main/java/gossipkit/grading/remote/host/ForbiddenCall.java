@@ -6,6 +6,9 @@ package gossipkit.grading.remote.host;
  */
 public final class ForbiddenCall extends Error {
 
+    /** Begins the message of a test that reaches a trap in a library or a given class by itself. */
+    public static final String BY_TEST = "the test has called code that submissions can call too, which ";
+
     private static final long serialVersionUID = 1L;
 
     /** The message names the line, what it does, why that is forbidden, and what to do instead. */
@@ -17,7 +20,7 @@ public final class ForbiddenCall extends Error {
     public static Error reached(String reason) {
         SubmissionLine line = SubmissionLine.running().orElse(null);
         if (line == null) {
-            return new AssertionError("the test has called code that submissions can call too, which " + reason);
+            return new AssertionError(BY_TEST + reason);
         }
         String message = line + ": " + reason;
         if (Branches.isAnyTurned()) {

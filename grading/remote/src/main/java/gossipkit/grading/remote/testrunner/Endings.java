@@ -76,6 +76,8 @@ record Endings(TestLoader loader) {
         }
         List<Throwable> causes = Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
                 .limit(CAUSES_MAX)
+                // A failed verify() has the mocked method on its stack, though that code never ran.
+                .filter(cause -> !cause.getClass().getName().startsWith("org.mockito.exceptions.verification."))
                 .filter(cause -> !(cause instanceof NoClassDefFoundError
                         && cause.getCause() instanceof ExceptionInInitializerError))
                 .toList();

@@ -1,5 +1,6 @@
 package gossipkit.grading.remote.testrunner;
 
+import gossipkit.grading.remote.host.jdk.OrderedHashMap;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.math.BigDecimal;
@@ -113,8 +114,9 @@ public final class LibraryGuards {
     /** Mockito is about to call a constructor of that type, or of the type that it mocks. */
     public static Class<?> constructed(Class<?> type) {
         Class<?> real = type.getName().contains("$MockitoMock$") ? type.getSuperclass() : type;
-        boolean isCollection = real.getPackageName().equals("java.util")
-                && (Collection.class.isAssignableFrom(real) || Map.class.isAssignableFrom(real));
+        boolean isCollection =
+                Set.of("java.util", OrderedHashMap.class.getPackageName()).contains(real.getPackageName())
+                        && (Collection.class.isAssignableFrom(real) || Map.class.isAssignableFrom(real));
         if (!(real.getClassLoader() instanceof TestLoader) && !isCollection && real != Object.class) {
             throw Trap.reached("lets Mockito make a " + real.getSimpleName() + ": a graded test may not do that."
                     + " Make the object yourself, or mock a type of the exercise.");

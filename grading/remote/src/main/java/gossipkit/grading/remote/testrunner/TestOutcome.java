@@ -1,6 +1,7 @@
 package gossipkit.grading.remote.testrunner;
 
 import gossipkit.grading.remote.host.EndlessCall;
+import gossipkit.grading.remote.host.ForbiddenCall;
 import gossipkit.grading.remote.wire.Encoder;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,6 +107,8 @@ final class TestOutcome implements TestExecutionListener {
         noteTrap();
         if (trap.isPresent()) {
             write(answer, TestProtocol.TRAPPED, trap.get().getMessage(), lineOf(trap.get()));
+        } else if (message.startsWith(ForbiddenCall.BY_TEST)) {
+            write(answer, TestProtocol.TRAPPED, message.substring(ForbiddenCall.BY_TEST.length()), line);
         } else if (failure instanceof EndlessCall) {
             write(answer, TestProtocol.STOPPED, TestProtocol.TOO_MANY_STEPS, line);
         } else if (failure != null) {

@@ -80,8 +80,8 @@ enum HashKind {
         if (declaring.getModule().isNamed()) {
             return CONTAINERS.stream().anyMatch(container -> container.isAssignableFrom(type)) ? CONTAINER : VALUE;
         }
-        // The hashCode() that javac writes for a record is final.
-        boolean generated = type.isRecord() && Modifier.isFinal(hashCode.getModifiers());
+        // The hashCode() that javac writes for a record is final. The class is not, if tests may mock it.
+        boolean generated = type.getSuperclass() == Record.class && Modifier.isFinal(hashCode.getModifiers());
         return generated && !holdsOnlyValues(type, depth) ? RECORD : VALUE;
     }
 
