@@ -17,6 +17,7 @@ import gossipkit.grading.mutation.ResultStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Grades the teacher's tests as a submission to a lab in which learners write only tests. */
 public record TestsOnlyReview(KitFolder kit, Lab lab) {
@@ -52,7 +53,10 @@ public record TestsOnlyReview(KitFolder kit, Lab lab) {
                 ? "Write mutants that give wrong results."
                 : "The passMark in lab.yaml is " + lab.passMark() + ". A good one is " + (100 + bare + 1) / 2
                         + " or more.";
-        return warning().orElse("Your own tests get 100 as a submission.")
+        // A learner's test may need what fails here, such as a private data file.
+        String faults =
+                grade().reasons().stream().map("\n  scores nothing: "::concat).collect(Collectors.joining());
+        return warning().orElse("Your own tests get 100 as a submission." + faults)
                 + "\nBare calls with one weak assertion earn an estimated " + bare
                 + " points, from mutants that throw, loop or return null.\n" + advice;
     }

@@ -81,8 +81,9 @@ public final class LongCalls {
         } else if (timeIsUp && ranAtHalfTime) {
             remember(loop, (wasPaused ? budget : taken) / SHORT_CALL_DIVISOR);
         } else if (!timeIsUp) {
+            // A traced run may be in a new process, and must not wait for a long timeout again.
             boolean isLong = taken > allowances.getOrDefault(loop, budget)
-                    || traced && taken > STEPS_OF_LONG_CALL && allowances.containsKey(loop);
+                    || traced && taken > STEPS_OF_LONG_CALL && budget > Limits.STEPS_OF_SLOW_CALL;
             return isLong ? revisit(loop, line) : Optional.empty();
         }
         return Optional.of(EndlessCall.tooLongAt(line));
