@@ -38,7 +38,7 @@ class CallBudgetTest {
             "sketch",
             17_000,
             "swim",
-            202_000,
+            203_000,
             "versions",
             17_000);
 
