@@ -223,7 +223,9 @@ public final class Gradebook {
             if (counted.equals(Optional.of(other))) {
                 notices.add(other.noticeThatItReplaces(graded));
             } else if (other.countsIfBetter() || !scheme.isTooLate(other.termsFor(terms))) {
-                other.noticeFor(given, markOf(other, learner)).ifPresent(notices::add);
+                other.noticeFor(given, markOf(other, learner))
+                        .filter(notice -> !other.countsIfBetter() || !handIns.hasOnlyStarter(learner))
+                        .ifPresent(notices::add);
             }
         }
         notices.addAll(new UnusedEntries(scheme, handIns, terms, own)

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -49,6 +50,7 @@ public final class HandIns {
     private final Map<String, List<LocalDateTime>> replacedAttempts = new HashMap<>();
     private final Map<Learner, List<OtherVersion>> otherVersions = new HashMap<>();
     private final Set<String> unusable = new HashSet<>();
+    private final Set<String> starters = ConcurrentHashMap.newKeySet();
     private Optional<HandInRecord> record = Optional.empty();
     private Optional<TypedDaysRecord> typedDays = Optional.empty();
 
@@ -117,6 +119,15 @@ public final class HandIns {
         attribution.authorsOf(submission).stream()
                 .filter(author -> !hasTypedDays(author))
                 .forEach(author -> addOtherVersion(author, version));
+    }
+
+    /** Notes that the graded code is the untouched starter, so nobody has to ask who wrote it. */
+    public void addStarter(String submission) {
+        starters.add(submission);
+    }
+
+    public boolean hasOnlyStarter(Learner learner) {
+        return attribution.submissionsOf(learner).stream().allMatch(own -> starters.contains(own.name()));
     }
 
     public List<OtherVersion> otherVersionsOf(Learner learner) {

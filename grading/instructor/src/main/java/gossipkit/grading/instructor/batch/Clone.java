@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -84,7 +85,7 @@ record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns
             Optional<LocalDateTime> time = due.lastMinute().map(any -> due.local(handIn.time()));
             handIns.add(submission.name(), new Receipt(time, false, note, Optional.empty()));
             try {
-                checkOrigin(handIn, Instant.MAX);
+                checkOrigin(handIn, Instant.MAX, commit -> code.hashOf(graded).equals(history.codeOf(commit)));
             } catch (UnusableException e) {
                 notices().incomplete(e);
             }
@@ -126,7 +127,7 @@ record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns
                         notices().published(tips.get(0));
                     }
                     changedLater = isChangedAfter(chosen);
-                    checkOrigin(chosen, end);
+                    checkOrigin(chosen, end, chosen::equals);
                 }
                 if (changedLater) {
                     notices().checkRebased(later);
@@ -173,28 +174,42 @@ record Clone(Submission submission, CourseTerms course, GradedCode code, HandIns
         }
 
         /** Lists graded code that may be the instructor's answer, with what would be graded without it. */
-        private void checkOrigin(Commit graded, Instant end) throws IOException {
-            // Comparing the ids first spares most clones the search through their older code.
-            if (git.ancestorsOf(List.of(graded)).stream().anyMatch(this::isSharedEdit) && hasSharedCode(graded)) {
-                Commit origin = history.originOf(graded);
-                notices().shared(origin, lastBefore(end, this::hasSharedCode).get(0));
-                // A late answer may have replaced the punctual work of partners who are not entered as a team.
-                Commit punctual = lastBefore(end, this::hasLateCode).get(0);
-                if (hasLateCode(graded) && hasSharedCode(punctual)) {
-                    notices().shared(origin, punctual);
-                }
-            } else if (isLateBeforeUpdate(graded)) {
-                Commit late = history.originOf(graded);
-                notices()
-                        .precedesUpdate(
-                                late, lastBefore(end, this::isLateBeforeUpdate).get(0));
+        private void checkOrigin(Commit handIn, Instant end, GitHistory.Condition hasGradedCode) throws IOException {
+            if (followsSharedSources(handIn) && hasSharedCode(handIn) && hasGradedCode.test(handIn)) {
+                listShared(history.originOf(handIn), end);
+            } else if (isLateBeforeUpdate(handIn)) {
+                Commit late = history.originOf(handIn);
+                Commit without = lastBefore(end, this::isLateBeforeUpdate).get(0);
+                notices().precedesUpdate(late, without, !handout.hasPulledCode(without));
                 // An answer may also have replaced the learner's own late work.
                 for (Commit parent : git.parentsOf(late)) {
                     if (isLateBeforeUpdate(parent)) {
-                        notices().precedesUpdate(late, parent);
+                        notices().precedesUpdate(late, parent, false);
                     }
                 }
             }
+        }
+
+        private void listShared(Commit origin, Instant end) throws IOException {
+            notices().shared(origin, lastBefore(end, this::hasSharedCode).get(0));
+            if (hasLateCode(origin)) {
+                // A late answer may have replaced the work of partners who are not entered as a team.
+                Commit punctual = lastBefore(end, this::hasLateCode).get(0);
+                Commit replaced = lastBefore(
+                                end, commit -> history.originOf(commit).equals(origin))
+                        .get(0);
+                for (Commit work : new LinkedHashSet<>(List.of(punctual, replaced))) {
+                    if (hasSharedCode(work)) {
+                        notices().shared(origin, work);
+                    }
+                }
+            }
+        }
+
+        /** Compares ids only, which spares most clones the search through older code. A blobless clone has none. */
+        private boolean followsSharedSources(Commit commit) throws IOException {
+            return !git.lastWhere(List.of(commit), older -> isSharedEdit(older) && history.touchesSources(older))
+                    .isEmpty();
         }
 
         private boolean hasSharedCode(Commit commit) throws IOException {

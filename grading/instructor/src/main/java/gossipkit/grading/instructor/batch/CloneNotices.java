@@ -108,11 +108,14 @@ record CloneNotices(Clone repository, DueTime due, GitHistory git, CodeHistory h
         compare(origin, new Notice(Notice.Kind.OTHER_WORK, text, "if it is the learner's own, " + SET_MARK));
     }
 
-    /** @param without what would be graded if the late commit were the instructor's */
-    void precedesUpdate(Commit late, Commit without) throws IOException {
+    /**
+     * @param without what would be graded if the late commit were the instructor's
+     * @param wasPulledOver whether a pull of the update replaced that work, which must not cost the learner its mark
+     */
+    void precedesUpdate(Commit late, Commit without, boolean wasPulledOver) throws IOException {
         String text = "the graded code is from " + due.text(late) + ", after the deadline and before an update."
                 + " Fewer than five clones have it, so the code counts as the learner's";
-        doubtOrigin(text, without, false);
+        doubtOrigin(text, without, wasPulledOver);
     }
 
     /** @param without what would be graded if the shared commit were the instructor's */

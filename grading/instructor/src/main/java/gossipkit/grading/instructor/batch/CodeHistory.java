@@ -105,6 +105,22 @@ final class CodeHistory {
         return parentWithCodeOf(commit).isEmpty() && !codeOf(commit).equals(GradedCode.NONE);
     }
 
+    /** Whether a source or an archive differs from that of each parent. Reads no file's content. */
+    boolean touchesSources(Commit commit) throws IOException {
+        for (Commit parent : git.parentsOf(commit)) {
+            if (sourcesOf(parent).equals(sourcesOf(commit))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private Map<String, Optional<ObjectId>> sourcesOf(Commit commit) throws IOException {
+        Map<String, Optional<ObjectId>> files = git.filesOf(commit);
+        files.keySet().removeIf(path -> !FileKinds.mayHoldSource(path));
+        return files;
+    }
+
     /** The commit from which that one has inherited its code, or itself. */
     Commit originOf(Commit commit) throws IOException {
         List<Commit> heirs = new ArrayList<>();

@@ -42,7 +42,8 @@ final class HandoutCommits {
         return origin.isEdit() && shared.countClonesWith(origin) < CLONES_MIN;
     }
 
-    private boolean hasPulledCode(Commit commit) throws IOException {
+    /** Whether the commit's code is in the history of the last update. */
+    boolean hasPulledCode(Commit commit) throws IOException {
         if (pulledCode.isEmpty()) {
             for (Commit one : pulled) {
                 pulledCode.add(history.codeOf(one));

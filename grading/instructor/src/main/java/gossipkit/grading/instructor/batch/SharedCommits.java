@@ -12,6 +12,9 @@ import org.apache.commons.io.function.IOFunction;
 /** Which clones of a batch have a commit. */
 final class SharedCommits {
 
+    /** Older commits of a clone get no holder, so that a few huge histories do not fill the memory. */
+    private static final int COMMITS_MAX = 20_000;
+
     // The keys are text, which keeps a map fast even if made-up keys all have one hash code.
     private final Map<String, Integer> clonesByCommit = new HashMap<>();
     private final Map<String, Set<String>> holdersByCommit = new HashMap<>();
@@ -26,7 +29,7 @@ final class SharedCommits {
     }
 
     private void addHolder(Submission clone, Set<Commit> commits) {
-        for (Commit commit : commits) {
+        for (Commit commit : commits.stream().limit(COMMITS_MAX).toList()) {
             holdersByCommit
                     .computeIfAbsent(commit.id().name(), first -> new HashSet<>())
                     .add(clone.name());

@@ -414,6 +414,61 @@ class ClonesTest {
     }
 
     @Test
+    void anAnswerThatOneLearnerPullsWithAnUpdateCostsNoPunctualWork() throws Exception {
+        handOut("ann");
+        commit("ann", 100, IN_TIME);
+        commit("../handout", 98, LATER);
+        update("../handout");
+        git("ann", LATER, "pull", "--no-rebase", "--no-edit", "-Xtheirs");
+
+        assertThat(mark(COURSE)).contains("(other mark: 68.0); mark given: 100.0");
+    }
+
+    @Test
+    void anAnswerCostsPartnersWithoutATeamNoLateWork() throws Exception {
+        commit("ann", 10, EARLY);
+        commit("ann", 100, LATE);
+        commit("ann", 98, LATER);
+        update("ann");
+        git("bob", LATER, "clone", "../ann", ".");
+        mark(COURSE);
+
+        assertThat(marks()).containsExactly("90.0", "90.0");
+    }
+
+    @Test
+    void uncommittedWorkIsNotListedAsShared() throws Exception {
+        handOut();
+        commit("../handout", 20, EARLY);
+        for (String name : List.of("ann", "bob")) {
+            git(name, EARLY, "clone", "../../handout", ".");
+            edit(name, 90);
+        }
+
+        assertThat(mark(COURSE) + mark("hints: 1")).doesNotContain("another clone");
+    }
+
+    @Test
+    void aSharedEditOfTheReadmeListsNoBloblessClone() throws Exception {
+        handOut();
+        write("../handout/README.md", "Welcome");
+        commitAll("../handout", EARLY);
+        for (String name : List.of("ann", "bob")) {
+            git("../" + name, EARLY, "clone", "--config=uploadpack.allowFilter=true", "../handout", ".");
+            commit("../" + name, 90, IN_TIME);
+            git(
+                    name,
+                    LATER,
+                    "clone",
+                    "--filter=blob:none",
+                    folder.resolve(name).toUri().toString(),
+                    ".");
+        }
+
+        assertThat(mark(COURSE)).contains("no notices");
+    }
+
+    @Test
     void aCorrectedStarterThatEarnsNothingIsNotListedAsShared() throws Exception {
         commit("../handout", 0, EARLY);
         write("../handout/src/VersionedRegister.java", DownloadsTest.source("VersionedRegister", "long score = 0;"));
