@@ -25,6 +25,9 @@ record DiffParts(List<String> header, List<List<String>> files) {
             if (startsFile(lines, line)) {
                 part = new ArrayList<>();
                 files.add(part);
+            } else if (isShortHead(lines, line)) {
+                part = new ArrayList<>(List.of(lines.get(line).replace("+++", "---")));
+                files.add(part);
             }
             part.add(lines.get(line));
         }
@@ -39,5 +42,10 @@ record DiffParts(List<String> header, List<List<String>> files) {
         boolean last = line + 1 == lines.size();
         return lines.get(line).startsWith("--- ")
                 && (last || lines.get(line + 1).startsWith("+++ "));
+    }
+
+    /** A diff that is written by hand may name its file only once, as {@code +++ Member.java}. */
+    private static boolean isShortHead(List<String> lines, int line) {
+        return lines.get(line).matches("\\+\\+\\+ \\w+\\.java") && (line == 0 || !startsFile(lines, line - 1));
     }
 }
