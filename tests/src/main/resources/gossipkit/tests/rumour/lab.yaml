@@ -247,7 +247,7 @@ exercise:
     P1.new-draw:
       says: the peers that get a Push are drawn anew in each tick
       hints:
-        - If members choose in a pattern, they tell the same few peers, and the rumour cools before the others hear it.
+        - If members choose in a pattern, they tell the same few peers, and the rumour cools too early.
           Your draws left peers out, or could be guessed. Can each tick choose any peer?
         - Look for a counter, a saved choice, or a generator with a seed of its own.
         - Remove the peer at random.nextInt(left.size()) from a copy of the whole list, once for each Push.

@@ -445,7 +445,7 @@ exercise:
       says: the list of members to probe is shuffled again after each pass
       hints:
         - In a fixed pattern, members can keep pace with each other, and all find a crash late. Your passes were more
-          alike than chance allows. Can each pass have any order, whatever the last one was?
+          alike than chance allows. Can each pass have any order?
         - Do new random numbers reach the shuffle in each pass, and can it give every order (P1)?
         - When a pass ends, shuffle the list with random before you take the first member.
     P1.no-other-ping:
@@ -555,7 +555,7 @@ exercise:
     P4.random-relays:
       says: the relays are a random choice among all candidates
       hints:
-        - If the same relays are asked again and again, a few broken links get healthy members suspected. Your draws
+        - If the same relays are always asked, a few broken links get healthy members suspected. Your draws
           left candidates out, or could be guessed. Can each probe choose any candidate?
         - Each candidate must have a new chance to be asked in each probe (P4).
         - Shuffle all candidates with random, and then take the first indirectProbes of them.
@@ -955,7 +955,7 @@ exercise:
     G3.random-receivers:
       says: the receivers of a tick's Gossip are a random choice among all candidates
       hints:
-        - If Gossip follows a pattern, some members hear the same news often, and others late or never. Your draws
+        - If Gossip follows a pattern, some members hear news often, and others late or never. Your draws
           left candidates out, or could be guessed. Can each tick choose any candidate?
         - Each candidate must have a new chance to get Gossip in each tick (G3).
         - In each tick, shuffle all candidates with random, and then take the first ones.
@@ -1004,7 +1004,7 @@ exercise:
       says: the receivers of an announcement are a random choice among all candidates
       hints:
         - If announcements follow a pattern, a few members that are cut off can delay them all. Your draws left
-          candidates out, or could be guessed. Can the call that is named above choose any candidate?
+          candidates out, or could be guessed. Can that call choose any candidate?
         - Each candidate must have a new chance to get Gossip in each call (G4).
         - For each announcement, shuffle all candidates with random, and then take the first ones.
     G4.news-arrives:
