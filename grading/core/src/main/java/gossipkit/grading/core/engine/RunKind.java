@@ -5,6 +5,9 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.remote.host.Limits;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** How the ordinary tests of a lab run, and are repeated for a report. The defaults are those of a built-in lab. */
@@ -54,5 +57,10 @@ public interface RunKind {
     /** The result with its calls, if its run has not recorded them. */
     default CheckResult withCalls(LoadedSubject subject, CheckResult shown, KillSwitch killSwitch) {
         return shown;
+    }
+
+    /** The most CPU time that those checks of one task can take. */
+    default Duration computingMax(Lab lab, List<CheckInfo> checks) {
+        return Limits.COMPUTING_OF_TASK;
     }
 }

@@ -9,6 +9,7 @@ import gossipkit.grading.core.engine.PlainRun;
 import gossipkit.grading.core.engine.RunKind;
 import gossipkit.grading.core.engine.TestFailure;
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Failure;
@@ -27,12 +28,18 @@ import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
 import gossipkit.tests.RuleBroken;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
 /** Runs the checks of an imported lab, in the subject's sandbox or else in this process. */
 public final class ImportedRun implements RunKind {
+
+    /** Extra time for each test: a slow one first runs without the optimising compiler, and restarts in a new process. */
+    private static final Duration RESTART = Duration.ofSeconds(5);
+
     private static final String PASSES_ALONE =
             "This test passes when it runs alone. Probably an earlier test of its class"
                     + " leaves something behind: does your code keep it in a static field?";
@@ -177,5 +184,19 @@ public final class ImportedRun implements RunKind {
         } catch (IOException e) {
             throw new GraderFault("the failure of a check cannot be read: " + e.getMessage(), e);
         }
+    }
+
+    @Override
+    public Duration computingMax(Lab lab, List<CheckInfo> checks) {
+        Duration longest = Duration.ZERO;
+        Duration sum = Duration.ZERO;
+        for (CheckInfo check : checks) {
+            Duration limit = CheckLimits.of(check, true).computing(Duration.ZERO);
+            longest = Collections.max(List.of(longest, limit));
+            sum = sum.plus(limit.multipliedBy(lab.weights().rows(check.id()).orElse(1)))
+                    .plus(RESTART);
+        }
+        return Collections.min(List.of(
+                sum, CheckLimits.computingOfTask(lab.limitFactor(), longest).plus(longest)));
     }
 }
