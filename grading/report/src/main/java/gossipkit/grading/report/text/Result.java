@@ -169,10 +169,11 @@ public final class Result {
                                 + guarantees(report, check)));
     }
 
+    /** For code that earns nothing, a guarantee is no useful reason. */
     private static Optional<CheckReport> unmetGuarantee(GradeReport report) {
         return report.unmetGuarantees().stream()
                 .findFirst()
-                .filter(first -> report.hasEnoughPoints() || !first.isUnwritten());
+                .filter(first -> report.hasEnoughPoints() || report.score().tenths() > 0 && !first.isUnwritten());
     }
 
     /** The task to go on with, by its TODO if a check stops there. A single task that is done leads to the one after it. */
