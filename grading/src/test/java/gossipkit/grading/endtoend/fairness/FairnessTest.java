@@ -165,6 +165,7 @@ class FairnessTest {
                             check.id() + ": " + check.message().orElseThrow().text())
                     .as("%s, seed %d", text(design), seed)
                     .isEmpty();
+            assertThat(Result.of(report)).doesNotContain("mistake");
             return report;
         }
     }
@@ -172,7 +173,10 @@ class FairnessTest {
     private static List<CheckReport> accusations(GradeReport report, int lastTask) {
         List<CheckReport> all =
                 new ArrayList<>(ItemReport.failures(report.items().subList(0, lastTask)));
-        report.failures().stream().filter(CheckReport::showsClassicMistake).forEach(all::add);
+        // Missing tasks 5 and 7 have the symptoms of mistakes A and F. Missing later tasks must have none.
+        if (lastTask >= TASKS_OF_A_PASS) {
+            report.failures().stream().filter(CheckReport::showsClassicMistake).forEach(all::add);
+        }
         report.guarantees().stream()
                 .filter(check -> !check.passed() && tasksNeededBy(check) <= lastTask)
                 .forEach(all::add);

@@ -25,8 +25,7 @@ class DataLabSymptomsTest {
     @CsvSource({
         "last-writer-wins, A",
         "blind-write-overwrites, A",
-        // It costs so many tasks all their points that the report leads to the first one instead.
-        "number-from-the-client, ''",
+        "number-from-the-client, A",
         "merge-is-a-union, A",
         "nothing-is-ever-replaced, ''",
         "the-dead-are-not-mentioned, ''"

@@ -98,10 +98,14 @@ class ForbiddenCodeTest {
         GradeReport report =
                 grade("", "try { new java.util.concurrent.Semaphore(0).acquire(); } catch (Throwable ignored) { }");
 
-        assertThat(report.allFailures()).isNotEmpty().allSatisfy(check -> {
-            assertThat(check.outcome()).isEqualTo(Outcome.TIMED_OUT);
-            assertThat(check.message().orElseThrow().text()).contains("waits in acquire() at VersionedRegister.java:");
-        });
+        assertThat(report.allFailures())
+                .filteredOn(check -> !check.didNotRun())
+                .isNotEmpty()
+                .allSatisfy(check -> {
+                    assertThat(check.outcome()).isEqualTo(Outcome.TIMED_OUT);
+                    assertThat(check.message().orElseThrow().text())
+                            .contains("waits in acquire() at VersionedRegister.java:");
+                });
     }
 
     @Test

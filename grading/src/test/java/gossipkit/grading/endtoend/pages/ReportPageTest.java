@@ -60,7 +60,7 @@ class ReportPageTest {
         browser.open(report);
 
         assertThat(browser.find(".score").getText())
-                .contains("90.0 of 100", "not passed", "mistake A (no indirect probe)");
+                .contains("90.0 of 100", "not passed", "no indirect probe (classic mistake A)");
         assertThat(browser.find(".first").getText()).contains("What broke first", "rule P4", "expected", "found");
         assertThat((Long) browser.run(
                         "return Math.round(document.querySelector('.first svg').getBoundingClientRect().bottom)"))
