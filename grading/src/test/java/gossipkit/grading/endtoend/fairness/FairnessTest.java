@@ -85,7 +85,7 @@ class FairnessTest {
         GradeReport report = gradeFairly(
                 Map.of(Choice.LAST_TASK, "6", Choice.TIMERS, "one-alarm", Choice.UNWRITTEN, "returns-null"), 1);
 
-        assertThat(Result.of(report)).isEqualTo("not passed: 65.0 of 100. Task 7 is next");
+        assertThat(Result.of(report)).isEqualTo("not passed: 67.5 of 100. Task 7 is next");
         assertThat(report.failures())
                 .map(check -> check.message().orElseThrow().found())
                 .contains("leave() of node1 returned null")
@@ -121,7 +121,7 @@ class FairnessTest {
     void missingRelaysAreNoMistakeBeforeTheirTaskButPreventAPass() throws Ungradable {
         GradeReport report = gradeFairly(Map.of(Choice.LAST_TASK, "4"), 1);
 
-        assertThat(Result.of(report)).isEqualTo("not passed: 40.0 of 100. Task 5 is next");
+        assertThat(Result.of(report)).isEqualTo("not passed: 42.5 of 100. Task 5 is next");
         assertThat(report.withGuarantees(List.of()).works()).isFalse();
     }
 

@@ -24,8 +24,8 @@ class OldLabsTest {
     void itsCardGrades(Release release) throws Exception {
         release.unpack("sources.zip", "cards/", folder);
 
-        assertThat(kit(1, "grade mutant:last-writer-wins"))
-                .contains("not passed: ", "A (the last writer wins)", "    hint  ");
+        assertThat(kit(1, "grade mutant:last-writer-wins --all-failures"))
+                .contains("not passed: ", "the last writer wins (A)", "    hint  ");
     }
 
     @Test
