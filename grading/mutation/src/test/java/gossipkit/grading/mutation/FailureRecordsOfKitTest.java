@@ -104,7 +104,15 @@ class FailureRecordsOfKitTest {
         try (LoadedSubject subject =
                 kit.subjects().load(kit.subjects().mutant(mutant).sources())) {
             GradeReport report = grader.grade(subject, FailureRecord.SEED, Optional.empty());
-            MutantFailures found = run.failures(report, subject);
+            // A record is made without the guarantees, and an unmet one can put another failure first.
+            boolean mayDiffer = report.diagnosis().leadingGuarantee().isPresent();
+            MutantFailures found =
+                    run.failures(mayDiffer ? grader.gradeTasks(subject, FailureRecord.SEED) : report, subject);
+
+            assertThat(run.failures(report, subject).checks()).isEqualTo(found.checks());
+            assertThat(report.diagnosis().firstFailure())
+                    .as("a failure in full")
+                    .isPresent();
 
             record.find(mutant)
                     .ifPresent(recorded -> assertThat(found)

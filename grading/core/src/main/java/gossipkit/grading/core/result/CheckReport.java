@@ -304,4 +304,16 @@ public record CheckReport(
                 .flatMap(failure -> Stream.concat(failure.rule().stream(), failure.clause().stream()))
                 .anyMatch(guarantee.dependsOn()::contains);
     }
+
+    /** Whether both have one cause, or throw the same exception at no certain line, as a stack overflow does. */
+    boolean stopsLike(CheckReport other) {
+        return cause().equals(other.cause())
+                || exceptionWithoutLine().isPresent() && exceptionWithoutLine().equals(other.exceptionWithoutLine());
+    }
+
+    private Optional<String> exceptionWithoutLine() {
+        return message.map(Message::failure)
+                .filter(failure -> failure.place().isEmpty())
+                .flatMap(Failure::exception);
+    }
 }

@@ -1,8 +1,12 @@
 package gossipkit.grading.core.result;
 
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Prerequisites;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The failures of a grade that a learner is shown, and their order. It has no effect on the points or the pass. */
@@ -22,9 +26,11 @@ public record GradeDiagnosis(GradeReport report) {
 
     /** The failures of the tasks, by cause. With enough points, what prevents the pass comes first. */
     public List<FailureGroup> groups() {
-        return report.hasEnoughPoints()
-                ? FailureOrder.of(report.items(), this::preventsPass)
-                : FailureGroup.of(report.items());
+        if (!report.hasEnoughPoints()) {
+            return FailureGroup.of(report.items());
+        }
+        Set<Object> causes = causesOfUnmetGuarantees();
+        return FailureOrder.of(report.items(), check -> check.showsClassicMistake() || causes.contains(check.cause()));
     }
 
     /** The failures worth repeating now. Tasks build on each other, so they end where a task fails its essential check. */
@@ -38,11 +44,34 @@ public record GradeDiagnosis(GradeReport report) {
                 .toList();
     }
 
-    /** Whether it shows a classic mistake. If no check does: whether it can explain an unmet guarantee. */
-    private boolean preventsPass(CheckReport check) {
-        return check.showsClassicMistake()
-                || leadingGuarantee().isPresent()
-                        && report.unmetGuarantees().stream().anyMatch(guarantee -> canExplain(check, guarantee));
+    /**
+     * The causes of the tasks' failures that can explain why guarantees prevent the pass. A card does not list each rule
+     * that can break a guarantee. So if no listed rule fails, any failure in a task that the guarantees need counts.
+     */
+    private Set<Object> causesOfUnmetGuarantees() {
+        if (leadingGuarantee().isEmpty()) {
+            return Set.of();
+        }
+        List<CheckReport> unmet = report.unmetGuarantees();
+        List<CheckReport> failures = ItemReport.failures(report.items()).stream()
+                .filter(check -> unmet.stream().anyMatch(guarantee -> canExplain(check, guarantee)))
+                .toList();
+        if (failures.isEmpty() && unmet.stream().anyMatch(guarantee -> guarantee.outcome() == Outcome.FAILED)) {
+            failures = ItemReport.failures(tasksThatGuaranteesNeed());
+        }
+        return failures.stream()
+                .filter(check -> !check.isUnwritten())
+                .map(CheckReport::cause)
+                .collect(Collectors.toSet());
+    }
+
+    private List<ItemReport> tasksThatGuaranteesNeed() {
+        List<String> ids = Prerequisites.of(report.lab()).ofGuarantees().stream()
+                .map(Item::id)
+                .toList();
+        return report.items().stream()
+                .filter(task -> ids.contains(task.item().id()))
+                .toList();
     }
 
     private boolean canExplain(CheckReport check, CheckReport guarantee) {
@@ -51,7 +80,7 @@ public record GradeDiagnosis(GradeReport report) {
                         .guarantee(guarantee.id())
                         .filter(check::endangers)
                         .isPresent()
-                : check.cause().equals(guarantee.cause());
+                : check.stopsLike(guarantee);
     }
 
     /**
@@ -60,7 +89,9 @@ public record GradeDiagnosis(GradeReport report) {
      */
     public Optional<ItemReport> nextTask() {
         List<FailureGroup> groups = groups();
-        if (report.hasEnoughPoints() && FailureGroup.checksOf(groups).stream().anyMatch(this::preventsPass)) {
+        boolean showsMistake = FailureGroup.checksOf(groups).stream().anyMatch(CheckReport::showsClassicMistake);
+        if (report.hasEnoughPoints() && showsMistake
+                || !causesOfUnmetGuarantees().isEmpty()) {
             return Optional.of(groups.get(0).item());
         }
         if (leadingGuarantee().filter(guarantee -> !guarantee.isUnwritten()).isPresent()) {

@@ -117,6 +117,38 @@ class PassTest {
     }
 
     @Test
+    void aRuleThatABrokenGuaranteeDependsOnIsReadFirstInItsEarliestTask() {
+        GradeReport report = report(
+                        breaking("bootstrap.slip", "J1"),
+                        breaking("dead_transition.example-of-the-rule", "T3.suspect-dies"),
+                        breaking("fanout_limit.cluster", "T3.crash-is-noticed"))
+                .withGuarantees(List.of(brokenGuarantee()));
+
+        assertThat(firstFailure(report)).contains("dead_transition.example-of-the-rule");
+    }
+
+    @Test
+    void anUnlistedRuleIsReadBeforeABrokenGuaranteeOnlyIfTheGuaranteeNeedsItsTask() {
+        List<CheckReport> broken = List.of(brokenGuarantee());
+
+        assertThat(firstFailure(report(breaking("ping_ack.bug", "P3")).withGuarantees(broken)))
+                .contains("ping_ack.bug");
+        assertThat(firstFailure(report(breaking("leave.slip", "L1")).withGuarantees(broken)))
+                .isEmpty();
+    }
+
+    @Test
+    void aStackOverflowInAGuaranteeIsShownInTheTaskThatHasOneToo() {
+        Failure overflow = Failure.of("threw").causedBy("StackOverflowError");
+        CheckResult slip = breaking("bootstrap.slip", "J1");
+        CheckResult crash = failed("ping_ack.crash", "P3", Outcome.CRASHED, overflow);
+        List<CheckReport> crashed = List.of(guarantee(Outcome.CRASHED, overflow));
+
+        assertThat(firstFailure(report(slip, crash).withGuarantees(crashed))).contains("ping_ack.crash");
+        assertThat(firstFailure(report(slip).withGuarantees(crashed))).isEmpty();
+    }
+
+    @Test
     void aKeptGradeDoesNotNameAMistakeThatTheCardHasDropped() {
         GradeReport seen = report(failed("fanout_limit.marks", "G3", Outcome.FAILED, TOO_FEW.asSymptom()));
         GradeReport anew = Rubric.scoredAnew(report(lab(UNMARKED), seen.items()));
@@ -144,6 +176,23 @@ class PassTest {
 
     private static CheckResult failed(String id, String rule, Outcome outcome, Failure failure) {
         return CheckResult.of(check(id, Swim.item(id.split("\\.")[0]), false, rule), outcome, failure);
+    }
+
+    private static CheckResult breaking(String id, String clause) {
+        return failed(
+                id, clause.split("\\.")[0], Outcome.FAILED, Failure.ofRule(clause, "one", "none", Optional.empty()));
+    }
+
+    private static Optional<String> firstFailure(GradeReport report) {
+        return report.diagnosis().firstFailure().map(group -> group.first().id());
+    }
+
+    private static CheckReport brokenGuarantee() {
+        return guarantee(Outcome.FAILED, Failure.ofGuarantee("nobody noticed", Optional.empty()));
+    }
+
+    private static CheckReport guarantee(Outcome outcome, Failure failure) {
+        return CheckReport.of(CheckResult.of(check(GUARANTEE, Item.GUARANTEES, false), outcome, failure));
     }
 
     private static CheckReport guarantee(Outcome outcome) {
@@ -177,7 +226,7 @@ class PassTest {
                 Optional.empty(),
                 Optional.empty(),
                 Map.of(),
-                List.of(new Guarantee(GUARANTEE, "a crash is found", List.of(), List.of())),
+                List.of(new Guarantee(GUARANTEE, "a crash is found", List.of(), List.of("T3.crash-is-noticed"))),
                 List.of(mistakes),
                 Set.of(),
                 Map.of(),
