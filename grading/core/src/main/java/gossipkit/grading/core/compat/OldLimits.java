@@ -24,7 +24,7 @@ import java.util.SortedMap;
 /** Up to release 1.5.0, a {@code limitFactor} above what the reference needs made a lab strict. */
 public final class OldLimits implements Strictness {
 
-    /** Runs the current checks on the reference, unless the lab has the lowest factor. */
+    /** Whether the lab's {@code limitFactor} is above what its reference needs. A factor of 1 never is. */
     @Override
     public boolean isStrict(Lab lab, SortedMap<String, String> reference) {
         if (lab.limitFactor() == 1) {

@@ -140,7 +140,7 @@ final class DirectCalls {
         return isSealedInterface(type) ? List.of(((Class<?>) type).getPermittedSubclasses()) : List.of();
     }
 
-    /** Whether {@code SampleJson} reads back what it writes of that type, provided that it does so for the parts. */
+    /** Whether {@code SampleJson} can restore that type. The caller checks its elements, components and subtypes. */
     private static boolean isData(Type type) {
         if (isSealedInterface(type)) {
             return partsOf(type).stream().allMatch(kind -> ((Class<?>) kind).isRecord() || isSealedInterface(kind));

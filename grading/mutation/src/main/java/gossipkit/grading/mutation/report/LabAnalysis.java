@@ -87,7 +87,7 @@ public final class LabAnalysis {
         return !hasScore() || kills.isComplete() && grade.origin() == Origin.CACHE;
     }
 
-    /** Completes the matrix. */
+    /** Builds the report, after running each check that has no result yet on a written mutant. */
     public InstructorReport report(PitFindings found, Progress progress) {
         List<MutantResult> results = hasScore() ? kills.complete(progress) : List.of();
         PitFindings pit = hasScore() ? found : new PitFindings(PitOutcome.missing("reference", false), List.of());
