@@ -64,7 +64,7 @@
 <dt>excluded</dt><dd>Survivors with a written reason why no check should kill them. <code>--min-score</code> judges the score without them.</dd>
 @template.mutation.kinds()
 <dt>open survivors</dt><dd>Mutants that no check kills, and that have no valid exclusion.</dd>
-<dt>first failure names the rule</dt><dd>Written mutants whose report begins with the rule that they break. For the others, a learner would start looking in the wrong place.</dd>
+<dt>first failure names the rule</dt><dd>Written mutants whose report, without the guarantees, begins with the rule that they break. For the others, a learner would start looking in the wrong place.</dd>
 <dt>changed line among the suspicious lines</dt><dd>Written mutants for which one of the five suspicious lines in a learner's report is a line that the mutant changes.</dd>
 </dl>
 </div>

@@ -75,13 +75,13 @@
 <dt>${origin.getKey()}</dt><dd>${origin.getValue()}</dd>
 @endfor
 </dl>
-<p>The first failure that a learner would read names the mutant's rule: ${report.matrix().firstFailures().toString()}.</p>
+<p>The first failure names the mutant's rule: ${report.matrix().firstFailures().toString()}.</p>
 @for(var result : report.matrix().misleading())
 <p><a class="mono" href="${page.link(result)}">${result.mutant().id()}</a> ${result.firstFailureText()}</p>
 @endfor
 <p>A changed line is among the five suspicious lines: ${report.matrix().suspects().toString()}.</p>
-@if(report.provenance().diagnosticsNote().isPresent())
-<p>${report.provenance().diagnosticsNote().get()}</p>
+@if(report.provenance().diagnosticsNote(report.lab()).isPresent())
+<p>${report.provenance().diagnosticsNote(report.lab()).get()}</p>
 @endif
 </div>
 `)

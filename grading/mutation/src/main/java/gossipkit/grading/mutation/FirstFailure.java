@@ -5,7 +5,7 @@ import gossipkit.grading.core.result.FailureGroup;
 import java.util.Optional;
 
 /**
- * The failure that a learner with a mutant's mistake would read first.
+ * The failure that a learner with a mutant's mistake would read first, if all guarantees held.
  *
  * @param item the id of its item
  * @param rule the id of the rule that it names; empty if it names none, as after an exception

@@ -43,7 +43,8 @@ public final class MatrixText {
         matrix.checks().forEach(check -> text.append(line(check, paint)));
         text.append("\n");
         if (!matrix.reference().lab().rules().isEmpty()) {
-            text.append("  first failure names the mutant's rule: " + matrix.firstFailures() + "\n");
+            text.append("  first failure names the mutant's rule: " + matrix.firstFailures()
+                    + (matrix.reference().lab().guarantees().isEmpty() ? "" : " (guarantees are not run)") + "\n");
         }
         matrix.misleading()
                 .forEach(result -> text.append("    " + result.mutant().id() + " " + result.firstFailureText() + "\n"));

@@ -66,7 +66,7 @@ class KillMatrixTest {
         KillMatrix matrix = new KillMatrix(1, 1, MATRIX.reference(), List.of(naming("P3"), naming("M1"), naming(null)));
 
         assertThat(MatrixText.of(matrix, Paint.PLAIN)).contains("""
-                  first failure names the mutant's rule: 1 / 3 = 33.3 %
+                  first failure names the mutant's rule: 1 / 3 = 33.3 % (guarantees are not run)
                     mute breaks P3, but its first failure names M1 in leave
                     mute breaks P3, but its first failure names no rule in leave
                 """);

@@ -53,7 +53,7 @@ public final class InstructorMarkdown {
                 + checks(report)
                 + "\n<details><summary>Diagnostics</summary>\n\n" + firstFailures(report.matrix())
                 + report.provenance()
-                        .diagnosticsNote()
+                        .diagnosticsNote(report.lab())
                         .map(note -> note + "\n\n")
                         .orElse("") + "</details>\n";
     }

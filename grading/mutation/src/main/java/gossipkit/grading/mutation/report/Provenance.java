@@ -1,8 +1,10 @@
 package gossipkit.grading.mutation.report;
 
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.mutation.Origin;
 import gossipkit.grading.mutation.PitOutcome;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,9 +19,14 @@ import java.util.Optional;
 public record Provenance(List<Origin> mutants, List<Origin> classicRuns, Origin reference, Path cache) {
 
     /** What the figures about first failures leave out, if anything. */
-    public Optional<String> diagnosticsNote() {
-        return mutants.contains(Origin.RECORD_AND_NOW) || mutants.contains(Origin.RECORD_AND_CACHE)
-                ? Optional.of("For mutants from the record, these two figures leave out the course's checks.")
-                : Optional.empty();
+    public Optional<String> diagnosticsNote(Lab lab) {
+        List<String> notes = new ArrayList<>();
+        if (!lab.guarantees().isEmpty()) {
+            notes.add("These two figures leave out the guarantees. A broken one can put another failure first.");
+        }
+        if (mutants.contains(Origin.RECORD_AND_NOW) || mutants.contains(Origin.RECORD_AND_CACHE)) {
+            notes.add("For mutants from the record, these two figures leave out the course's checks.");
+        }
+        return notes.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", notes));
     }
 }
