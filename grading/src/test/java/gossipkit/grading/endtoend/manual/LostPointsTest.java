@@ -6,6 +6,7 @@ import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.search.Subjects;
@@ -28,11 +29,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class LostPointsTest {
 
+    static Stream<Lab> labs() {
+        return Checkout.chosenLabs();
+    }
+
     static Stream<String> mutants() {
         List<KnownMutant> all = new Subjects().mutants().list();
-        return Checkout.chosenLabs()
-                .flatMap(lab -> KnownMutants.of(lab, all).stream())
-                .map(KnownMutant::argument);
+        return labs().flatMap(lab -> KnownMutants.of(lab, all).stream()).map(KnownMutant::argument);
     }
 
     @ParameterizedTest
