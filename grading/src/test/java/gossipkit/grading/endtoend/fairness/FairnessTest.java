@@ -165,7 +165,12 @@ class FairnessTest {
                             check.id() + ": " + check.message().orElseThrow().text())
                     .as("%s, seed %d", text(design), seed)
                     .isEmpty();
-            assertThat(Result.of(report)).doesNotContain("mistake");
+            // Six tasks and parts of later ones can reach the pass mark. The headline then names the missing task.
+            if (report.hasEnoughPoints() && lastTask(design) < TASKS_OF_A_PASS) {
+                assertThat(Result.of(report)).contains("Task " + (lastTask(design) + 1) + " prevents a pass");
+            } else {
+                assertThat(Result.of(report)).doesNotContain("mistake");
+            }
             return report;
         }
     }
