@@ -2,6 +2,7 @@ package gossipkit.grading.cli;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KitFolder;
@@ -21,7 +22,10 @@ record Debrief(Lab lab) {
     /** The line that leads to the page after a grade of all tasks; empty until the grade has all points. */
     String pointer(KitFolder kit, GradeReport report) {
         boolean finished = report.passed() && report.score().equals(Points.of(report.maxScore()));
-        return finished && Files.exists(kit.root().resolve(page()))
+        // The experiments may call the code of any task.
+        boolean hasAllTasks = lab.exercise().items().size()
+                == Labs.whole(lab.id()).exercise().items().size();
+        return finished && hasAllTasks && Files.exists(kit.root().resolve(page()))
                 ? "\n  All points. Next: experiments with your code, and a quiz, in " + page() + "\n"
                 : "";
     }

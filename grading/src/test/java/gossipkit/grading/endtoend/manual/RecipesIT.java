@@ -100,7 +100,9 @@ class RecipesIT {
                 .files()
                 .forEach((name, text) -> OutputFolder.writeFile(term.resolve("ada/" + name), text));
 
-        assertThat(run("kit grade ada --course course", term, 0)).contains("passed: 100.0 of 100");
+        assertThat(run("kit grade ada --course course", term, 0))
+                .contains("passed: 100.0 of 100")
+                .doesNotContain("DEBRIEF.md");
     }
 
     private Path copyOfSamples() throws Exception {
