@@ -13,11 +13,35 @@ public record Bytes(String hex) implements Comparable<Bytes> {
 
     private static final HexFormat HEX = HexFormat.of();
 
+    /**
+     * The value of each Latin-1 character as a lower-case hexadecimal digit, or -1. A submission may convert millions
+     * of hashes within the grader's CPU limit, and a table is faster than {@link HexFormat#parseHex}.
+     */
+    private static final int[] DIGIT_VALUES = new int[256];
+
+    static {
+        for (int character = 0; character < DIGIT_VALUES.length; character++) {
+            DIGIT_VALUES[character] = "0123456789abcdef".indexOf(character);
+        }
+    }
+
     /** @throws IllegalArgumentException if the text is not made of such pairs of digits */
     public Bytes {
-        if (!HEX.formatHex(HEX.parseHex(hex)).equals(hex)) {
+        if (hex == null || !isLowerCaseHex(hex)) {
+            // Called only for its exception, which is more specific. It accepts upper case.
+            HEX.parseHex(hex);
             throw new IllegalArgumentException("not small hexadecimal digits: " + hex);
         }
+    }
+
+    private static boolean isLowerCaseHex(String text) {
+        // A character outside Latin-1 becomes '?', which is not a digit.
+        for (byte character : text.getBytes(StandardCharsets.ISO_8859_1)) {
+            if (DIGIT_VALUES[Byte.toUnsignedInt(character)] < 0) {
+                return false;
+            }
+        }
+        return text.length() % 2 == 0;
     }
 
     /** Those bytes. */
@@ -46,7 +70,12 @@ public record Bytes(String hex) implements Comparable<Bytes> {
 
     /** A copy of the bytes. */
     public byte[] toArray() {
-        return HEX.parseHex(hex);
+        byte[] digits = hex.getBytes(StandardCharsets.ISO_8859_1);
+        byte[] bytes = new byte[size()];
+        for (int i = 0; i < bytes.length; i++) {
+            bytes[i] = (byte) (16 * DIGIT_VALUES[digits[2 * i]] + DIGIT_VALUES[digits[2 * i + 1]]);
+        }
+        return bytes;
     }
 
     // Digits are ordered as the bytes are.
