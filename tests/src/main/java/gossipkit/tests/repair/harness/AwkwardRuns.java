@@ -122,16 +122,19 @@ final class AwkwardRuns {
     /**
      * Many entries in one bucket. A correct class may compute the whole tree for each entry that it takes
      * in. So the long messages bring little news, and the huge entry comes last.
+     *
+     * <p>The run avoids replica a, whose entries {@link History} would put into a third replica in reverse order. That
+     * costs such a class seconds, and b and c get their entries in different orders anyway.
      */
     private static List<Step> fullBucket() {
         List<Step> steps = settings(1, 1);
-        Step sync = new Step(Action.WHOLE_SYNC, "a", "b", "", 0, Content.ONE);
+        Step sync = new Step(Action.WHOLE_SYNC, "c", "b", "", 0, Content.ONE);
         steps.add(new Step(Action.PUT_MANY, "b", "b", "", 270, Content.DELETED));
         // The answer has all 270 deletions, and arrives when most of them are known.
-        steps.add(new Step(Action.SHOW, "b", "a", Pairs.NEIGHBOURS.get(0), 0, Content.ONE));
-        steps.add(new Step(Action.PUT_MANY, "a", "a", "", 255, Content.DELETED));
-        steps.add(new Step(Action.DELIVER, "a", "b", "", 0, Content.ONE));
-        steps.addAll(List.of(new Step(Action.PUT, "a", "a", Pairs.NEIGHBOURS.get(270), 1, Content.ONE), sync));
+        steps.add(new Step(Action.SHOW, "b", "c", Pairs.NEIGHBOURS.get(0), 0, Content.ONE));
+        steps.add(new Step(Action.PUT_MANY, "c", "c", "", 255, Content.DELETED));
+        steps.add(new Step(Action.DELIVER, "c", "b", "", 0, Content.ONE));
+        steps.addAll(List.of(new Step(Action.PUT, "c", "c", Pairs.NEIGHBOURS.get(270), 1, Content.ONE), sync));
         steps.addAll(List.of(new Step(Action.PUT, "b", "b", "k".repeat(Step.LENGTH_MAX), 1, Content.HUGE), sync));
         return steps;
     }
