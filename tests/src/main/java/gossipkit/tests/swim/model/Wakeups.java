@@ -8,7 +8,6 @@ import gossipkit.swim.GossipMessage.PingReq;
 import gossipkit.tests.protocol.PendingTimers;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -20,10 +19,13 @@ import java.util.TreeMap;
 final class Wakeups {
 
     /** @param withProbe whether it was set with a Ping or a PingReq, and is short enough to belong to that */
-    private record Wakeup(Duration delay, boolean withProbe) {}
+    record Wakeup(Duration delay, boolean withProbe) {}
 
     private final Duration probeDelayMax;
-    private final NavigableMap<Instant, List<Wakeup>> byInstant = new TreeMap<>();
+
+    /** Sets, because a member may set the same timer thousands of times, and this search counts as its CPU time. */
+    private final NavigableMap<Instant, Set<Wakeup>> byInstant = new TreeMap<>();
+
     private final Set<Duration> pollingIntervals = new HashSet<>();
 
     Wakeups(GossipConfig config) {
@@ -38,7 +40,7 @@ final class Wakeups {
                     pollingIntervals.add(timer.delay());
                 }
                 Instant due = call.now().plus(Collections.min(List.of(timer.delay(), PendingTimers.FOR_EVER)));
-                byInstant.computeIfAbsent(due, any -> new ArrayList<>()).add(wakeup);
+                byInstant.computeIfAbsent(due, any -> new HashSet<>()).add(wakeup);
             }
         }
     }
@@ -48,8 +50,8 @@ final class Wakeups {
                 && (call.actions().count(Ping.class) > 0 || call.actions().count(PingReq.class) > 0);
     }
 
-    private List<Wakeup> at(Instant instant) {
-        return byInstant.getOrDefault(instant, List.of());
+    Set<Wakeup> at(Instant instant) {
+        return byInstant.getOrDefault(instant, Set.of());
     }
 
     /** Both instants are included. */
