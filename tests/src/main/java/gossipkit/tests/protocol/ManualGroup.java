@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -176,10 +177,13 @@ public final class ManualGroup<P> {
         return new ActionText(Nodes.name(node), protocol.words(), Nodes::name);
     }
 
+    /** Searches by number, since comparing a flood of messages would use up the submission's CPU time. */
     private void take(Envelope envelope) {
-        if (!waiting.remove(envelope)) {
+        int index = Collections.binarySearch(waiting, envelope, Comparator.comparingLong(Envelope::number));
+        if (index < 0 || !waiting.get(index).equals(envelope)) {
             throw new IllegalArgumentException("this message is not waiting: " + envelope);
         }
+        waiting.remove(index);
     }
 
     private Actions arrives(Envelope envelope) {

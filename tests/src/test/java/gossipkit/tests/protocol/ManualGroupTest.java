@@ -16,10 +16,25 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ManualGroupTest {
+
+    private record CountingMessage(int number, AtomicInteger comparisons) {
+
+        @Override
+        public boolean equals(Object other) {
+            comparisons.incrementAndGet();
+            return other instanceof CountingMessage message && message.number == number;
+        }
+
+        @Override
+        public int hashCode() {
+            return number;
+        }
+    }
 
     @AfterEach
     void forgetTheRun() {
@@ -49,6 +64,31 @@ class ManualGroupTest {
         assertThat(heard(group.told(2))).containsExactly("c", "a", "a");
         assertThat(Chat.events()).filteredOn(Event.Lost.class::isInstance).hasSize(1);
         assertThatIllegalArgumentException().isThrownBy(() -> group.deliver(sent.get(1)));
+    }
+
+    @Test
+    void aWaitingMessageIsFoundWithoutComparingItWithTheOthers() {
+        AtomicInteger comparisons = new AtomicInteger();
+        ManualGroup<Chat> group = group(Roles.honest());
+        for (int number = 0; number < 100; number++) {
+            group.send(1, 2, new CountingMessage(number, comparisons));
+        }
+        Envelope late = group.waiting().get(90);
+
+        group.lose(late);
+
+        assertThat(comparisons).hasValueLessThanOrEqualTo(1);
+        assertThat(group.waiting()).hasSize(99).doesNotContain(late);
+    }
+
+    @Test
+    void anotherMessageWithTheNumberOfAWaitingOneIsRefused() {
+        ManualGroup<Chat> group = group(Roles.honest());
+        Envelope sent = group.send(1, 2, new Line("a"));
+        Envelope other = new Envelope(sent.number(), sent.step(), 1, 2, new Line("b"));
+
+        assertThatIllegalArgumentException().isThrownBy(() -> group.deliver(other));
+        assertThat(group.waiting()).containsExactly(sent);
     }
 
     @Test

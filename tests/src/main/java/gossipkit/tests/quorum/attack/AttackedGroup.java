@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.function.ToLongBiFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -130,20 +131,25 @@ final class AttackedGroup {
 
     /** Lets all messages arrive, in random order. */
     void settle() {
-        settle((to, message) -> 0);
+        deliverAll(members::waiting);
     }
 
     /** Lets all messages arrive. Of those on their way, one with the lowest delay to its receiver comes next. */
     void settle(ToLongBiFunction<Integer, QuorumMessage> delay) {
+        deliverAll(() -> members.waiting().stream()
+                .collect(Collectors.groupingBy(
+                        envelope -> delay.applyAsLong(envelope.to(), (QuorumMessage) envelope.message()),
+                        TreeMap::new,
+                        Collectors.toList()))
+                .firstEntry()
+                .getValue());
+    }
+
+    /** @param mayComeNext the waiting messages from which the next one is drawn */
+    private void deliverAll(Supplier<List<Envelope>> mayComeNext) {
         int limit = MESSAGES_PER_PAIR_MAX * size() * size();
         while (!members.waiting().isEmpty() && arrived.size() < limit) {
-            List<Envelope> candidates = members.waiting().stream()
-                    .collect(Collectors.groupingBy(
-                            envelope -> delay.applyAsLong(envelope.to(), (QuorumMessage) envelope.message()),
-                            TreeMap::new,
-                            Collectors.toList()))
-                    .firstEntry()
-                    .getValue();
+            List<Envelope> candidates = mayComeNext.get();
             Envelope next = candidates.get(random.nextInt(candidates.size()));
             arrived.add(next);
             members.deliver(next);
