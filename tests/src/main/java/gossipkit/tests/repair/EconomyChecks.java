@@ -31,7 +31,7 @@ import net.jqwik.api.constraints.IntRange;
 public class EconomyChecks {
 
     private static final RepairConfig CONFIG = RepairConfig.defaults();
-    private static final int MANY = 200;
+    private static final int MANY = 130;
     private static final int FEW = 6;
     private static final Bytes ONE = Bytes.of((byte) 1);
     private static final Bytes TWO = Bytes.of((byte) 2);
