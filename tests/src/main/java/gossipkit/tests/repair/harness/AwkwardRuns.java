@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Writes the runs that all checks share: with every kind of step, awkward keys, and large trees. */
 final class AwkwardRuns {
@@ -22,6 +23,10 @@ final class AwkwardRuns {
     private static final List<String> ODD_KEYS = List.of(
             "", "k".repeat(Awkward.MANY) + "a", "k".repeat(Awkward.MANY) + "b", "\uFF21", "\uD83D\uDE00", "e\u0301");
 
+    private static final List<String> KEYS_OF_ONE_BUCKET = Stream.concat(
+                    Pairs.NEIGHBOURS.stream().limit(2), Pairs.keysWithOneHashCode())
+            .toList();
+
     private AwkwardRuns() {}
 
     private static List<Step> settings(int depth, int maxBranches) {
@@ -34,7 +39,7 @@ final class AwkwardRuns {
         List<String> keys = switch (draw.number() % 5) {
             case 0 -> ODD_KEYS;
             case 1 -> Step.KEYS;
-            case 2 -> Pairs.NEIGHBOURS.subList(0, 4);
+            case 2 -> KEYS_OF_ONE_BUCKET;
             default -> draw.names(draw.between(2, 8));
         };
         List<Action> mix = new ArrayList<>(draw.mix(List.of(
@@ -124,7 +129,7 @@ final class AwkwardRuns {
      * in. So the long messages bring little news, and the huge entry comes last.
      *
      * <p>The run avoids replica a, whose entries {@link History} would put into a third replica in reverse order. That
-     * costs such a class seconds, and b and c get their entries in different orders anyway.
+     * costs such a class seconds. Instead, c gets the key fay first and b gets it last. It sorts before the others.
      */
     private static List<Step> fullBucket() {
         List<Step> steps = settings(1, 1);
@@ -132,8 +137,9 @@ final class AwkwardRuns {
         steps.add(new Step(Action.PUT_MANY, "b", "b", "", 270, Content.DELETED));
         // The answer has all 270 deletions, and arrives when most of them are known.
         steps.add(new Step(Action.SHOW, "b", "c", Pairs.NEIGHBOURS.get(0), 0, Content.ONE));
+        steps.add(new Step(Action.PUT, "c", "c", "fay", 1, Content.ONE));
         steps.add(new Step(Action.PUT_MANY, "c", "c", "", 255, Content.DELETED));
-        steps.add(new Step(Action.DELIVER, "c", "b", "", 0, Content.ONE));
+        steps.addAll(List.of(new Step(Action.DELIVER, "c", "b", "", 0, Content.ONE), sync));
         steps.addAll(List.of(new Step(Action.PUT, "c", "c", Pairs.NEIGHBOURS.get(270), 1, Content.ONE), sync));
         steps.addAll(List.of(new Step(Action.PUT, "b", "b", "k".repeat(Step.LENGTH_MAX), 1, Content.HUGE), sync));
         return steps;

@@ -101,6 +101,12 @@ public final class Pairs {
         return pairs;
     }
 
+    /** Two keys of the same bucket with equal hash codes. A HashMap returns them in the order in which they were put. */
+    static Stream<String> keysWithOneHashCode() {
+        Pair pair = keys("Aa", "BB");
+        return Stream.concat(pair.one().keySet().stream(), pair.other().keySet().stream());
+    }
+
     private static Pair values(Bytes one, Bytes other) {
         return new Pair(entry("zoe", 1, one), entry("zoe", 1, other));
     }

@@ -23,7 +23,7 @@ final class Wakeups {
 
     private final Duration probeDelayMax;
 
-    /** Sets, because a member may set the same timer thousands of times, and this search counts as its CPU time. */
+    /** A member may set the same timer thousands of times. Searching a list of those would use up its CPU time. */
     private final NavigableMap<Instant, Set<Wakeup>> byInstant = new TreeMap<>();
 
     private final Set<Duration> pollingIntervals = new HashSet<>();
