@@ -140,7 +140,10 @@ final class AwkwardRuns {
         steps.add(new Step(Action.PUT, "c", "c", "fay", 1, Content.ONE));
         steps.add(new Step(Action.PUT_MANY, "c", "c", "", 255, Content.DELETED));
         steps.addAll(List.of(new Step(Action.DELIVER, "c", "b", "", 0, Content.ONE), sync));
-        steps.addAll(List.of(new Step(Action.PUT, "c", "c", Pairs.NEIGHBOURS.get(270), 1, Content.ONE), sync));
+        // The bucket differs in a key that sorts into its middle, and then in one that sorts last.
+        for (String key : List.of(Pairs.NEIGHBOURS.get(270), "zz35")) {
+            steps.addAll(List.of(new Step(Action.PUT, "c", "c", key, 1, Content.ONE), sync));
+        }
         steps.addAll(List.of(new Step(Action.PUT, "b", "b", "k".repeat(Step.LENGTH_MAX), 1, Content.HUGE), sync));
         return steps;
     }
