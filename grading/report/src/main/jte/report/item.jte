@@ -12,7 +12,7 @@
 </span>
 `, content = @`
 @for(var failure : ForSupport.of(view.item().writtenFailures()))
-@if(view.page().isFirst(failure.get()))
+@if(view.isShownAbove(failure.get()))
 <p class="above"><a href="#${failure.get().id()}">${failure.get().inWords()}</a> <span class="soft">is shown above</span></p>
 @else
 @template.report.check(check = failure.get(), page = view.page(), open = failure.isFirst() && !view.open())

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -83,13 +84,15 @@ final class FailureOrder {
 
     /** Begins with the first task that has a visible failure. */
     static List<FailureGroup> byTask(List<ItemReport> items) {
-        List<CheckReport> ofFirst = items.stream()
+        Set<String> idsOfFirst = items.stream()
                 .map(ItemReport::failures)
                 .filter(failures -> failures.stream()
                         .anyMatch(check -> !check.hidden() && !check.didNotRun() && !check.isUnwritten()))
-                .findFirst()
-                .orElse(List.of());
-        return of(items, ofFirst::contains);
+                .limit(1)
+                .flatMap(List::stream)
+                .map(CheckReport::id)
+                .collect(Collectors.toSet());
+        return of(items, check -> idsOfFirst.contains(check.id()));
     }
 
     /** Urgent failures first, then the earliest task; within a task, an essential check, and then the shortest run. */

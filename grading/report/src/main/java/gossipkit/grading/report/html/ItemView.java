@@ -1,18 +1,32 @@
 package gossipkit.grading.report.html;
 
 import gossipkit.grading.core.result.CheckReport;
+import gossipkit.grading.core.result.FailureGroup;
 import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Points;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One item on the page.
  *
  * @param item what to tell
  * @param page of which it is a part
- * @param open whether it is unfolded at first
+ * @param firstFailure the failure at the top of the page
  */
-public record ItemView(ItemReport item, ReportPage page, boolean open) {
+public record ItemView(ItemReport item, ReportPage page, Optional<FailureGroup> firstFailure) {
+
+    /** Whether the task is unfolded when the page opens. */
+    public boolean open() {
+        return firstFailure.filter(group -> group.item().equals(item)).isPresent();
+    }
+
+    /** Whether the top of the page already shows the failure of that check. */
+    public boolean isShownAbove(CheckReport check) {
+        return firstFailure
+                .filter(group -> group.first().id().equals(check.id()))
+                .isPresent();
+    }
 
     /** As links name it. */
     public String anchor() {

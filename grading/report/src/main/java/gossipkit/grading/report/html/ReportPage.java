@@ -99,14 +99,6 @@ public record ReportPage(GradeReport report, String subject, int hintSteps, Feed
         return remark.isEmpty() ? "all " + checks.size() + " checks passed" : remark;
     }
 
-    /** Whether that is the failure at the top of the page. */
-    public boolean isFirst(CheckReport check) {
-        return report.diagnosis()
-                .firstFailure()
-                .filter(group -> group.first().id().equals(check.id()))
-                .isPresent();
-    }
-
     /** The items in the rubric's order. */
     public List<ItemView> items() {
         return views(report.items());
@@ -118,10 +110,8 @@ public record ReportPage(GradeReport report, String subject, int hintSteps, Feed
     }
 
     private List<ItemView> views(List<ItemReport> items) {
-        Optional<ItemReport> first = report.diagnosis().firstFailure().map(FailureGroup::item);
-        return items.stream()
-                .map(item -> new ItemView(item, this, first.equals(Optional.of(item))))
-                .toList();
+        Optional<FailureGroup> first = report.diagnosis().firstFailure();
+        return items.stream().map(item -> new ItemView(item, this, first)).toList();
     }
 
     /** Each TODO at which checks stop, with their number. */

@@ -36,6 +36,14 @@ class ReportFilesTest {
     }
 
     @Test
+    void thePageLinksToItsFirstFailureInsteadOfRepeatingIt() {
+        assertThat(ReportFiles.of(Reports.graded(), "exercise", 1).get("report.html"))
+                .containsOnlyOnce("id=\"refutation.failed\"")
+                .containsOnlyOnce("is shown above")
+                .containsPattern("href=\"#refutation.failed\".*is shown above");
+    }
+
+    @Test
     void areTheSameInEveryLanguage() {
         Locale before = Locale.getDefault();
         Map<String, String> files = ReportFiles.of(Reports.graded(), "exercise", 1);
