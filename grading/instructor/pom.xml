@@ -183,13 +183,13 @@
   <build>
     <plugins>
       <!-- Many tests wait for processes that they have started, so more classes run at a time than there are cores. The
-           longest one, VerificationTest, is among the first in this order. -->
+           tests of batch wait longest. In this order they start early, and others use the cores meanwhile. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <forkCount>3</forkCount>
-          <runOrder>reversealphabetical</runOrder>
+          <runOrder>alphabetical</runOrder>
         </configuration>
       </plugin>
     </plugins>
