@@ -29,6 +29,13 @@ class EarlierMarksTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"moodle", "canvas"})
+    void marksOfTheLatestReleaseKeepTheirAdjustments(String platform) throws IOException {
+        aRegradeReplacesThemAndAppliesTheAdjustmentsThatTheFolderHasKept(
+                Release.latest().name(), platform);
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "1.3.0, moodle",
         "1.3.0, canvas",
@@ -39,6 +46,7 @@ class EarlierMarksTest {
         "1.6.0, moodle",
         "1.6.0, canvas"
     })
+    @Tag("weekly")
     void aRegradeReplacesThemAndAppliesTheAdjustmentsThatTheFolderHasKept(String release, String platform)
             throws IOException {
         assertThat(regrade(release, platform))

@@ -49,6 +49,11 @@ class OldCourseTest {
     }
 
     @Test
+    void tokensOfTheLatestReleaseStillShowTheBugs() throws Exception {
+        itsTokensStillShowTheBugs(Release.latest());
+    }
+
+    @Test
     void clonesOfTheLatestReleaseKeepTheirMarks() throws Exception {
         clonesGetTheSameMarksByTheLatePolicy(Release.latest());
     }
@@ -72,6 +77,7 @@ class OldCourseTest {
 
     @ParameterizedTest
     @MethodSource(Release.EACH_WITH_COURSE)
+    @Tag("weekly")
     void itsTokensStillShowTheBugs(Release release) throws Exception {
         unpack(release, "imported.zip");
 

@@ -19,8 +19,14 @@ class OldLabsTest {
     @TempDir
     private Path folder;
 
+    @Test
+    void aCardOfTheLatestReleaseGrades() throws Exception {
+        itsCardGrades(Release.latest());
+    }
+
     @ParameterizedTest
     @MethodSource(Release.EACH_WITH_LABS)
+    @Tag("weekly")
     void itsCardGrades(Release release) throws Exception {
         release.unpack("sources.zip", "cards/", folder);
 
@@ -42,6 +48,7 @@ class OldLabsTest {
     }
 
     @Test
+    @Tag("weekly")
     void anImportedLabWithAHiddenCheckGivesTheSameScores() throws Exception {
         new Release("1.2.0").unpack("imported.zip", "", folder);
         Path grades = folder.resolve("results/grades.csv");
