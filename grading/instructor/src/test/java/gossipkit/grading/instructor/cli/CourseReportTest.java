@@ -96,6 +96,7 @@ class CourseReportTest {
 
     @Test
     @Tag("exhaustive")
+    @Tag("weekly")
     void theCommittedRecordGivesTheSameResultsAsGrading(@TempDir Path other) throws IOException {
         Path cache = ResultStore.cache(copy.kit()).resolve("versions/mutants-1.txt");
         report("--lab", "versions").ending(0);
