@@ -74,8 +74,14 @@ class SuggestedForSurvivorsTest {
     @TempDir
     private Path folder;
 
+    @Test
+    void junit5ConfirmsEachKill() throws Exception {
+        junitConfirmsEachKillForAllKindsOfValues(WeakLab.JUNIT_5);
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {WeakLab.JUNIT_5, WeakLab.JUNIT_4, WeakLab.JUNIT_3})
+    @ValueSource(strings = {WeakLab.JUNIT_4, WeakLab.JUNIT_3})
+    @Tag("weekly")
     void junitConfirmsEachKillForAllKindsOfValues(String style) throws Exception {
         WeakLab lab = new WeakLab(folder, GIVEN, ALL_KINDS, style.formatted(CALLS));
 
