@@ -100,7 +100,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <forkCount>2</forkCount>
-          <!-- In this order no long class comes last, when it would leave a core idle. -->
+          <!-- In this order both forks end at about the same time. -->
           <runOrder>reversealphabetical</runOrder>
         </configuration>
       </plugin>

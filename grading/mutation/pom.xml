@@ -16,6 +16,8 @@
 
   <properties>
     <forkCount>2</forkCount>
+    <!-- In this order both forks end at about the same time. -->
+    <surefire.runOrder>alphabetical</surefire.runOrder>
   </properties>
 
   <dependencies>
