@@ -22,7 +22,8 @@ final class TimedScope {
     private final long stepsOfCall;
     private final long stepsBefore;
     private long usedNanos;
-    private long cpuBefore = Long.MAX_VALUE / 2;
+    private long cpuBefore;
+    private boolean wasInSubmission;
     private long overheadBefore;
     private volatile int samplesOverdue;
 
@@ -48,10 +49,17 @@ final class TimedScope {
         return stepsOfCall > Limits.STEPS_OF_SLOW_CALL && !judge.needsSteps(stepsTaken, stepsOfCall);
     }
 
-    /** Charges the time since the last sample, if the submission is running. All numbers are running totals. */
+    /**
+     * Charges the time since the last sample, if both samples show the submission. One sample is not enough: the JVM
+     * takes stack traces only at safepoints, so time in the kit's short methods can appear as their caller's.
+     * All numbers are running totals.
+     */
     void sample(long cpuNanos, long steps, long calls, boolean isInSubmission) {
         long overhead = steps * NANOS_OF_STEP + calls * NANOS_OF_CALL;
-        usedNanos += isInSubmission ? Math.max(0, cpuNanos - cpuBefore - Math.abs(overhead - overheadBefore)) : 0;
+        if (wasInSubmission && isInSubmission) {
+            usedNanos += Math.max(0, cpuNanos - cpuBefore - Math.abs(overhead - overheadBefore));
+        }
+        wasInSubmission = isInSubmission;
         cpuBefore = cpuNanos;
         overheadBefore = overhead;
         samplesOverdue = usedNanos > allowedNanos ? samplesOverdue + 1 : 0;
