@@ -121,6 +121,7 @@ class BatchKitTest {
     }
 
     @Test
+    @Tag("weekly")
     void aBatchOfTestsNamesTheEntriesThatItSkips() throws IOException {
         Path alice = Files.createDirectory(submissions.resolve("alice"));
         // It does not compile, so no mutant has to run.
@@ -177,6 +178,7 @@ class BatchKitTest {
     }
 
     @Test
+    @Tag("weekly")
     void aFolderCalledExerciseBesideTheCallerIsNotTakenForTheStarter(@TempDir Path course) throws Exception {
         Files.createDirectory(course.resolve("exercise"));
         Path alice = Files.createDirectories(course.resolve("class/alice"));

@@ -85,6 +85,7 @@ class CourseTest {
     }
 
     @Test
+    @Tag("weekly")
     void aHiddenCheckCountsAndOtherPointsRegradeWithoutRunningAnything() throws Exception {
         new Subjects()
                 .find("solution:versions")

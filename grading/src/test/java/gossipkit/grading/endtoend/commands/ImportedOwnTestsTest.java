@@ -176,6 +176,7 @@ class ImportedOwnTestsTest {
     }
 
     @Test
+    @Tag("weekly")
     void pitsSurvivorsCanBeExcluded() throws Exception {
         assertThat(kit(0, "report --lab post --with-pit --out report")).contains("no written mutants");
         Path page = folder.resolve("report/report.md");

@@ -111,6 +111,7 @@ class SuggestTest {
     }
 
     @Test
+    @Tag("weekly")
     void aDisputedTestChangesMarksOnlyWhenTheTeacherEnablesIt() throws Exception {
         String tests = Files.readString(folder.resolve("report/suggested/post/StampSuggestedTest.java"))
                 .replace("public class", "@gossipkit.tests.Checks(\"stamp\") public class");

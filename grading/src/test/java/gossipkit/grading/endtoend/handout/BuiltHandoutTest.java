@@ -189,6 +189,7 @@ class BuiltHandoutTest {
     }
 
     @Test
+    @Tag("weekly")
     void aWholeRunForgetsADeletedTestAndEndsWithTheScore() throws Exception {
         Path own = Files.createDirectories(handout.resolve("exercise/src/test/java"));
         String test = "class %s { @org.junit.jupiter.api.Test void runs() { assert %s; } }";
@@ -263,6 +264,7 @@ class BuiltHandoutTest {
     }
 
     @Test
+    @Tag("weekly")
     void aKitWithoutTheFlagshipSpeaksOfNothingThatNeedsIt() throws Exception {
         Path rumour = folder.resolve("rumour");
         new Handout(KIT.root(), List.of(Labs.of("rumour")), SECRETS::search).write(rumour);

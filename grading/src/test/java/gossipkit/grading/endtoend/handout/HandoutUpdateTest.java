@@ -93,6 +93,7 @@ class HandoutUpdateTest {
     }
 
     @Test
+    @Tag("weekly")
     void itHasTheFilesOfANewHandoutButForThoseThatLearnersEdit() throws Exception {
         String before = head();
         Path fresh = folder.resolve("fresh");

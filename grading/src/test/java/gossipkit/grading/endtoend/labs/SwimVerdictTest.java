@@ -268,6 +268,7 @@ class SwimVerdictTest {
 
     @ParameterizedTest
     @MethodSource("letters")
+    @Tag("weekly")
     void aClassicMistakeIsNamedByItsSymptom(Slip slip, String letter) throws Ungradable {
         List<ClassicMistake> mistakes = Swim.LAB.classicMistakes();
         List<CheckReport> checks = run(
@@ -285,6 +286,7 @@ class SwimVerdictTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
+    @Tag("weekly")
     void relaysThatAreRarelyMissedByChanceCostPointsButNotThePass(int seed) throws Ungradable {
         Slip slip =
                 new Slip("draws members until it gives up", "FailureDetector", "membership.others().active(),", """

@@ -77,6 +77,7 @@ class IsolatedTestsTest {
     }
 
     @Test
+    @Tag("weekly")
     void membersThatNoTestCanReachAnyMoreAreForgottenByTheGraderToo() throws Exception {
         // All of them at once would be more than a run may hold.
         assertThat(ungated("""

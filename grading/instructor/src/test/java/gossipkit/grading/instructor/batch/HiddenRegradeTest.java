@@ -165,6 +165,7 @@ class HiddenRegradeTest {
     }
 
     @Test
+    @Tag("weekly")
     void aRunThatHiddenChecksPlayAgainCostsASlowSubmissionNoPoints() throws Ungradable {
         List<Class<?>> visible = new ArrayList<>(CheckCatalogue.shownClasses(LAB));
         visible.add(VisibleLongRuns.class);
