@@ -24,26 +24,33 @@ public final class Hashes {
 
     /** Stands in for {@link Objects#hashCode(Object)}. */
     public static int ofNullable(Object object) {
-        if (!dependsOnIdentity(object)) {
-            return Objects.hashCode(object);
+        return switch (kindOf(object)) {
+            case VALUE -> Objects.hashCode(object);
+            case IDENTITY -> identity(object);
+            case PATH -> object.toString().hashCode();
+            case RECORD -> {
+                List<Object> components = HashKind.components(object);
+                yield anyDependsOnIdentity(components) ? combined(0, components) : object.hashCode();
+            }
+            case CONTAINER -> dependsOnIdentity(object) ? ofContainer(object) : object.hashCode();
+        };
+    }
+
+    static HashKind kindOf(Object object) {
+        if (object == null || object instanceof String || object instanceof Integer) {
+            return HashKind.VALUE;
         }
-        HashKind kind = HashKind.of(object.getClass());
-        if (kind == HashKind.IDENTITY) {
-            return identity(object);
-        }
-        if (kind == HashKind.PATH) {
-            return object.toString().hashCode();
-        }
-        if (kind == HashKind.RECORD) {
-            return combined(0, HashKind.components(object));
-        }
-        if (object instanceof List<?> list) {
+        return object instanceof Enum ? HashKind.IDENTITY : HashKind.of(object.getClass());
+    }
+
+    private static int ofContainer(Object container) {
+        if (container instanceof List<?> list) {
             return combined(1, list);
         }
-        if (object instanceof Map.Entry<?, ?> entry) {
+        if (container instanceof Map.Entry<?, ?> entry) {
             return ofNullable(entry.getKey()) ^ ofNullable(entry.getValue());
         }
-        return contents(object).stream().mapToInt(Hashes::ofNullable).sum();
+        return contents(container).stream().mapToInt(Hashes::ofNullable).sum();
     }
 
     /** Stands in for {@link Objects#hash} and {@link Arrays#hashCode(Object[])}. */
@@ -78,10 +85,7 @@ public final class Hashes {
 
     /** Whether the JVM itself would choose a part of that object's hash code. */
     static boolean dependsOnIdentity(Object object) {
-        if (object == null || object instanceof String) {
-            return false;
-        }
-        return switch (HashKind.of(object.getClass())) {
+        return switch (kindOf(object)) {
             case VALUE -> false;
             case IDENTITY, PATH -> true;
             case RECORD -> anyDependsOnIdentity(HashKind.components(object));

@@ -1,9 +1,7 @@
 package gossipkit.grading.remote.host.jdk;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -27,6 +25,7 @@ public final class MemberJvm {
     private final Runnable orderUsed;
     private final Map<String, PrintingLogger> loggers = new HashMap<>();
     private Map<Object, Integer> identities;
+    private Ranking lastRanking = Ranking.NONE;
     private int drawn;
     private boolean sorting;
 
@@ -84,12 +83,8 @@ public final class MemberJvm {
     }
 
     /** The elements in the order in which this member sees an unordered collection. */
-    <E> List<E> inOrder(Collection<E> elements, ToIntFunction<Object> hash) {
-        List<Ranked<E>> ranked = ranked(elements, hash);
-        ranked.sort(
-                Comparator.<Ranked<E>>comparingInt(Ranked::rank).thenComparing(one -> String.valueOf(one.element())));
-        List<E> ordered = new ArrayList<>(ranked.size());
-        ranked.forEach(one -> ordered.add(one.element()));
+    <E> List<E> inOrder(Ranking ranking) {
+        List<E> ordered = ranking.toList();
         if (ordered.size() > 1 && !sorting) {
             orderUsed.run();
         }
@@ -100,13 +95,14 @@ public final class MemberJvm {
     }
 
     /** Both kinds rank by the same hash codes, so that one order is exactly the reverse of the other. */
-    private <E> List<Ranked<E>> ranked(Collection<E> elements, ToIntFunction<Object> hash) {
+    Ranking ranking(Collection<?> elements, ToIntFunction<Object> hash) {
         boolean wasSorting = sorting;
         sorting = true;
         try {
-            List<Ranked<E>> ranked = new ArrayList<>(elements.size());
-            elements.forEach(element -> ranked.add(new Ranked<>(scramble(hash.applyAsInt(element)), element)));
-            return ranked;
+            Ranking ranking =
+                    new Ranking(elements.toArray(), element -> scramble(hash.applyAsInt(element)), lastRanking);
+            lastRanking = ranking.isWorthKeeping() ? ranking : lastRanking;
+            return ranking;
         } finally {
             sorting = wasSorting;
         }
@@ -117,6 +113,4 @@ public final class MemberJvm {
         int product = number * 0x9e3779b9;
         return product ^ product >>> 16;
     }
-
-    private record Ranked<E>(int rank, E element) {}
 }

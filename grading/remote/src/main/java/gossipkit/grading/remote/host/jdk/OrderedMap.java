@@ -15,8 +15,12 @@ final class OrderedMap<K, V> extends AbstractMap<K, V> {
 
     /** The map's own key set is passed in, because a subclass may have replaced {@code keySet()} with this view's. */
     OrderedMap(Map<K, V> map, Set<K> keys, ToIntFunction<Object> hash) {
+        this(map, new OrderedSet<>(keys, hash));
+    }
+
+    OrderedMap(Map<K, V> map, OrderedSet<K> keys) {
         this.map = map;
-        this.keys = new OrderedSet<>(keys, hash);
+        this.keys = keys;
     }
 
     @Override

@@ -10,10 +10,20 @@ final class OrderedSet<E> extends AbstractSet<E> {
 
     private final Set<E> elements;
     private final ToIntFunction<Object> hash;
+    private final boolean immutable;
+
+    /** Present once an immutable set has been iterated. */
+    private Ranking fixed;
 
     OrderedSet(Set<E> elements, ToIntFunction<Object> hash) {
+        this(elements, hash, false);
+    }
+
+    /** If the set is immutable, the caller must not let anybody remove through this view. */
+    OrderedSet(Set<E> elements, ToIntFunction<Object> hash, boolean immutable) {
         this.elements = elements;
         this.hash = hash;
+        this.immutable = immutable;
     }
 
     @Override
@@ -38,10 +48,14 @@ final class OrderedSet<E> extends AbstractSet<E> {
 
     @Override
     public Iterator<E> iterator() {
+        MemberJvm jvm = MemberJvm.current();
+        Ranking ranking = fixed == null ? jvm.ranking(elements, hash) : fixed;
+        Iterator<E> ordered = jvm.<E>inOrder(ranking).iterator();
+        if (immutable) {
+            fixed = ranking;
+            return ordered;
+        }
         return new Iterator<>() {
-            private final Iterator<E> ordered =
-                    MemberJvm.current().inOrder(elements, hash).iterator();
-
             /** Moves along, to throw when the set is changed during the loop, as the JDK does. */
             private Iterator<E> watch = elements.iterator();
 

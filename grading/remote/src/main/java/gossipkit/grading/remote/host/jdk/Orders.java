@@ -18,14 +18,15 @@ public final class Orders {
 
     /** Wraps the result of {@code Set.of} or {@code Set.copyOf}. */
     public static <E> Set<E> of(Set<E> set) {
-        return set.size() < 2 ? set : Collections.unmodifiableSet(new OrderedSet<>(set, Hashes::ofNullable));
+        return set.size() < 2 ? set : Collections.unmodifiableSet(new OrderedSet<>(set, Hashes::ofNullable, true));
     }
 
     /** Wraps the result of {@code Map.of}, {@code Map.ofEntries} or {@code Map.copyOf}. */
     public static <K, V> Map<K, V> of(Map<K, V> map) {
         return map.size() < 2
                 ? map
-                : Collections.unmodifiableMap(new OrderedMap<>(map, map.keySet(), Hashes::ofNullable));
+                : Collections.unmodifiableMap(
+                        new OrderedMap<>(map, new OrderedSet<>(map.keySet(), Hashes::ofNullable, true)));
     }
 
     /** Wraps a collector that makes a set or a map. */
