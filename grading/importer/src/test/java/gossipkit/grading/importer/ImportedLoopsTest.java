@@ -100,20 +100,12 @@ class ImportedLoopsTest {
     }
 
     @Test
-    void aKnownLoopIsCutShortOnlyInItsTaskAndIsNoTimeOut() throws Ungradable {
+    void aKnownLoopCutsNoTestWithATimeoutShort() throws Ungradable {
         try (LoadedSubject subject = new Subjects().load(planted("marks", SLOW))) {
-            List<CheckReport> failures = ItemReport.failures(grade(subject, Optional.empty()));
-
-            assertThat(failures)
+            assertThat(ItemReport.failures(grade(subject, Optional.empty())))
+                    .allMatch(CheckReport::hitLimit)
                     .extracting(CheckReport::id)
                     .containsExactlyInAnyOrder("wide.left", "wide.right", "wide.marks");
-            assertThat(failures)
-                    .filteredOn(check -> !check.hitLimit())
-                    .singleElement()
-                    .matches(CheckReport::didNotRun)
-                    .extracting(check -> check.message().orElseThrow().found())
-                    .asString()
-                    .contains("a call was cut short in the loop at Ruler.java:5");
         }
     }
 

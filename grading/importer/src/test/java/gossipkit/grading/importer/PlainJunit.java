@@ -28,6 +28,11 @@ public final class PlainJunit implements TestExecutionListener {
 
     private PlainJunit() {}
 
+    /** Runs the tests in the folder of class files that the first argument names. Exits with 1 unless all pass. */
+    public static void main(String[] arguments) throws IOException {
+        System.exit(runCompiled(Path.of(arguments[0])).containsValue(false) ? 1 : 0);
+    }
+
     /** Whether each test method passes, by its name; empty if javac refuses the sources. */
     public static Optional<SortedMap<String, Boolean>> run(List<Path> sources, Path classes) throws IOException {
         List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", classes.toString()));

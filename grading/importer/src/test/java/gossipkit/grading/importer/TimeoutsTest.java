@@ -87,7 +87,7 @@ class TimeoutsTest {
             long millis = Long.parseLong(check.method().getName().replaceAll("\\D", ""));
             CallLimits limits = CheckLimits.of(check, true);
             assertThat(limits.steps()).as(check.id()).isEqualTo(millis * 1_000_000);
-            assertThat(limits.computing(Duration.ZERO)).hasMillis(Math.max(20_000, 3 * millis));
+            assertThat(limits.computing(Duration.ZERO)).hasMillis(Math.max(20_000, 8 * millis));
         });
     }
 }

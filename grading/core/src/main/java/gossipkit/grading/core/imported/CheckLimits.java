@@ -20,7 +20,10 @@ public final class CheckLimits {
     static final String STRICT_INDEX = "chosen-limit.txt";
 
     private static final int SLOW_CALLS_FACTOR = 10;
-    private static final int CPU_TIME_PER_TIMEOUT = 3;
+
+    /** This bounds all that a timeout is not charged for. It is below nine, so that code nine times too slow fails. */
+    private static final int CPU_TIME_PER_TIMEOUT = 8;
+
     private static final int TURNS_OF_TASK = 10;
 
     /** The grader's own process starts without the optimising compiler. */
@@ -43,16 +46,17 @@ public final class CheckLimits {
         long cpuMillis = Math.max(
                 computing(lab, sandboxed).toMillis(),
                 timeout.orElse(0L) * CPU_TIME_PER_TIMEOUT * (sandboxed ? 1 : LOCAL_TIME_FACTOR));
-        String task = check.item().id() + (check.hidden() ? " hidden" : "");
-        boolean byRow = lab.weights().rows(check.id()).isPresent();
+        boolean timed = timeout.isPresent();
+        String task = timed ? check.id() : check.item().id() + (check.hidden() ? " hidden" : "");
         return new CallLimits(
                 limits.steps(),
                 limits.calls(),
                 Optional.of(new CallLimits.Grading(
                         task,
-                        strict.steps(),
+                        timed && sandboxed ? Long.MAX_VALUE : strict.steps(),
                         cpuMillis,
-                        byRow,
+                        lab.weights().rows(check.id()).orElse(0),
+                        timed,
                         Timeouts.ofWholeMethod(check).orElse(0L),
                         Math.max(limits.steps(), withoutTimeout(lab).steps()),
                         sandboxed ? 1 : LOCAL_TIME_FACTOR)));
@@ -78,5 +82,10 @@ public final class CheckLimits {
     public static Duration computingOfTask(int limitFactor, Duration ofTest) {
         return Collections.max(
                 List.of(Limits.COMPUTING_OF_TASK.multipliedBy(limitFactor), ofTest.multipliedBy(TURNS_OF_TASK)));
+    }
+
+    /** The CPU time of a test with a timeout in the sandbox, for all its rows and repetitions. */
+    static Duration computingOfTimedTest(CallLimits limits) {
+        return limits.computing(Duration.ZERO).multipliedBy(TURNS_OF_TASK + limits.rows());
     }
 }

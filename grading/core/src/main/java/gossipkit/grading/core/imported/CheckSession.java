@@ -4,7 +4,6 @@ import gossipkit.grading.core.sandbox.HostGone;
 import gossipkit.grading.core.sandbox.TestHostJars;
 import gossipkit.grading.core.sandbox.TestProcess;
 import gossipkit.grading.core.submission.Budget;
-import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.testrunner.CheckProgress;
 import gossipkit.grading.remote.testrunner.CheckRequest;
 import java.nio.file.Path;
@@ -25,8 +24,9 @@ final class CheckSession implements LinkedSubject.Sandbox {
     private final Budget budget;
     private TestProcess forVisible;
     private TestProcess forHidden;
-    private Duration spentInTask = Duration.ZERO;
-    private Duration longestTurn = Duration.ZERO;
+    private TaskTime timeOfTask = new TaskTime();
+    private CheckRequest running;
+    private Duration computed;
     private boolean servedOtherTask;
 
     CheckSession(Supplier<TestProcess> starter, Path jars, Budget budget) {
@@ -46,51 +46,68 @@ final class CheckSession implements LinkedSubject.Sandbox {
         try {
             runWithinTask(subject, hidden, requests, listener);
         } catch (HostGone gone) {
-            boolean mayBeInnocent = servedOtherTask && gone.reason() == HostGone.Reason.CRASHED;
+            boolean mayBeInnocent = servedOtherTask;
             servedOtherTask = false;
-            if (!mayBeInnocent) {
+            if (gone.reason() != HostGone.Reason.CRASHED) {
                 throw gone;
             }
             // The static fields of another task may have taken up the memory.
-            runWithinTask(subject, hidden, requests, listener);
+            List<CheckRequest> again = mayBeInnocent ? requests : guardingHeapOf(running, requests);
+            if (!mayBeInnocent && again.equals(requests)) {
+                throw gone;
+            }
+            run(subject, hidden, again, listener);
         }
+    }
+
+    /**
+     * A test with a timeout may use the whole heap, as under JUnit. If that ends its process, a second run stops the
+     * call in time, to name the loop and to keep the other rows.
+     */
+    private static List<CheckRequest> guardingHeapOf(CheckRequest crashed, List<CheckRequest> requests) {
+        return requests.stream()
+                .map(one -> one == crashed && one.limits().isTimed() ? one.guardingHeap() : one)
+                .toList();
     }
 
     private void runWithinTask(
             LinkedSubject subject, boolean hidden, List<CheckRequest> requests, Consumer<CheckProgress> listener) {
-        requests.forEach(request -> longestTurn = request.limits().computing(longestTurn));
-        Duration limit = CheckLimits.computingOfTask(subject.classes().limitFactor(), longestTurn);
-        String spent = "the tests of this task together took more than " + limit.toSeconds() + " s of CPU time";
-        boolean earnsPoints = requests.get(0).limits().grading().isPresent()
-                && !requests.get(0).traced();
-        Duration left = earnsPoints ? limit.minus(spentInTask) : limit;
-        if (left.isNegative()) {
-            throw new HostGone(HostGone.Reason.GIVEN_UP, spent);
-        }
+        running = requests.get(0);
+        boolean earnsPoints = running.limits().grading().isPresent() && !running.traced();
+        TaskTime time = earnsPoints ? timeOfTask : new TaskTime();
+        time.expect(requests, subject.classes().limitFactor());
+        requests.forEach(time::requireTimeFor);
         TestProcess process = process(hidden);
-        Duration before = process.computed();
+        computed = process.computed();
         try {
             process.loadChecks(subject.tests(hidden));
             process.use(subject.classes());
             process.check(requests, progress -> {
-                if (progress.answer().isEmpty()
-                        && progress.slowCall().isEmpty()
-                        && process.computed().minus(before).compareTo(left) > 0) {
-                    process.close();
-                    throw new EndlessCall(spent);
+                if (progress.answer().isEmpty() && progress.slowCall().isEmpty()) {
+                    charge(time, process);
+                    running = requests.get(progress.index());
+                    time.requireTimeFor(running);
                 }
                 listener.accept(progress);
             });
+        } catch (TaskTime.UsedUp usedUp) {
+            process.close();
+            throw usedUp;
         } finally {
-            spentInTask = spentInTask.plus(process.computed().minus(before));
+            charge(time, process);
         }
+    }
+
+    private void charge(TaskTime time, TestProcess process) {
+        Duration before = computed;
+        computed = process.computed();
+        time.charge(running, computed.minus(before));
     }
 
     /** A stopped call may have left threads and data behind in its process. */
     @Override
     public void beginTask() {
-        spentInTask = Duration.ZERO;
-        longestTurn = Duration.ZERO;
+        timeOfTask = new TaskTime();
         servedOtherTask = forVisible != null || forHidden != null;
         if (budget.hasMetLimit()) {
             close();

@@ -3,7 +3,6 @@ package gossipkit.grading.core.imported;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.sandbox.HostGone;
-import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.testrunner.CallLimits;
 import gossipkit.grading.remote.testrunner.CheckAnswer;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
@@ -32,6 +31,7 @@ public final class ClassRun {
     private final Function<CheckInfo, CallLimits> limits;
     private final Map<CheckRequest, CheckAnswer> known;
     private CheckRequest running;
+    private boolean hasBegun;
     private boolean traced;
 
     /** Prepares the run. The limits apply to each test of the class. */
@@ -124,25 +124,25 @@ public final class ClassRun {
     }
 
     private Map<CheckRequest, CheckAnswer> execute(List<CheckRequest> requests) {
-        subject.hangs().whyGivenUp().ifPresent(why -> {
-            throw new HostGone(HostGone.Reason.GIVEN_UP, why);
-        });
+        Optional<String> givenUp = subject.hangs().whyGivenUp();
+        if (givenUp.isPresent() && !limits.apply(check).isTimed()) {
+            throw new HostGone(HostGone.Reason.GIVEN_UP, givenUp.get());
+        }
         Map<CheckRequest, CheckAnswer> answers = new LinkedHashMap<>();
         running = requests.get(0);
+        hasBegun = false;
         AtomicReference<Optional<SlowCall>> slow = new AtomicReference<>(Optional.empty());
         try {
             place.run(subject, check.hidden(), requests, progress -> {
                 slow.set(progress.slowCall());
                 if (progress.slowCall().isEmpty()) {
                     running = requests.get(progress.index());
+                    hasBegun = true;
                 }
                 progress.answer().ifPresent(answer -> answers.put(running, answer));
             });
         } catch (HostGone gone) {
-            if (gone.reason() == HostGone.Reason.GIVEN_UP) {
-                throw gone;
-            }
-            if (gone.reason() == HostGone.Reason.TIMED_OUT) {
+            if (gone.reason() == HostGone.Reason.TIMED_OUT && !running.limits().isTimed()) {
                 subject.hangs().add();
             }
             answers.put(
@@ -150,9 +150,11 @@ public final class ClassRun {
                     gone.reason() == HostGone.Reason.TIMED_OUT
                             ? hung(gone, slow.get())
                             : CheckAnswer.of(Kind.DIED, gone.getMessage()));
-        } catch (EndlessCall noTimeLeft) {
-            answers.putIfAbsent(running, CheckAnswer.of(Kind.ENDLESS, noTimeLeft.getMessage()));
-            requests.forEach(one -> answers.putIfAbsent(one, CheckAnswer.of(Kind.NOT_RUN, noTimeLeft.getMessage())));
+        } catch (TaskTime.UsedUp usedUp) {
+            for (CheckRequest one : requests.stream().filter(usedUp::stops).toList()) {
+                Kind kind = hasBegun && one == running ? Kind.ENDLESS : Kind.NOT_RUN;
+                answers.putIfAbsent(one, CheckAnswer.of(kind, usedUp.getMessage()));
+            }
         }
         return answers;
     }

@@ -10,6 +10,7 @@ import gossipkit.grading.core.engine.TestFailure;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.sandbox.HostGone;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.remote.testrunner.CallMeter;
 import gossipkit.grading.remote.testrunner.CheckAnswer;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Trace;
@@ -66,11 +67,15 @@ public record ImportedCalls(LoadedSubject subject, KillSwitch killSwitch) {
         if (shown.run().isEmpty() || killSwitch.hasHadEnough()) {
             return Trace.NONE;
         }
+        Ending first = ((LinkedSubject) subject.instances())
+                .lastEndings()
+                .get(shown.check().id());
+        if (first != null && first.message().equals(CallMeter.TOO_SLOW)) {
+            // Which call comes last is chance, and a repetition would wait for the whole timeout again.
+            return Trace.NONE;
+        }
         try {
             CheckAnswer again = repeat(shown);
-            Ending first = ((LinkedSubject) subject.instances())
-                    .lastEndings()
-                    .get(shown.check().id());
             boolean same = first != null
                     && text(first).equals(text(again.ending()))
                     && shown.passed() == (again.ending().kind() == CheckAnswer.Kind.PASSED);

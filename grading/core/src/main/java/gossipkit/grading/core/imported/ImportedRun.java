@@ -22,6 +22,7 @@ import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.ForbiddenCall;
 import gossipkit.grading.remote.host.StarterTodo;
 import gossipkit.grading.remote.host.ThrownCopy;
+import gossipkit.grading.remote.testrunner.CallLimits;
 import gossipkit.grading.remote.testrunner.CheckAnswer;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Ending;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
@@ -33,6 +34,10 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestTemplate;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Runs the checks of an imported lab, in the subject's sandbox or else in this process. */
 public final class ImportedRun implements RunKind {
@@ -189,14 +194,28 @@ public final class ImportedRun implements RunKind {
     @Override
     public Duration computingMax(Lab lab, List<CheckInfo> checks) {
         Duration longest = Duration.ZERO;
-        Duration sum = Duration.ZERO;
+        Duration shared = Duration.ZERO;
+        Duration timed = Duration.ZERO;
         for (CheckInfo check : checks) {
-            Duration limit = CheckLimits.of(check, true).computing(Duration.ZERO);
-            longest = Collections.max(List.of(longest, limit));
-            sum = sum.plus(limit.multipliedBy(lab.weights().rows(check.id()).orElse(1)))
-                    .plus(RESTART);
+            CallLimits limits = CheckLimits.of(check, true);
+            Duration turn = limits.computing(Duration.ZERO);
+            Duration turns = turn.multipliedBy(Math.max(1, limits.rows())).plus(RESTART);
+            longest = Collections.max(List.of(longest, turn));
+            if (!limits.isTimed()) {
+                shared = shared.plus(turns);
+            } else if (limits.rows() == 0 && hasRows(check)) {
+                timed = timed.plus(CheckLimits.computingOfTimedTest(limits)).plus(turn);
+            } else {
+                timed = timed.plus(turns);
+            }
         }
-        return Collections.min(List.of(
-                sum, CheckLimits.computingOfTask(lab.limitFactor(), longest).plus(longest)));
+        Duration ofTask =
+                CheckLimits.computingOfTask(lab.limitFactor(), longest).plus(longest);
+        return timed.plus(Collections.min(List.of(shared, ofTask)));
+    }
+
+    private static boolean hasRows(CheckInfo check) {
+        return Stream.of(TestTemplate.class, TestFactory.class)
+                .anyMatch(kind -> AnnotationSupport.isAnnotated(check.method(), kind));
     }
 }

@@ -34,17 +34,24 @@ public final class Jvm {
 
     private static final String ENDS_WITHOUT_MEMORY = "-XX:+ExitOnOutOfMemoryError";
 
+    /** Only these classes read the order that the host chooses for {@code Set.of} and {@code Map.of}. */
+    private static final List<String> READERS_OF_ORDER = List.of(
+            "java.util.ImmutableCollections$Set12*::*",
+            "java.util.ImmutableCollections$SetN$*::*",
+            "java.util.ImmutableCollections$MapN$*::*");
+
     /**
      * One submission, one grade: no order may depend on where objects lie in memory, or on what the JVM draws for sets.
-     * What it compiles early would not see the order that the host chooses. Only these classes read that order.
+     * Code that is compiled while the JVM starts would not see the order that the host chooses, so its readers are
+     * compiled late.
      */
-    private static final List<String> SAME_ORDER = List.of(
-            "-XX:+UnlockExperimentalVMOptions",
-            ONE_HASH_CODE,
-            "-XX:CompileCommand=quiet",
-            "-XX:CompileCommand=exclude,java.util.ImmutableCollections$Set12*::*",
-            "-XX:CompileCommand=exclude,java.util.ImmutableCollections$SetN$*::*",
-            "-XX:CompileCommand=exclude,java.util.ImmutableCollections$MapN$*::*");
+    private static final List<String> SAME_ORDER = Stream.concat(
+                    Stream.of("-XX:+UnlockExperimentalVMOptions", ONE_HASH_CODE, "-XX:CompileCommand=quiet"),
+                    READERS_OF_ORDER.stream()
+                            .flatMap(methods -> Stream.of(
+                                    "-XX:CompileCommand=dontinline," + methods,
+                                    "-XX:CompileCommand=CompileThresholdScaling," + methods + ",200.0")))
+            .toList();
 
     private static final List<String> SUBMISSION = List.of(
             "-Xmx" + Limits.MEMORY_MEGABYTES + "m",
@@ -67,15 +74,12 @@ public final class Jvm {
             List.of("-XX:+VerifySharedSpaces", "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
 
     /**
-     * A long test takes up to six times as long without the optimising compiler. Only very hot code gets it, since its
-     * work counts as CPU time too. Optimised code must keep its stack traces, and let its stack be sampled.
+     * A long test takes up to six times as long without the optimising compiler. Optimised code must keep its stack
+     * traces, and let its stack be sampled.
      */
-    private static final List<String> LATE_OPTIMISER = List.of(
+    private static final List<String> OPTIMISER = List.of(
             "-XX:TieredStopAtLevel=4",
             "-XX:ReservedCodeCacheSize=96m",
-            "-XX:Tier4InvocationThreshold=2000000",
-            "-XX:Tier4CompileThreshold=5000000",
-            "-XX:Tier4BackEdgeThreshold=5000000",
             "-XX:-OmitStackTraceInFastThrow",
             "-XX:+UseCountedLoopSafepoints",
             "-XX:LoopStripMiningIter=1000");
@@ -139,9 +143,9 @@ public final class Jvm {
         return command;
     }
 
-    /** The same with the optimising compiler, which makes a short run about a tenth slower. */
+    /** Runs an imported lab's checks with the optimising compiler, which costs a short run more than it saves. */
     public static List<String> optimisingCheckHost(Box box, Path jars) {
-        return checkHost(box, jars, LATE_OPTIMISER.toArray(String[]::new));
+        return checkHost(box, jars, OPTIMISER.toArray(String[]::new));
     }
 
     private static List<String> boxed(Box box, List<String> limits, Path files, Class<?> main) {

@@ -16,6 +16,9 @@ public final class Limits {
     /** The steps of one call in an imported test that does not grade speed: a few seconds of a plain loop. */
     public static final long STEPS_OF_SLOW_CALL = 2_000_000_000;
 
+    /** Counting so many steps takes a few tenths of a second. Under a timeout, counting then pauses. */
+    public static final long STEPS_OF_LONG_CALL = 150_000_000;
+
     /** The steps that one second of an imported test's own timeout stands for. */
     public static final long STEPS_OF_SECOND = 1_000_000_000;
 

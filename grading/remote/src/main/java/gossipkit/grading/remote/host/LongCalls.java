@@ -7,7 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Stops a long call in an imported lab before it loses its process, and with it the other rows of its test. Many tests
- * may meet one endless loop, so a loop that has stopped two calls of a task cuts its later calls short.
+ * may meet one endless loop, so a loop that has stopped two calls of a task cuts its later calls short, except
+ * in a test with a timeout.
  */
 public final class LongCalls {
 
@@ -16,14 +17,14 @@ public final class LongCalls {
 
     private static final int LOOKS_BETWEEN_HEAP_READINGS = 64;
     private static final int SHORT_CALL_DIVISOR = 16;
-    private static final long STEPS_OF_LONG_CALL = 150_000_000;
 
     private final Map<Loop, Long> allowances = new ConcurrentHashMap<>();
     private final Set<Loop> endless = ConcurrentHashMap.newKeySet();
     private Loop revisited;
     private String task;
+    private boolean timed;
     private boolean traced;
-    private long strictSteps;
+    private long stepsOfFreeHeap;
     private long heapBytesMin;
     private long looks;
     private volatile boolean ranAtHalfTime;
@@ -33,11 +34,12 @@ public final class LongCalls {
     /** A {@link StepSite} at which a call was stopped. That says nothing about a call with another budget. */
     private record Loop(String task, long budget, int site) {}
 
-    /** A test or a row begins. Only time can stop its calls before so many steps. */
-    public void beginTurn(String ofTask, long steps, boolean isTraced) {
+    /** A test or a row begins. Growing data stops none of its calls before so many steps. */
+    public void beginTurn(String ofTask, long steps, boolean isTimed, boolean isTraced) {
         task = ofTask;
+        timed = isTimed;
         traced = isTraced;
-        strictSteps = steps;
+        stepsOfFreeHeap = steps;
         timeIsUp = false;
         wasPaused = false;
     }
@@ -52,13 +54,6 @@ public final class LongCalls {
         wasPaused |= PausableSteps.isPaused();
         timeIsUp = true;
         PausableSteps.setPaused(false);
-    }
-
-    /** Whether counting can still cut that call short: for growing data, or in a loop that has stopped an earlier call. */
-    public boolean needsSteps(long taken, long budget) {
-        boolean knowsLoop =
-                allowances.keySet().stream().anyMatch(loop -> loop.task().equals(task));
-        return taken <= (knowsLoop ? budget / (SHORT_CALL_DIVISOR - 1) : STEPS_OF_LONG_CALL);
     }
 
     void beginCall() {
@@ -76,14 +71,14 @@ public final class LongCalls {
     Optional<EndlessCall> whyStopped(int site, long taken, long budget) {
         Loop loop = new Loop(task, budget, site);
         int line = StepSite.lineOf(site);
-        if (taken > budget || taken > strictSteps && fillsHeap()) {
-            remember(loop, Math.max(strictSteps, taken / SHORT_CALL_DIVISOR));
+        if (taken > budget || taken > stepsOfFreeHeap && fillsHeap()) {
+            remember(loop, Math.max(stepsOfFreeHeap, taken / SHORT_CALL_DIVISOR));
         } else if (timeIsUp && ranAtHalfTime) {
             remember(loop, (wasPaused ? budget : taken) / SHORT_CALL_DIVISOR);
         } else if (!timeIsUp) {
             // A traced run may be in a new process, and must not wait for a long timeout again.
             boolean isLong = taken > allowances.getOrDefault(loop, budget)
-                    || traced && taken > STEPS_OF_LONG_CALL && budget > Limits.STEPS_OF_SLOW_CALL;
+                    || traced && taken > Limits.STEPS_OF_LONG_CALL && budget > Limits.STEPS_OF_SLOW_CALL;
             return isLong ? revisit(loop, line) : Optional.empty();
         }
         return Optional.of(EndlessCall.tooLongAt(line));
@@ -100,7 +95,7 @@ public final class LongCalls {
 
     private void remember(Loop loop, long allowance) {
         allowances.putIfAbsent(loop, allowance);
-        if (revisited != null) {
+        if (revisited != null && !timed) {
             endless.add(revisited);
         }
     }

@@ -3,7 +3,6 @@ package gossipkit.grading.remote.testrunner;
 import gossipkit.grading.remote.host.AsItIs;
 import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.grading.remote.host.ForbiddenCall;
-import gossipkit.grading.remote.host.LongCalls;
 import gossipkit.grading.remote.host.PausableSteps;
 import gossipkit.grading.remote.host.StarterTodo;
 import gossipkit.grading.remote.host.Steps;
@@ -21,7 +20,8 @@ import org.junit.jupiter.api.function.ThrowingSupplier;
  * of {@link Steps}. A run that was stopped fails, whoever catches the error.
  */
 public final class CallMeter {
-    static final String TOO_SLOW = "the calls of this test together took longer than its timeout allows";
+    /** Why a test fails whose timeout is used up between two calls. */
+    public static final String TOO_SLOW = "the calls of this test together took longer than its timeout allows";
 
     private static final Duration THREADS_END_WITHIN = Duration.ofSeconds(2);
 
@@ -36,7 +36,6 @@ public final class CallMeter {
     private long calls;
     private long callsOfCase;
     private long callsOfCaseMax;
-    private long callsOfAnyCode;
     private volatile TimedScope scope;
     private volatile String testLine = "";
     private volatile Throwable stop;
@@ -117,19 +116,15 @@ public final class CallMeter {
     }
 
     /** Charges the test's CPU time to the timeout that covers it now, if one does. Another thread calls this. */
-    static Optional<TimedScope> sample(LongSupplier cpuNanos, BooleanSupplier isInSubmission, LongCalls judge) {
+    static Optional<TimedScope> sample(LongSupplier cpuNanos, BooleanSupplier isInSubmission) {
         CallMeter meter = current;
         synchronized (meter) {
             Optional<TimedScope> running = Optional.ofNullable(meter.scope).filter(any -> meter.stop == null);
             running.ifPresent(timed -> {
-                timed.sample(
-                        cpuNanos.getAsLong(),
-                        meter.steps + Steps.taken(),
-                        meter.callsOfAnyCode,
-                        isInSubmission.getAsBoolean());
+                timed.sample(cpuNanos.getAsLong(), isInSubmission.getAsBoolean());
                 if (Steps.spent() == null
                         && timed.samplesOverdue() == 0
-                        && timed.isCostlyToCount(Steps.taken(), judge)) {
+                        && timed.isCostlyToCount(meter.steps + Steps.taken())) {
                     PausableSteps.setPaused(true);
                 }
             });
@@ -195,14 +190,11 @@ public final class CallMeter {
                     "the test was stopped after %,d calls: a loop never ends, or calls the test's objects too often",
                     limits.calls())));
         }
-        callsOfAnyCode++;
         TimedScope timed = scope;
         if (timed != null && timed.samplesOverdue() > 0) {
             // Which call comes last is chance.
             testLine = "";
             stop(new EndlessCall(TOO_SLOW));
-        } else if (timed != null && timed.outgrowsSteps(steps) && !PausableSteps.isPaused()) {
-            PausableSteps.setPaused(true);
         }
     }
 

@@ -13,4 +13,9 @@ public record CheckRequest(
     public CheckRequest untraced() {
         return new CheckRequest(test, seed, shrinkTries, limits, resources, false);
     }
+
+    /** This request, but a long call is stopped before its data fills the heap. */
+    public CheckRequest guardingHeap() {
+        return new CheckRequest(test, seed, shrinkTries, limits.guardingHeap(), resources, traced);
+    }
 }

@@ -89,6 +89,11 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
     public void executionStarted(TestIdentifier test) {
         unfinished.add(test.getUniqueIdObject());
         turnTo(pending.getOrDefault(test.getUniqueIdObject(), current));
+        if (test.isTest() && current.hasEndedTimedRow()) {
+            // Under JUnit, each row has the whole timeout.
+            announce(current);
+            limitTime();
+        }
         CallMeter.nextCase();
     }
 
@@ -145,9 +150,17 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
     }
 
     private void begin(RunningCheck next) {
-        progress.accept(new CheckProgress(checks.indexOf(next), Optional.empty()));
+        announce(next);
         current = next;
         current.beginTurn();
+        limitTime();
+    }
+
+    private void announce(RunningCheck next) {
+        progress.accept(new CheckProgress(checks.indexOf(next), Optional.empty()));
+    }
+
+    private void limitTime() {
         CheckRequest request = current.request();
         request.limits().grading().ifPresent(limits -> progress.limitTurn(limits, request.traced()));
     }

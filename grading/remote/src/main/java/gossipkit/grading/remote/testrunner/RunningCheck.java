@@ -59,6 +59,10 @@ final class RunningCheck {
                 && meter.stopped().filter(EndlessCall.class::isInstance).isPresent();
     }
 
+    boolean hasEndedTimedRow() {
+        return endedRows > 0 && request.limits().isTimed();
+    }
+
     void skip() {
         skipped = true;
     }
@@ -138,8 +142,6 @@ final class RunningCheck {
                 meter.usage(),
                 printed.toByteArray(),
                 probes.toByteArray(),
-                ending.message().equals(CallMeter.TOO_SLOW)
-                        ? new CallTrace().kept()
-                        : meter.trace().kept());
+                meter.trace().kept());
     }
 }

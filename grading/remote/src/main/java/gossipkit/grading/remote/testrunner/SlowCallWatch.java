@@ -62,16 +62,17 @@ final class SlowCallWatch extends TimerTask implements Consumer<CheckProgress> {
         periods = 0;
         pastHalfTime = false;
         cpuMillisMax = limits.cpuMillis() - MARGIN_MILLIS;
-        longCalls.beginTurn(limits.task(), limits.strictSteps(), traced);
+        longCalls.beginTurn(limits.task(), limits.stepsOfFreeHeap(), limits.timed(), traced);
         Steps.judgeBy(longCalls);
     }
 
-    private void checkTime(Duration cpu) {
+    private void checkTime(Duration cpu, Optional<TimedScope> scope) {
         if (periods == 0) {
             cpuMillisBefore = cpu.toMillis();
         }
         long used = cpu.toMillis() - cpuMillisBefore;
         if (used > cpuMillisMax) {
+            scope.ifPresent(TimedScope::expire);
             longCalls.timeUp();
         } else if (used > cpuMillisMax / 2 && !pastHalfTime) {
             pastHalfTime = true;
@@ -94,16 +95,15 @@ final class SlowCallWatch extends TimerTask implements Consumer<CheckProgress> {
     @Override
     public synchronized void run() {
         if (cpuMillisMax > 0) {
-            CallMeter.sample(
-                            () -> ManagementFactory.getThreadMXBean().getThreadCpuTime(tester.getId()),
-                            () -> endings.runsAsInPlainJava(tester.getStackTrace()),
-                            longCalls)
-                    .ifPresent(this::checkTimeout);
+            Optional<TimedScope> scope = CallMeter.sample(
+                    () -> ManagementFactory.getThreadMXBean().getThreadCpuTime(tester.getId()),
+                    () -> endings.runsAsInPlainJava(tester.getStackTrace()));
+            scope.ifPresent(this::checkTimeout);
             ProcessHandle.current()
                     .info()
                     .totalCpuDuration()
                     .map(all -> all.minusNanos(AbandonableThread.computedByAbandoned()))
-                    .ifPresent(this::checkTime);
+                    .ifPresent(cpu -> checkTime(cpu, scope));
         }
         if (++periods > UNWATCHED_PERIODS) {
             SlowCall seen = endings.callIn(tester.getStackTrace());

@@ -1,7 +1,6 @@
 package gossipkit.grading.remote.testrunner;
 
 import gossipkit.grading.remote.host.Limits;
-import gossipkit.grading.remote.host.LongCalls;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -10,13 +9,14 @@ import java.util.concurrent.TimeUnit;
  */
 final class TimedScope {
 
+    /** The sandbox can be slower than plain Java, and CPU time varies with the load. Neither may cost a point. */
+    private static final int MARGIN = 4;
+
     /** Extra time for class loading and JIT compilation. Under plain JUnit, an earlier test may already have done both. */
     private static final long WARM_UP_MILLIS = 1_000;
 
-    /** An upper bound on the time for counting one step. It is subtracted, so that counting never uses up a timeout. */
-    private static final long NANOS_OF_STEP = 10;
-
-    private static final long NANOS_OF_CALL = 100;
+    /** No call gets this far, because counting pauses long before. */
+    private static final long STEPS_OUT_OF_REACH = Long.MAX_VALUE / 2;
 
     private final long allowedNanos;
     private final long stepsOfCall;
@@ -24,14 +24,15 @@ final class TimedScope {
     private long usedNanos;
     private long cpuBefore;
     private boolean wasInSubmission;
-    private long overheadBefore;
     private volatile int samplesOverdue;
 
-    /** @param stepsBefore how many the test has taken so far */
+    /** @param stepsBefore how many steps the test has taken so far */
     TimedScope(long millis, CallLimits limits, long stepsBefore) {
-        this.allowedNanos = TimeUnit.MILLISECONDS.toNanos(millis + WARM_UP_MILLIS)
+        this.allowedNanos = TimeUnit.MILLISECONDS.toNanos(Math.max(millis * MARGIN, millis + WARM_UP_MILLIS))
                 * limits.grading().orElseThrow().slowdown();
-        this.stepsOfCall = Math.max(limits.steps(), TimeUnit.MILLISECONDS.toSeconds(millis * Limits.STEPS_OF_SECOND));
+        // A very short timeout is lost in the warm-up, so only steps can tell whether a call keeps it.
+        long steps = Math.max(limits.steps(), TimeUnit.MILLISECONDS.toSeconds(millis * Limits.STEPS_OF_SECOND));
+        this.stepsOfCall = steps > Limits.STEPS_OF_LONG_CALL ? STEPS_OUT_OF_REACH : steps;
         this.stepsBefore = stepsBefore;
     }
 
@@ -39,30 +40,29 @@ final class TimedScope {
         return stepsOfCall;
     }
 
-    /** Whether the finished calls have taken so many steps that only time can tell whether they are too slow. */
-    boolean outgrowsSteps(long stepsOfTest) {
-        return stepsOfTest - stepsBefore > Math.min(stepsOfCall, Limits.STEPS_OF_SECOND);
-    }
-
-    /** Whether the call under way would take several timeouts to reach its limit of steps. */
-    boolean isCostlyToCount(long stepsTaken, LongCalls judge) {
-        return stepsOfCall > Limits.STEPS_OF_SLOW_CALL && !judge.needsSteps(stepsTaken, stepsOfCall);
+    /** Whether counting must pause, since it would use up a notable part of the time. */
+    boolean isCostlyToCount(long stepsOfTest) {
+        return stepsOfTest - stepsBefore > Limits.STEPS_OF_LONG_CALL;
     }
 
     /**
      * Charges the time since the last sample, if both samples show the submission. One sample is not enough: the JVM
      * takes stack traces only at safepoints, so time in the kit's short methods can appear as their caller's.
-     * All numbers are running totals.
+     *
+     * @param cpuNanos the running total of the test's thread
      */
-    void sample(long cpuNanos, long steps, long calls, boolean isInSubmission) {
-        long overhead = steps * NANOS_OF_STEP + calls * NANOS_OF_CALL;
+    void sample(long cpuNanos, boolean isInSubmission) {
         if (wasInSubmission && isInSubmission) {
-            usedNanos += Math.max(0, cpuNanos - cpuBefore - Math.abs(overhead - overheadBefore));
+            usedNanos += cpuNanos - cpuBefore;
         }
         wasInSubmission = isInSubmission;
         cpuBefore = cpuNanos;
-        overheadBefore = overhead;
         samplesOverdue = usedNanos > allowedNanos ? samplesOverdue + 1 : 0;
+    }
+
+    /** Uses up the timeout, whatever the samples have shown. */
+    void expire() {
+        usedNanos = allowedNanos + 1;
     }
 
     boolean isHalfUsed() {
