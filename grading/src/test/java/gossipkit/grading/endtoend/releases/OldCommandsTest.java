@@ -18,7 +18,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -113,10 +115,15 @@ class OldCommandsTest {
         assertThat(json(hidden).findValues("message")).isNotEmpty();
     }
 
+    /** Every token is parsed. Most differ between releases only in their generation, so each run is replayed once. */
     static Stream<Arguments> tokens() {
-        return Release.all()
-                .flatMap(release -> release.lines("tokens.txt").stream()
-                        .map(line -> Arguments.of(line.split(" ")[1], line.split(" ")[0])));
+        Map<String, Arguments> byRun = new LinkedHashMap<>();
+        Release.all().flatMap(release -> release.lines("tokens.txt").stream()).forEach(line -> {
+            String token = line.split(" ")[0];
+            String subject = line.split(" ")[1];
+            byRun.put(Token.parse(token) + " " + subject, Arguments.of(subject, token));
+        });
+        return byRun.values().stream();
     }
 
     @ParameterizedTest
