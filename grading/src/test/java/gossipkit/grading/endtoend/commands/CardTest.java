@@ -177,7 +177,7 @@ class CardTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"c999d64b", "64d0339f", "1.1.0", "1.2.0", "1.3.0", "1.4.0", "1.5.0", "1.6.0"})
+    @ValueSource(strings = {"c999d64b", "64d0339f", "1.1.0", "1.2.0", "1.3.0", "1.4.0", "1.5.0", "1.6.0", "1.7.0"})
     void eachMutantOfAReleasedCardHasItsItemOrIsListedAsMoved(String release) {
         List<KnownMutant> all = new KnownMutants(KIT).list();
         Path file = KIT.root().resolve("grading/src/test/resources/releases/" + release + "/printed/card.json");

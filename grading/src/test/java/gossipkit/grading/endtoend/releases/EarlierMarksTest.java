@@ -44,7 +44,9 @@ class EarlierMarksTest {
         "1.5.0, moodle",
         "1.5.0, canvas",
         "1.6.0, moodle",
-        "1.6.0, canvas"
+        "1.6.0, canvas",
+        "1.7.0, moodle",
+        "1.7.0, canvas"
     })
     @Tag("weekly")
     void aRegradeReplacesThemAndAppliesTheAdjustmentsThatTheFolderHasKept(String release, String platform)

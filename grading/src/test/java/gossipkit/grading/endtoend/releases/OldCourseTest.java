@@ -28,6 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OldCourseTest {
 
     private static final String TILL = " --lab till --course course";
+    private static final List<String> REPORT_FILES =
+            List.of("report/till/mutation-report.json", "report/till/mutants.json");
 
     @TempDir
     private Path folder;
@@ -103,7 +105,32 @@ class OldCourseTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "1.6.0")
+    @ValueSource(strings = "1.7.0")
+    @Tag("weekly")
+    void aMutationReportKeepsItsKeys(String release) throws Exception {
+        unpack(new Release(release), "imported.zip");
+
+        assertReportKeepsItsKeys(0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = "1.7.0")
+    @Tag("weekly")
+    void aMutationReportNamesTheCheckThatTheReferenceFails(String release) throws Exception {
+        unpack(new Release(release), "failing-reference.zip");
+
+        assertReportKeepsItsKeys(1);
+
+        for (String file : REPORT_FILES) {
+            assertThat(json(folder, file).get("referenceFails"))
+                    .as(file)
+                    .isNotEmpty()
+                    .isEqualTo(json(recorded, file).get("referenceFails"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1.6.0", "1.7.0"})
     @Tag("weekly")
     void aMutationReportContinuesItsHistory(String release) throws Exception {
         unpack(new Release(release), "imported.zip");
@@ -115,7 +142,7 @@ class OldCourseTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "1.6.0")
+    @ValueSource(strings = {"1.6.0", "1.7.0"})
     @Tag("weekly")
     void aLabWithOnlyTestsKeepsItsMarks(String release) throws Exception {
         unpack(new Release(release), "tests-only.zip");
@@ -128,7 +155,7 @@ class OldCourseTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "1.6.0")
+    @ValueSource(strings = {"1.6.0", "1.7.0"})
     @Tag("weekly")
     void aVisibleCheckOfTheCourseStillRuns(String release) throws Exception {
         unpack(new Release(release), "visible-check.zip");
@@ -205,7 +232,7 @@ class OldCourseTest {
 
     /** Since 1.4.0, a lab has a copy of its project, which an update reads. */
     @ParameterizedTest
-    @ValueSource(strings = {"1.4.0", "1.5.0", "1.6.0"})
+    @ValueSource(strings = {"1.4.0", "1.5.0", "1.6.0", "1.7.0"})
     @Tag("weekly")
     void anUpdateOfTheLabKeepsItsScoresAndHints(String release) throws Exception {
         unpack(new Release(release), "imported.zip");
@@ -253,6 +280,19 @@ class OldCourseTest {
         assertSameColumns(results + "/gradebook.csv", 3);
     }
 
+    /** Deletes the release's files first, so that they cannot pass for this kit's. */
+    private void assertReportKeepsItsKeys(int exitCode) throws Exception {
+        for (String file : REPORT_FILES) {
+            Files.delete(folder.resolve(file));
+        }
+
+        instructor.kit(exitCode, "report --with-pit --out report" + TILL);
+
+        for (String file : REPORT_FILES) {
+            assertThat(Fields.of(folder.resolve(file))).as(file).containsAll(Fields.of(recorded.resolve(file)));
+        }
+    }
+
     private void unpack(Release release, String zip) throws IOException {
         release.unpack(zip, "", folder);
         release.unpack(zip, "", recorded);
@@ -276,14 +316,16 @@ class OldCourseTest {
                 .toList();
     }
 
+    private static JsonNode json(Path root, String file) throws IOException {
+        return new JsonMapper().readTree(root.resolve(file).toFile());
+    }
+
     private static JsonNode history(Path root) throws IOException {
-        Path file = root.resolve("report/till/history.json");
-        return new JsonMapper().readTree(file.toFile()).get("reports");
+        return json(root, "report/till/history.json").get("reports");
     }
 
     private static List<String> outcomes(Path root, String submission) throws IOException {
-        Path file = root.resolve("results/reports").resolve(submission).resolve("report.json");
-        JsonNode report = new JsonMapper().readTree(file.toFile());
+        JsonNode report = json(root, "results/reports/" + submission + "/report.json");
         return report.get("items").findParents("outcome").stream()
                 .map(check -> check.get("id") + " " + check.get("outcome"))
                 .toList();

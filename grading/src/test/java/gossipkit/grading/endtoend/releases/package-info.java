@@ -11,8 +11,10 @@
  *       has must stay, even if a later kit marks it.
  *   <li>{@code batch.zip}, {@code printed.txt}: each file, key and column is still written.
  *   <li>{@code imported.zip}: an imported lab keeps its scores, hints, exclusions and tokens.
- *       From 1.6.0, its mutation report keeps its history.
+ *       From 1.6.0, its mutation report keeps its history. From 1.7.0, the report's JSON files keep their keys.
+ *   <li>{@code failing-reference.zip}: the mutation report of a lab whose reference fails a check names that check.
  *   <li>{@code tests-only.zip}: a lab in which learners write only tests keeps its marks.
+ *       From 1.7.0, one learner uses another package, and a library that only the build file names.
  *   <li>{@code visible-check.zip}: a visible check that a course adds to a built-in lab still runs.
  *   <li>{@code handout.bundle}: the handout, with emptied jars, updates. A learner's pull keeps their work.
  *   <li>{@code marks.zip}, {@code clones.zip}: exported marks are recognised, and git clones get the same marks.
