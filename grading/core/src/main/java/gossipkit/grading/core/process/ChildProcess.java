@@ -5,6 +5,7 @@ import gossipkit.grading.remote.wire.Decoder;
 import gossipkit.grading.remote.wire.Encoder;
 import gossipkit.grading.remote.wire.Frames;
 import gossipkit.grading.remote.wire.Protocol;
+import java.io.EOFException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -66,7 +67,8 @@ public final class ChildProcess implements AutoCloseable {
             }
         } catch (IOException e) {
             close();
-            throw new GraderFault(who + " did not start: " + e.getMessage(), e);
+            String why = e instanceof EOFException ? "its process ended without an answer" : e.getMessage();
+            throw new GraderFault(who + " did not start: " + why, e);
         }
     }
 

@@ -109,11 +109,13 @@ public final class OwnUser implements AutoCloseable {
             try {
                 Files.setAttribute(file, "unix:uid", id);
                 return Files.getOwner(file).getName().equals(Integer.toString(id));
+            } catch (IOException noSuchNumber) {
+                return false;
             } finally {
                 Files.delete(file);
             }
-        } catch (IOException noSuchNumber) {
-            return false;
+        } catch (IOException e) {
+            throw unavailable(e);
         }
     }
 

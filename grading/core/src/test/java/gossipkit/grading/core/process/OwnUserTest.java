@@ -2,6 +2,7 @@ package gossipkit.grading.core.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.fixtures.Programs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Users that submissions run as where the grader is root. */
 class OwnUserTest {
@@ -54,8 +56,13 @@ class OwnUserTest {
 
     /** What another grader says when it wants to have that user. */
     private static String anotherGraderTakes(int id) throws IOException {
+        return anotherGraderTakes(id, System.getProperty("java.io.tmpdir"));
+    }
+
+    private static String anotherGraderTakes(int id, String temporaryFolder) throws IOException {
         Process other = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin/java").toString(),
+                        "-Djava.io.tmpdir=" + temporaryFolder,
                         "-cp",
                         System.getProperty("java.class.path"),
                         AnotherGrader.class.getName(),
@@ -69,7 +76,11 @@ class OwnUserTest {
     static final class AnotherGrader {
 
         public static void main(String[] id) {
-            System.out.print(OwnUser.take(Integer.parseInt(id[0])).isPresent() ? "taken" : "refused");
+            try {
+                System.out.print(OwnUser.take(Integer.parseInt(id[0])).isPresent() ? "taken" : "refused");
+            } catch (GraderFault fault) {
+                System.out.print(fault.getMessage());
+            }
         }
     }
 
@@ -83,6 +94,13 @@ class OwnUserTest {
         }
         assertThat(anotherGraderTakes(id)).isEqualTo("taken");
         assertThat(anotherGraderTakes(id)).isEqualTo("taken");
+    }
+
+    @Test
+    void aMissingTemporaryFolderIsNamedAndNotTakenForALackOfUsers(@TempDir Path folder) throws IOException {
+        String missing = folder.resolve("missing").toString();
+
+        assertThat(anotherGraderTakes(OwnUser.FIRST, missing)).contains("cannot be reserved", missing);
     }
 
     @Test

@@ -36,7 +36,9 @@ class HostFaultTest {
         GradeReport report = grade(List.of("false"), Progress.NONE);
 
         assertThat(report.verdict()).isEqualTo(Verdict.GRADER_ERROR);
-        assertThat(report.reason().orElseThrow()).startsWith("the host of submissions did not start");
+        assertThat(report.reason().orElseThrow())
+                .startsWith("the host of submissions did not start")
+                .doesNotContain("null");
     }
 
     @Test
