@@ -7,6 +7,7 @@ import gossipkit.grading.core.lab.Labs;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * A grade that is wanted, as other processes are asked for it, here or through the queue.
@@ -17,6 +18,7 @@ import java.util.SortedMap;
  * @param mutants as in {@link JobKind}
  * @param dropped the ids of the tasks and checks that the course of the batch does not grade
  * @param java the release that the course of the batch sets
+ * @param failures why it has failed in the queue, by the name of the worker
  */
 public record GradeRequest(
         GradeKey key,
@@ -24,12 +26,32 @@ public record GradeRequest(
         SortedMap<String, String> files,
         Optional<String> mutants,
         List<String> dropped,
-        JavaRelease java) {
+        JavaRelease java,
+        SortedMap<String, String> failures) {
 
-    /** Jobs of earlier releases of the kit lack the last two. */
+    /** Jobs of earlier releases of the kit lack up to three of the last components. */
     public GradeRequest {
         dropped = dropped == null ? List.of() : dropped;
         java = java == null ? JavaRelease.DEFAULT : java;
+        failures = failures == null ? new TreeMap<>() : failures;
+    }
+
+    /** A request that no worker has tried yet. */
+    public GradeRequest(
+            GradeKey key,
+            String lab,
+            SortedMap<String, String> files,
+            Optional<String> mutants,
+            List<String> dropped,
+            JavaRelease java) {
+        this(key, lab, files, mutants, dropped, java, new TreeMap<>());
+    }
+
+    /** This request after that worker has failed at it. */
+    GradeRequest failedOn(String worker, String reason) {
+        SortedMap<String, String> all = new TreeMap<>(failures);
+        all.put(worker, reason);
+        return new GradeRequest(key, lab, files, mutants, dropped, java, all);
     }
 
     /** What to grade. The worker's own {@code course.yaml}, if it has one, plays no part. */

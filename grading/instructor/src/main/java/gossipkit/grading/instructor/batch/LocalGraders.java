@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.batch;
 
+import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.process.Program;
@@ -54,19 +55,36 @@ public final class LocalGraders implements Graders, AutoCloseable {
     public void grade(List<Job> jobs, Pipeline answers) {
         WorkerPool.inParallel(size, jobs, job -> {
             try {
-                answers.graded(job, grade(new SeededRequest(job.request(), job.seed(), answers.findReusable(job))));
+                SeededRequest request = new SeededRequest(job.request(), job.seed(), answers.findReusable(job));
+                answers.graded(job, attempt(worker -> ask(worker, request)));
             } catch (Ungradable why) {
                 answers.ungradable(job, why);
             }
         });
     }
 
-    /** @throws Ungradable if two workers died of the submission */
+    /**
+     * Grades a job of the queue.
+     *
+     * @throws GraderFault if the grader failed. That process is replaced, since it would not notice a repaired machine
+     * @throws Ungradable if two workers died of the submission
+     */
     JobResult grade(SeededRequest request) throws Ungradable {
+        return attempt(worker -> {
+            JobResult result = ask(worker, request);
+            if (result.graderFault().isPresent()) {
+                worker.kill();
+                throw new GraderFault(result.graderFault().get());
+            }
+            return result;
+        });
+    }
+
+    private JobResult attempt(WorkerPool.Task<JobResult> grading) throws Ungradable {
         String fault = "";
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             try {
-                return pool.withWorker(worker -> ask(worker, request));
+                return pool.withWorker(grading);
             } catch (Worker.Died e) {
                 fault = "the grading process " + e.getMessage();
             }

@@ -5,6 +5,7 @@ import gossipkit.grading.cli.IsolationOption;
 import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Isolation;
+import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.process.WorkerPipe;
@@ -88,10 +89,10 @@ final class BatchWorkerCommand extends Subcommand {
         try {
             IsolatedSubjects isolated = isolation.unsafe().start(equipment.isolated(), true);
             return new BatchWorker(isolated::load, isolated.isolation(), graders, tests::grade);
-        } catch (GraderFault cannotStart) {
+        } catch (GraderFault | UsageError cannotStart) {
             // Nobody reads what a worker prints: only a report brings the cause, a full disk say, to the user.
             SubjectLoader failing = sources -> {
-                throw cannotStart;
+                throw new GraderFault(cannotStart.getMessage(), cannotStart);
             };
             return new BatchWorker(failing, Isolation.NONE, graders, tests::grade);
         }

@@ -60,7 +60,12 @@ final class WorkerCommand extends Subcommand {
                 LocalGraders pool =
                         BatchWorkerCommand.pool("process", unsafe, workers.count(), () -> tellOfEnd(graded.get()));
                 QueueWorker worker = new QueueWorker(
-                        open, pool, hidden, report -> progress.show("" + graded.incrementAndGet()), terminal::notice)) {
+                        open,
+                        pool,
+                        hidden,
+                        QueueWorker.PAUSE,
+                        report -> progress.show("" + graded.incrementAndGet()),
+                        terminal::notice)) {
             terminal.notice("waiting for submissions at " + address + ", parallel graders: " + workers.count()
                     + "; stop with Ctrl-C");
             terminal.notice("it grades batches with public seeds"

@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.batch;
 
+import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.Verdict;
@@ -42,6 +43,10 @@ public final class FakeBatch {
 
     private static final String LOG = "log";
     private static final String RELEASED = "released";
+    private static final String FULL = "full";
+
+    /** A true grading process looks at its machine only once, too. */
+    private static boolean startedWithFullDisk;
 
     private FakeBatch() {}
 
@@ -49,6 +54,7 @@ public final class FakeBatch {
     public static void main(String[] arguments) throws Exception {
         if (arguments[0].equals("worker")) {
             Path desk = Path.of(arguments[2]);
+            startedWithFullDisk = Files.exists(desk.resolve(FULL));
             WorkerPipe pipe = new WorkerPipe(Path.of(arguments[1]));
             new BatchWorker(
                             sources -> load(sources, desk),
@@ -133,6 +139,11 @@ public final class FakeBatch {
         Files.writeString(desk.resolve(RELEASED), "");
     }
 
+    /** Workers that start from now on fail at every submission, until the returned file is deleted. */
+    static Path fillDisk(Path desk) throws IOException {
+        return Files.createFile(desk.resolve(FULL));
+    }
+
     private static List<String> java(String... arguments) {
         return java(FakeBatch.class, arguments);
     }
@@ -164,6 +175,9 @@ public final class FakeBatch {
     }
 
     private static LoadedSubject load(SubjectSources sources, Path desk) throws Ungradable {
+        if (startedWithFullDisk) {
+            throw new GraderFault("the disk is full");
+        }
         String text = sources.files().get(Swim.FILE);
         try {
             String helper = text.equals("wait") ? " " + child() : "";

@@ -20,9 +20,11 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
@@ -78,8 +80,7 @@ class GradeQueueTest {
     @AfterEach
     void endWorkers() throws InterruptedException {
         for (Process worker : workers) {
-            worker.destroy();
-            worker.waitFor();
+            stop(worker);
         }
     }
 
@@ -143,11 +144,52 @@ class GradeQueueTest {
         assertThat(run("out").faults()).isOne();
         assertThat(folder.resolve("out/reports/die/report.json"))
                 .content()
-                .contains("GRADER_ERROR", "ended with exit code 9, at the last of 3 attempts");
+                .contains("GRADER_ERROR", "the grading process ended with exit code 9");
         assertThat(given()).hasSize(6);
 
         assertThat(run("out").faults()).isOne();
         assertThat(given()).hasSize(12);
+    }
+
+    @Test
+    void aBrokenWorkerSaysWhyAndLeavesItsJobsToABusyOne() throws Exception {
+        handIn("wait");
+        startWorker();
+        CompletableFuture<BatchResult> first = CompletableFuture.supplyAsync(() -> run("first"));
+        long busy = awaitWorkerOf("wait");
+        Process broken = startBrokenWorker(Duration.ZERO);
+        handIn("hers");
+        CompletableFuture<BatchResult> second = CompletableFuture.supplyAsync(() -> run("second"));
+
+        // These are more failures than a job gets from a worker that is alone.
+        for (int failures = 0; failures < 4; failures++) {
+            assertThat(nextNotice(broken)).contains("this worker pauses").endsWith("the disk is full");
+        }
+        stop(broken);
+        FakeBatch.release(desk);
+        ProcessHandle.of(busy).orElseThrow().destroy();
+
+        assertThat(first.get(SECONDS_MAX, TimeUnit.SECONDS).faults()).isZero();
+        assertThat(second.get(SECONDS_MAX, TimeUnit.SECONDS).faults()).isZero();
+    }
+
+    @Test
+    @Tag("weekly")
+    void aJobThatFailsEverywhereNamesEachWorkerAndStopsNone() throws Exception {
+        handIn("hers");
+        Process paused = startBrokenWorker(Duration.ofDays(1));
+        CompletableFuture<BatchResult> batch = CompletableFuture.supplyAsync(() -> run("out"));
+        nextNotice(paused);
+        Path full = FakeBatch.fillDisk(desk);
+        Process other = startWorker();
+
+        assertThat(batch.get(SECONDS_MAX, TimeUnit.SECONDS).faults()).isOne();
+        assertThat(folder.resolve("out/reports/hers/report.txt"))
+                .content()
+                .contains(":" + paused.pid(), ":" + other.pid(), "the disk is full");
+
+        Files.delete(full);
+        assertThat(run("out").faults()).isZero();
     }
 
     @Test
@@ -218,13 +260,36 @@ class GradeQueueTest {
         }
     }
 
-    private void startWorker() throws IOException {
-        Process worker = new ProcessBuilder(FakeBatch.java(FakeQueueWorker.class, url, desk.toString()))
+    private Process startWorker() throws IOException {
+        return startWorker(desk, Duration.ZERO);
+    }
+
+    private Process startBrokenWorker(Duration pause) throws IOException {
+        Path own = Files.createDirectory(folder.resolve("broken"));
+        FakeBatch.fillDisk(own);
+        return startWorker(own, pause);
+    }
+
+    private Process startWorker(Path itsDesk, Duration pause) throws IOException {
+        Process worker = new ProcessBuilder(
+                        FakeBatch.java(FakeQueueWorker.class, url, itsDesk.toString(), pause.toString()))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         workers.add(worker);
         BufferedReader said = worker.inputReader();
         assertThat(said.readLine()).isEqualTo("at work");
+        return worker;
+    }
+
+    private static String nextNotice(Process worker) throws Exception {
+        FutureTask<String> line = new FutureTask<>(worker.inputReader()::readLine);
+        new Thread(line).start();
+        return line.get(SECONDS_MAX, TimeUnit.SECONDS);
+    }
+
+    private static void stop(Process worker) throws InterruptedException {
+        worker.destroy();
+        worker.waitFor();
     }
 
     /** The texts that workers were given, in that order. */

@@ -226,7 +226,7 @@ class QueueFaultsTest {
     }
 
     private QueueWorker worker(GradeQueue queue, LocalGraders pool) {
-        return new QueueWorker(queue, pool, Optional.empty(), report -> {}, notices::add);
+        return new QueueWorker(queue, pool, Optional.empty(), QueueWorker.PAUSE, report -> {}, notices::add);
     }
 
     private String nextNotice() throws InterruptedException {

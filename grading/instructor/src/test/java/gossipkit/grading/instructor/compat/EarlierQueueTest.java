@@ -83,7 +83,7 @@ class EarlierQueueTest {
     private void work(GradeQueue queue, LocalGraders pool, int jobs) throws InterruptedException {
         BlockingQueue<JobResult> graded = new LinkedBlockingQueue<>();
         Optional<Seed> hidden = Optional.of(NumberSeed.of(42));
-        QueueWorker worker = new QueueWorker(queue, pool, hidden, graded::add, notices::add);
+        QueueWorker worker = new QueueWorker(queue, pool, hidden, QueueWorker.PAUSE, graded::add, notices::add);
         try (worker) {
             for (int done = 0; done < jobs; done++) {
                 graded.take();
