@@ -51,7 +51,7 @@ import picocli.CommandLine.Parameters;
             "0:passed; with --task: the task's share of points reaches the pass mark, even if it is not done",
             "1:not passed: too few points, a classic mistake, or a guarantee that is not met",
             "2:wrong usage",
-            "3:cannot be graded: score 0 or no score, with the reason",
+            "3:cannot be graded: score 0, with the reason",
             "4:the grader or the machine failed, so there is no score"
         })
 final class GradeCommand extends Subcommand {
@@ -151,7 +151,7 @@ final class GradeCommand extends Subcommand {
 
     private void write(OutputFolder folder, GradeReport report, Subject subject) throws IOException {
         Feedback omissions = new Feedback(new MarkCoverage(report.lab().terms(), false, false).omissions());
-        ReportFiles.of(report, subject.atHome(), hintSteps, omissions).forEach(folder::write);
+        ReportFiles.ofUpload(report, subject.atHome(), hintSteps, omissions).forEach(folder::write);
         if (subject instanceof Subject.Starter own && equipment.kit().isLearners()) {
             String searched = PathOrder.nameIn(equipment.kit().root(), own.searched());
             List<String> sources = report.files().stream()

@@ -76,13 +76,13 @@ class PlatformScoreTest {
                 .containsExactly("<|--", ">./Top.java", ">./my src/swim/Answer.java", "--|>", "Grade :=>> 100.0");
     }
 
+    /** The jail server may have the kit of an earlier release, whose report says "no score" for these mistakes. */
     @ParameterizedTest
     @CsvSource({"UNREADABLE, 3", "AMBIGUOUS, 3", "GRADER_ERROR, 4"})
-    void aVerdictWithoutAScoreIsNoGradeAnywhere(String verdict, int status) throws Exception {
+    void aReportWithoutAScoreIsNoGradeInVpl(String verdict, int status) throws Exception {
         String grader = grader(verdict, "0.0", status);
 
         assertThat(evaluate(grader).lines()).startsWith("<|--").noneMatch(line -> line.startsWith("Grade"));
-        assertClassroom50ShowsAnError(grader);
     }
 
     @Test

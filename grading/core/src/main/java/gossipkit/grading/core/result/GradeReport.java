@@ -125,6 +125,17 @@ public record GradeReport(
                 remarks);
     }
 
+    /**
+     * This report as the answer to one upload. A batch leaves the score of unreadable or ambiguous work to the
+     * instructor. An upload has nobody to ask, so such work scores 0, as a missing class does.
+     */
+    public GradeReport forUpload() {
+        if (verdict != Verdict.UNREADABLE && verdict != Verdict.AMBIGUOUS) {
+            return this;
+        }
+        return new GradeReport(header, Verdict.NOT_FOUND, reason, items, printed);
+    }
+
     /** The same with other items, and what the subject printed while they were graded. */
     public GradeReport with(List<ItemReport> others, String printedThen) {
         return new GradeReport(

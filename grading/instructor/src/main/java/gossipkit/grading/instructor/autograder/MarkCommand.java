@@ -9,6 +9,7 @@ import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Seed;
+import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.CourseTerms;
@@ -82,15 +83,17 @@ public final class MarkCommand extends Subcommand implements MoreCommands {
         CourseGuard.require(equipment.kit(), lab);
         Seed seed = seedOption.seed();
         Submission upload = new Submission(NAME, Optional.empty(), NAME, new TreeMap<>(Map.of(NAME, folder)));
-        GradeReport code = new LearnersView(false, !seed.hidden()).of(gradeCode(upload, lab, seed.value()));
+        GradeReport code = new LearnersView(false, !seed.hidden())
+                .of(gradeCode(upload, lab, seed.value()))
+                .forUpload();
         // A package has the reference only if it is to grade tests.
         Optional<OwnTestsReport> tests =
                 equipment.kit().isLearners() ? Optional.empty() : Optional.of(gradeTests(upload, lab, seed));
-        if (!code.verdict().hasScore()) {
+        if (code.verdict() == Verdict.GRADER_ERROR) {
             write(reports(code, new Feedback(List.of())));
-        } else if (tests.isPresent() && !tests.get().verdict().hasScore()) {
+        } else if (tests.isPresent() && tests.get().verdict() == Verdict.GRADER_ERROR) {
             terminal.notice("no mark, because of the tests: " + OwnTestsText.notGraded(tests.get()));
-            return ExitStatus.of(tests.get().verdict(), false);
+            return ExitStatus.FAULT;
         } else {
             mark(code, tests);
         }

@@ -45,4 +45,12 @@ public final class ReportFiles {
         files.put("classroom.json", ClassroomReport.of(report, subject, hintSteps));
         return Collections.unmodifiableMap(files);
     }
+
+    /** The files of {@link GradeReport#forUpload}. The two in which programs read the verdict keep the exact one. */
+    public static Map<String, String> ofUpload(GradeReport report, String subject, int hintSteps, Feedback feedback) {
+        Map<String, String> files = new LinkedHashMap<>(of(report.forUpload(), subject, hintSteps, feedback));
+        files.put("report.json", JsonReport.of(report));
+        files.put("junit.xml", JunitReport.of(report, subject, hintSteps));
+        return Collections.unmodifiableMap(files);
+    }
 }

@@ -18,8 +18,6 @@ RESULT = Path("result.json")
 RELEASE_BODY = Path("release-body.md")
 # Passed, not passed, not gradable. Any other exit status is a fault of the grader, and nobody's score.
 STATUSES_WITH_REPORT = (0, 1, 3)
-VERDICTS_WITH_SCORE = ("GRADED", "NOT_COMPILED", "NOT_FOUND", "FORBIDDEN")
-NOT_GRADABLE = 3
 FAULT = 4
 APOLOGY = "The grader itself failed. This is not your fault, and it is not your grade. Please tell your instructor."
 # GitHub refuses a release with more than 125,000 characters.
@@ -93,17 +91,17 @@ def set_commit_status(status, summary):
             file.write(f"status={status}\nsummary={summary}\n")
 
 
-def end_without_score(summary, markdown, exit_status):
+def end_without_score():
     """Returns the exit status.
 
     Classroom 50 shows the learner 0/0 if the autograder fails or leaves no result.json. With the status "error", it
-    shows this text instead, and neither publishes the result nor collects it.
+    shows the apology instead, and neither publishes the result nor collects it.
     """
-    print(summary, file=sys.stderr)
+    print(APOLOGY, file=sys.stderr)
     if not all(os.environ.get(variable) for variable in ("GITHUB_OUTPUT", *FROM_RUNNER.values())):
-        return exit_status
-    set_commit_status("error", summary)
-    RELEASE_BODY.write_text(markdown, "utf-8")
+        return FAULT
+    set_commit_status("error", APOLOGY)
+    RELEASE_BODY.write_text(f"# No score\n\n{APOLOGY}\n", "utf-8")
     RESULT.write_text(result_file(0, 0, []), "utf-8")
     return 0
 
@@ -117,8 +115,6 @@ def main():
         reports = grade(Path(scratch))
         report = json.loads((reports / "report.json").read_text("utf-8"))
         markdown = shortened((reports / "report.md").read_text("utf-8"))
-        if report["verdict"] not in VERDICTS_WITH_SCORE:
-            return end_without_score("no score: the summary of this run says why", markdown, NOT_GRADABLE)
         mark = float((reports / "mark.txt").read_text("utf-8"))
     RELEASE_BODY.write_text(markdown, "utf-8")
     RESULT.write_text(result(report, mark), "utf-8")
@@ -133,4 +129,4 @@ try:
 except Exception as fault:
     # Python would end with status 1, which means "not passed".
     print(repr(fault), file=sys.stderr)
-    sys.exit(end_without_score(APOLOGY, f"# No score\n\n{APOLOGY}\n", FAULT))
+    sys.exit(end_without_score())
