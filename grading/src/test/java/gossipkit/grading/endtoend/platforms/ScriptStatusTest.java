@@ -68,17 +68,6 @@ class ScriptStatusTest {
         }
     }
 
-    /** The kit refuses such a file as wrong usage, and writes no report. */
-    @Test
-    void anUploadOfAnotherKindIsGradedInAFolder() throws Exception {
-        java("find \"${@: -5:1}\" -type f");
-        install("essay.pdf", "");
-        install("work.zip", "");
-
-        assertThat(run(GRADE, "essay.pdf").lines()).singleElement().asString().endsWith("/submission/essay.pdf");
-        assertThat(run(GRADE, "work.zip").lines()).containsExactly("work.zip");
-    }
-
     @Test
     void aJavaThatOnlyFailsIsNamedWithWhatItSaid() throws Exception {
         java("echo 'No runtime is installed.' >&2; exit 1");

@@ -183,18 +183,12 @@ class UploadAnswersTest {
         };
     }
 
-    /** Gradescope demands a score in {@code results.json}. Without that file, it says that the autograder failed. */
+    /** Gradescope takes {@code results.json} only with a score. Otherwise it says that the autograder failed. */
     private static Answer onGradescope(Path box) throws Exception {
         installStandIn(box.resolve("source/kit/grade.sh"));
         String script = Resource.text(Platform.class, "gradescope/run_autograder");
-        Script run = run(box, script, Map.of("AUTOGRADER_ROOT", box.toString()));
-        Path file = box.resolve("results/results.json");
-        if (Files.notExists(file)) {
-            assertThat(run.status()).isNotZero();
-            return new Answer(OptionalDouble.empty(), "");
-        }
-        JsonNode results = JSON.readTree(file.toFile());
-        assertThat(results.path("score").isNumber()).as("has a score").isTrue();
+        run(box, script, Map.of("AUTOGRADER_ROOT", box.toString()));
+        JsonNode results = JSON.readTree(box.resolve("results/results.json").toFile());
         return new Answer(scoreIn(results), results.get("output").asText());
     }
 

@@ -121,7 +121,7 @@ class OldCommandsTest {
         Release.all().flatMap(release -> release.lines("tokens.txt").stream()).forEach(line -> {
             String token = line.split(" ")[0];
             String subject = line.split(" ")[1];
-            byRun.put(Token.parse(token) + " " + subject, Arguments.of(subject, token));
+            byRun.putIfAbsent(Token.parse(token) + " " + subject, Arguments.of(subject, token));
         });
         return byRun.values().stream();
     }

@@ -29,14 +29,6 @@ shift 2
 here=$(CDPATH='' cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P) || fail "its own folder cannot be read"
 command -v java >/dev/null || fail "no java found: install a JDK, @java@ or newer"
 
-# A file of another kind, such as a PDF, is the learner's mistake and not wrong usage. In a folder, it gets a report.
-if [[ -f "$submission" && ! "$submission" =~ \.(java|zip|jar|7z|tar|t?gz|t?bz2?|t?xz)$ ]]; then
-  scratch=$(mktemp -d) || fail "there is no room for temporary files"
-  trap 'rm -rf "$scratch"' EXIT
-  { mkdir "$scratch/submission" && cp -- "$submission" "$scratch/submission"; } || fail "$submission cannot be copied"
-  submission=$scratch/submission
-fi
-
 # In the locale C, which containers have, or in one that is not installed, Java cannot open a path with an umlaut.
 if [ "$(LC_ALL=C.UTF-8 locale charmap 2>&1)" = UTF-8 ] || [ "$(locale charmap 2>&1)" != UTF-8 ]; then
   { export LC_ALL=C.UTF-8; } 2>/dev/null
