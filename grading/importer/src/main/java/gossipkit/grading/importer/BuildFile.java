@@ -10,17 +10,23 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A {@code pom.xml} or Gradle file, whose dependencies Maven fetches. No phase of the build is run. */
-record BuildFile(Path file) {
+public record BuildFile(Path file) {
     static final Pattern NAME = Pattern.compile("(.*/)?(pom\\.xml|build\\.gradle(\\.kts)?)");
     private static final String GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
-    private static final Pattern OTHER_GROUP =
-            Pattern.compile("<dependency>\\s*+(?!<groupId>(junit|net.jqwik|org.(junit|hamcrest|assertj|pitest)))");
+    private static final Pattern OTHER_GROUP = Pattern.compile(
+            "(?s)<dependency>(?:(?!</dependency>).){0,200}?<groupId>\\s*+(?!junit|net.jqwik|org.(junit|hamcrest|assertj|pitest|opentest4j|apiguardian))");
+
+    private static final Pattern NOT_FOR_TESTS =
+            Pattern.compile("(?s)<!--.*?-->|<(plugins|dependencyManagement|exclusions)>.*?</\\1>");
     private static final int MESSAGE_CHARS_MAX = 500;
 
     /** Both {@code 'a:b:1'} and {@code group: 'a', name: 'b', version: '1'}. */
@@ -71,11 +77,18 @@ record BuildFile(Path file) {
         }
     }
 
+    /** The outermost build file among those files. */
+    public static Optional<BuildFile> among(Collection<Path> files) {
+        return files.stream()
+                .filter(file -> NAME.matcher(file.getFileName().toString()).matches())
+                .min(Comparator.comparing(Path::getNameCount))
+                .map(BuildFile::new);
+    }
+
     /** Whether it may declare a library that the kit does not bring itself. */
-    boolean hasOtherLibraries() {
-        return OTHER_GROUP
-                .matcher(file.endsWith("pom.xml") ? TextFile.read(file) : asPom())
-                .find();
+    public boolean hasOtherLibraries() {
+        String pom = file.endsWith("pom.xml") ? TextFile.read(file) : asPom();
+        return OTHER_GROUP.matcher(NOT_FOR_TESTS.matcher(pom).replaceAll("")).find();
     }
 
     /** A pom with the dependencies that a Gradle file spells out. Those with a variable are left out. */

@@ -58,6 +58,9 @@ final class Draft {
         for (Path jar : roles.exercise().libraries().jars()) {
             copy(jar, folder.resolve("lib/" + jar.getFileName()));
         }
+        for (Path jar : roles.exercise().libraries().offered()) {
+            copy(jar, folder.resolve("offered/" + jar.getFileName()));
+        }
         writeCard(folder);
     }
 

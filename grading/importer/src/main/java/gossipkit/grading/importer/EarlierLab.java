@@ -165,6 +165,11 @@ final class EarlierLab {
         return CourseFolder.withoutNotes(root.resolve("lib"));
     }
 
+    /** The files directly in one of its folders. */
+    List<Path> filesIn(String folder) {
+        return CourseFolder.withoutNotes(root.resolve(folder));
+    }
+
     /** The files below one of its folders. */
     SortedMap<String, byte[]> files(String folder) throws IOException {
         return Files.isDirectory(root.resolve(folder))

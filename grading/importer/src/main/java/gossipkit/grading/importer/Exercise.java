@@ -62,21 +62,30 @@ final class Exercise {
         findLibraries(options, earlier);
         trees = compile(release);
         addSharedClasses(earlier);
-        if (testsOnly) {
-            addOfferedLibraries();
-        }
+        addOfferedLibraries(earlier);
     }
 
-    /** Learners' tests may use each library of the build file, also one that the teacher's do not need. */
-    private void addOfferedLibraries() throws IOException {
+    /** Learners' tests may use each library of the handout's build file, also one that the teacher's do not need. */
+    private void addOfferedLibraries(EarlierLab earlier) throws IOException {
+        StarterFiles starter = folder.starterFiles();
+        Optional<BuildFile> handedOut = BuildFile.among(
+                        starter.isNamed() ? starter.files().values() : earlier.filesIn("starter"))
+                .or(() -> buildFile().filter(any -> !testsOnly));
         try {
-            Optional<BuildFile> build = buildFile().filter(BuildFile::hasOtherLibraries);
-            if (build.isPresent()) {
-                libraries.require(build.get().dependencies());
+            if (testsOnly) {
+                libraries.require(otherLibrariesOf(buildFile()));
             }
+            libraries.offerToOwnTests(otherLibrariesOf(handedOut));
         } catch (UsageError e) {
             whyNotFetched = Optional.of(e.getMessage());
         }
+        libraries.offerToOwnTests(earlier.filesIn("offered"));
+    }
+
+    private static List<Path> otherLibrariesOf(Optional<BuildFile> build) throws IOException {
+        return build.filter(BuildFile::hasOtherLibraries).isPresent()
+                ? build.get().dependencies()
+                : List.of();
     }
 
     Optional<String> whyNotFetched() {

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -31,6 +32,24 @@ final class ExerciseJars {
     private final Map<Path, Set<String>> classes = new LinkedHashMap<>();
 
     private final Set<Path> kept = new LinkedHashSet<>();
+
+    private final Map<Path, Set<String>> offered = new LinkedHashMap<>();
+
+    /** Adds jars for learners' own tests alone. Submissions and the teacher's tests never get them. */
+    void offerToOwnTests(Collection<Path> jars) {
+        for (Path jar : jars) {
+            Set<String> names = classesIn(jar);
+            boolean isNew = Stream.concat(kept.stream().map(classes::get), offered.values().stream())
+                    .allMatch(other -> Collections.disjoint(other, names));
+            if (!names.isEmpty() && isNew) {
+                offered.put(jar, names);
+            }
+        }
+    }
+
+    List<Path> offered() {
+        return List.copyOf(offered.keySet());
+    }
 
     /** Adds jars that the lab keeps, whether or not a source names them. */
     void require(Collection<Path> jars) {
@@ -69,8 +88,14 @@ final class ExerciseJars {
         }
     }
 
-    /** @throws UsageError if a jar has one of those classes: learners get the jars */
+    /**
+     * Learners get the jars, so none may have one of those classes. An offered jar that does is left out.
+     *
+     * @throws UsageError if the lab needs such a jar
+     */
     void requireNoClassOf(List<Source> secret) {
+        secret.forEach(source -> offered.values()
+                .removeIf(names -> names.contains(source.qualifiedName().replace('.', '/'))));
         for (Path jar : kept) {
             for (Source source : secret) {
                 if (classes.get(jar).contains(source.qualifiedName().replace('.', '/'))) {

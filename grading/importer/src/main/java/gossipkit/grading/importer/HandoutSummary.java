@@ -89,6 +89,7 @@ final class HandoutSummary {
     }
 
     private String handedOut() {
+        ExerciseJars libraries = roles.exercise().libraries();
         return line(
                         "the starter",
                         draft.starter().files().keySet().stream()
@@ -98,7 +99,10 @@ final class HandoutSummary {
                         : "")
                 + line("given files", paths(Role.GIVEN).filter(path -> !isReplaced(path)))
                 + line("visible tests and their data", paths(Role.TESTS).filter(path -> !isReplaced(path)))
-                + line("libraries", LabYaml.namesOf(roles.exercise().libraries().jars()).stream());
+                + line(
+                        "libraries",
+                        Stream.of(libraries.jars(), libraries.offered())
+                                .flatMap(jars -> LabYaml.namesOf(jars).stream()));
     }
 
     private String keptBack() {

@@ -26,7 +26,13 @@ record ImportSummary(
     private static final int NEAR_PASS_POINTS = 10;
 
     String text() {
-        return files() + "\n" + (checks.lab().isTestsOnly() ? notesOnTestsOnly() : points() + "\n" + notes());
+        String warning = draft.roles()
+                .exercise()
+                .whyNotFetched()
+                .map(why -> note("Warning", "learners' tests may lack a library. " + why))
+                .orElse("");
+        return files() + "\n"
+                + (checks.lab().isTestsOnly() ? warning + notesOnTestsOnly() : points() + "\n" + warning + notes());
     }
 
     double starterScore() {
@@ -94,6 +100,9 @@ record ImportSummary(
             rows.add(List.of(
                     jar, "library", callable.contains(jar) ? "the file, and may call it" : "the file, for tests only"));
         }
+        for (String jar : LabYaml.namesOf(roles.exercise().libraries().offered())) {
+            rows.add(List.of(jar, "library", "the file, for their own tests only"));
+        }
         return new Columns(Set.of()).text(rows);
     }
 
@@ -135,10 +144,6 @@ record ImportSummary(
     private String notesOnTestsOnly() {
         StringBuilder notes = new StringBuilder();
         trial.leftOut().forEach((id, why) -> notes.append(note("Does not count", id + ": " + why)));
-        draft.roles()
-                .exercise()
-                .whyNotFetched()
-                .ifPresent(why -> notes.append(note("Warning", "learners' tests may lack a library. " + why)));
         return notes
                 + note("Mutants", trial.mutants().text())
                 + note(

@@ -27,7 +27,7 @@ record LabChanges(EarlierLab earlier, Draft draft, CheckCatalogue checks) {
                     "New layout", "the lab now holds your project. Its starter and instructions come from there too"));
             lines.add(note("Static fields", "the tests of a class now share them, as under JUnit"));
         } else {
-            for (String folder : List.of("project/", "starter/", "lib/")) {
+            for (String folder : List.of("project/", "starter/", "lib/", "offered/")) {
                 addFiles(
                         folder,
                         CodeSources.contents(updated, path -> path.startsWith(folder) && !path.contains("/.")),

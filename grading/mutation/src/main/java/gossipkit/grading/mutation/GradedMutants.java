@@ -1,5 +1,6 @@
 package gossipkit.grading.mutation;
 
+import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.CourseFolder;
@@ -24,6 +25,7 @@ import gossipkit.grading.core.submission.KnownMutant;
 import gossipkit.grading.core.submission.KnownMutants;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.importer.BuildFile;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
@@ -175,6 +177,20 @@ public record GradedMutants(KitFolder kit, Lab lab) {
                     "if you grade learners' own tests, a copy of the visible tests earns points, since an earlier"
                             + " release imported this lab. After kit lab import --update, it earns none");
         }
-        return stream().findAny().isEmpty() ? Optional.of(NONE_LEFT) : Optional.empty();
+        if (stream().findAny().isEmpty()) {
+            return Optional.of(NONE_LEFT);
+        }
+        boolean lacksJars = lab.project().librariesOfOwnTests().isEmpty()
+                && Stream.of("starter", "project")
+                        .flatMap(
+                                folder -> BuildFile.among(
+                                        CourseFolder.files(kit.rootOf(lab).resolve(folder)))
+                                        .stream())
+                        .limit(1)
+                        .anyMatch(BuildFile::hasOtherLibraries);
+        return lacksJars
+                ? Optional.of("learners' tests cannot use the libraries of the lab's build file, since the lab lacks"
+                        + " their jars. To fetch them, run " + KitCommand.of("lab", "import", lab, "--update"))
+                : Optional.empty();
     }
 }

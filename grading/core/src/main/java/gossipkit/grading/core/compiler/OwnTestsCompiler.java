@@ -117,7 +117,7 @@ public final class OwnTestsCompiler {
     private static MemoryFiles world(StandardJavaFileManager files, Lab lab) throws IOException {
         List<Path> classPath = new ArrayList<>(TestLibrary.jars(TestLibrary.ofLearners(List.of(lab))));
         classPath.add(CodeSources.of(Address.class));
-        classPath.addAll(lab.project().allLibraries());
+        classPath.addAll(lab.project().librariesOfOwnTests());
         ActiveCourse.vocabularies().ifPresent(classPath::add);
         return new MemoryFiles(files, classPath, name -> isVisible(name, lab))
                 .providing(Trap.class)

@@ -171,7 +171,7 @@ public record CourseFolder(Path root) {
     /** The names that the folder of one of its labs may have in it. */
     List<String> namesIn(String lab) {
         return isProject(lab)
-                ? List.of("lab.yaml", "project", "starter", "lib", "mutants")
+                ? List.of("lab.yaml", "project", "starter", "lib", "offered", "mutants")
                 : List.of("exercise", "tests", "solution", "mutants");
     }
 }

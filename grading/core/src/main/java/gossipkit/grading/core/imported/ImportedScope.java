@@ -26,10 +26,11 @@ record ImportedScope(Lab lab) implements TestScope {
 
     @Override
     public boolean isOfLibrary(String type) {
-        return lab.project()
-                        .libraryLoader()
-                        .getResource(ClassFiles.topLevel(type).replace('.', '/') + ".class")
-                != null;
+        return Libraries.ofOwnTests(lab).has(type)
+                || lab.project()
+                                .libraryLoader()
+                                .getResource(ClassFiles.topLevel(type).replace('.', '/') + ".class")
+                        != null;
     }
 
     @Override

@@ -73,7 +73,7 @@ public final class Libraries {
     /** What learners' own tests may call, beside the libraries for which the gate has a list of types. */
     static Libraries ofOwnTests(Lab lab) {
         return READ_FOR_TESTS.computeIfAbsent(lab.project(), project -> {
-            Libraries all = new Libraries(lab, project.allLibraries());
+            Libraries all = new Libraries(lab, project.librariesOfOwnTests());
             // Truth must meet the same classes of Guava as the tests.
             boolean hasTruth = TestLibrary.offeredIn(lab).contains(TestLibrary.TRUTH);
             all.originals

@@ -299,6 +299,10 @@ public final class ProjectFolder {
             }
             sources.addFile(ofLearners.remove(name) ? Folder.LIBRARIES : Folder.TEST_LIBRARIES, false, name, jar);
         }
+        CourseFolder.withoutNotes(root.resolve("offered")).stream()
+                .filter(jar -> jar.toString().endsWith(".jar"))
+                .forEach(jar ->
+                        sources.addFile(Folder.OFFERED, false, jar.getFileName().toString(), jar));
         if (!ofLearners.isEmpty()) {
             throw imported.get("libraries")
                     .wrong("names " + String.join(" and ", ofLearners) + ": put that into " + root.resolve("lib"));

@@ -132,6 +132,12 @@ public final class Project {
                 .toList();
     }
 
+    /** The jars that learners' own tests may call, apart from the kit's own libraries. */
+    public List<Path> librariesOfOwnTests() {
+        return Stream.concat(allLibraries().stream(), jarsIn(Folder.OFFERED).stream())
+                .toList();
+    }
+
     /** Loads the kit's classes, and those of {@link #allLibraries}. */
     public synchronized ClassLoader libraryLoader() {
         if (libraryLoader == null) {

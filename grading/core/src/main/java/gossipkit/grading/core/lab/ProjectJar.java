@@ -27,6 +27,8 @@ public interface ProjectJar {
         DATA,
         LIBRARIES,
         TEST_LIBRARIES,
+        /** The further jars of the build file, which only learners' own tests get. */
+        OFFERED,
         /** The tests as they compile with the reference. They are only listed, and never run. */
         CLASSES,
         /** The classes of the reference that these tests need, without any code. */

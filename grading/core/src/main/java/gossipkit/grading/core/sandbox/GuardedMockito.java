@@ -33,7 +33,7 @@ public final class GuardedMockito {
     /** Writes nothing unless the lab has Mockito 2 or newer. */
     static void write(Lab lab, Path folder) throws IOException {
         SortedMap<String, byte[]> entries = new TreeMap<>();
-        for (Path jar : lab.project().allLibraries()) {
+        for (Path jar : lab.project().librariesOfOwnTests()) {
             CodeSources.contents(jar, path -> path.matches("org/(mockito|objenesis)/.*"))
                     .forEach(entries::putIfAbsent);
         }

@@ -64,7 +64,7 @@ public enum TestLibrary {
             "(org.(junit|hamcrest|assertj|mockito|objenesis|opentest4j|apiguardian|objectweb)|net.(jqwik|bytebuddy)"
                     + "|junit.(framework|extensions|runner|textui)|com.google.common.(truth|jimfs))(\\..*)?");
     private static final Map<TestLibrary, String> IN_BUILD_FILES = Map.of(
-            ASSERTJ, "assertj|spring-boot-starter-test",
+            ASSERTJ, "assertj|mockito|spring-boot-starter-test",
             JUNIT_4, "[>'\"]junit[<:'\"]|vintage|hamcrest|google.truth|spring-boot-starter-test",
             TRUTH, "google.truth");
     private static final Pattern BUNDLED = Pattern.compile(

@@ -43,9 +43,9 @@ final class PublicProject {
         visible = new CheckCatalogue(withAllTests, CheckCatalogue.shownClasses(withAllTests), List.of());
     }
 
-    /** Whether that entry is a jar of the lab's {@code lib} folder. */
+    /** Whether that entry is a jar of the lab's folder {@code lib} or {@code offered}. */
     static boolean isLibrary(String path) {
-        return Stream.of(Folder.LIBRARIES, Folder.TEST_LIBRARIES)
+        return Stream.of(Folder.LIBRARIES, Folder.TEST_LIBRARIES, Folder.OFFERED)
                 .anyMatch(folder -> path.matches(ProjectJar.rootOf("[a-z]+") + folder.path(false) + ".+"));
     }
 
