@@ -25,7 +25,6 @@ import gossipkit.grading.report.text.Paint;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
 /** A learner's tests, run on the learner's own class under the instructor's rules. Only a tests-only lab has mutants here. */
 record TestsAtHome(Lab lab, TestResults results) {
@@ -47,7 +46,7 @@ record TestsAtHome(Lab lab, TestResults results) {
                     "no tests: put them into "
                             + PathOrder.nameIn(equipment.kit().rootOf(lab), folder));
         }
-        SubjectSources tests = OwnTests.find(folder.toString(), Optional.of(lab));
+        SubjectSources tests = OwnTests.local(equipment.kit(), lab);
         TestBench bench = lab.isTestsOnly() ? publicMutants(lab).bench(lab) : bench(equipment.subjects(), lab);
         try (IsolatedTests isolated = IsolatedTests.start()) {
             return new TestsAtHome(lab, TestRunner.run(tests, () -> bench, seed, isolated, progress));

@@ -115,9 +115,11 @@ class ImportedOwnTestsTest {
                 """);
         write("ada/Foreign.java", HEAD + """
                 @org.junit.runner.RunWith(org.junit.experimental.theories.Theories.class)
-                public class Foreign { @Test public void runs() {} }
+                public class Foreign { @Test public void runs() { Stamp.price(1); } }
                 """);
-        write("ada/Assume.java", "package org.junit; public class Assume { @org.junit.Test public void poses() {} }");
+        write(
+                "ada/Assume.java",
+                "package org.junit; public class Assume { @org.junit.Test public void poses() { post.Stamp.price(1); } }");
     }
 
     @ParameterizedTest

@@ -66,7 +66,7 @@ class PlainKillsTest {
                 }
                 """);
         writeTests("cohort/ben", WEEKS + "@Test void broken() { Snail.months(); }");
-        writeTests("cohort/cem", WEEKS + "@Test private void unseen() {}");
+        writeTests("cohort/cem", WEEKS + "@Test private void unseen() { Snail.weeks(7); }");
         writeTests("cohort/dia", WEEKS);
 
         WorkingFolder teacher = new WorkingFolder(folder);

@@ -61,7 +61,7 @@ final class ArchiveReader {
     }
 
     /**
-     * The files by their paths in the subject. Only archives and what may be sources have content.
+     * The files by their paths in the subject. Only archives and what may be sources or data have content.
      *
      * @throws UnpackException if it cannot be unpacked, or holds too much
      */
@@ -206,8 +206,12 @@ final class ArchiveReader {
             return false;
         }
         limit.countName(inSubject(file));
+        // A data file that is too large is not listed, or a test would read it as empty.
+        if (FileKinds.mayBeData(file) && !FileKinds.mayHoldSource(file)) {
+            return limit.admitsData(entry.getSize());
+        }
         files.put(inSubject(file), NOT_READ);
-        return FileKinds.mayBeSource(file) || FileKinds.isArchive(file);
+        return FileKinds.mayHoldSource(file);
     }
 
     private void add(ArchiveEntry entry, InputStream in) throws IOException, UnpackException {

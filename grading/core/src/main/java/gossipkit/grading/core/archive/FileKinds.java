@@ -41,6 +41,11 @@ public final class FileKinds {
         return !isArchive(file) && (file.contains(".jav") || file.endsWith(".txt") || !file.contains("."));
     }
 
+    /** Whether a file of that name may hold the rows of a test. */
+    public static boolean mayBeData(String path) {
+        return path.toLowerCase(Locale.ROOT).matches(".*\\.([ctp]sv|dat|data|txt)|(.*/)?[^./]+");
+    }
+
     /** Whether a file of that name may be a source, or an archive with sources. */
     public static boolean mayHoldSource(String path) {
         return mayBeSource(path) || isArchive(path);

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.archive;
 
+import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.remote.wire.Decoder;
 import gossipkit.grading.remote.wire.Encoder;
 import java.io.IOException;
@@ -17,6 +18,9 @@ public final class UnpackLimit {
     /** What a decoder may allocate. It is enough for the highest level of xz, whose dictionary has 64 MiB. */
     static final int MEMORY_KIB_MAX = BYTES_MAX / 1024;
 
+    /** Data files have an allowance of their own, so that they cannot make a submission too large. */
+    private static final int DATA_BYTES_MAX = 20_000_000;
+
     /** Real paths have less than half of this on average. */
     private static final int NAME_CHARS_MAX = 200 * FILES_MAX;
 
@@ -30,6 +34,7 @@ public final class UnpackLimit {
     private int files = FILES_MAX;
     private long bytes = BYTES_MAX;
     private int nameChars = NAME_CHARS_MAX;
+    private long dataBytes = DATA_BYTES_MAX;
     private Duration time = TIME_MIN;
 
     /** @param name the subject's name */
@@ -60,6 +65,16 @@ public final class UnpackLimit {
         }
     }
 
+    /** Whether a data file of that size may be unpacked. If so, its bytes will not count. */
+    boolean admitsData(long size) {
+        boolean fits = size >= 0 && size <= Math.min(dataBytes, Limits.SOURCE_FILE_BYTES) && bytes >= 0;
+        if (fits) {
+            dataBytes -= size;
+            bytes += size;
+        }
+        return fits;
+    }
+
     /** Adds the time for an archive of that size, which does not lie in another one. */
     public void allowTimeFor(int uploadedBytes) {
         time = time.isNegative() ? time : time.plus(TIME_PER_UPLOADED_BYTE.multipliedBy(uploadedBytes));
@@ -83,6 +98,7 @@ public final class UnpackLimit {
     void writeTo(Encoder out) {
         out.i32(files);
         out.i64(bytes);
+        out.i64(dataBytes);
         out.i32(nameChars);
     }
 
@@ -90,6 +106,7 @@ public final class UnpackLimit {
     void readFrom(Decoder in) throws IOException {
         files = in.i32();
         bytes = in.i64();
+        dataBytes = in.i64();
         nameChars = in.i32();
     }
 

@@ -1,9 +1,13 @@
 package gossipkit.grading.core.base;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -22,5 +26,18 @@ public final class Reachable {
             }
         }
         return reached;
+    }
+
+    /** The targets, and those of the nodes from which edges lead to one. */
+    public static <T> Set<T> leadingTo(
+            Collection<T> targets, Collection<T> nodes, Function<T, Collection<T>> successors) {
+        Map<T, List<T>> before = new HashMap<>();
+        for (T node : nodes) {
+            successors
+                    .apply(node)
+                    .forEach(next -> before.computeIfAbsent(next, first -> new ArrayList<>())
+                            .add(node));
+        }
+        return from(targets, node -> before.getOrDefault(node, List.of()));
     }
 }

@@ -63,7 +63,7 @@ public final class OwnTestsCompiler {
         // The tests may need the same placeholder for a forbidden type as a library.
         ofLab.keySet().removeIf(name -> Gate.namesForbiddenType(name.replace('.', '/')));
         rewritten.keySet().removeAll(ofLab.keySet());
-        CompiledTests gated = new CompiledTests(compiled.name(), compiled.leftOut(), rewritten);
+        CompiledTests gated = compiled.with(rewritten);
         requireAllowed(gated, lab);
         return gated;
     }
@@ -74,7 +74,9 @@ public final class OwnTestsCompiler {
         while (true) {
             CompilerMessages messages = new CompilerMessages(AVAILABLE, sources.lab());
             try {
-                return new CompiledTests(sources.name(), tests.leftOut(), compile(sources, tests.files(), messages));
+                SortedMap<String, byte[]> classes = compile(sources, tests.files(), messages);
+                return new CompiledTests(
+                        sources.name(), tests.leftOut(), new UnrelatedCode(sources).testsAndPlaces(), classes);
             } catch (Ungradable why) {
                 if (!tests.cut(messages.located())) {
                     throw why;

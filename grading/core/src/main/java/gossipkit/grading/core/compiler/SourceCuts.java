@@ -119,11 +119,12 @@ public final class SourceCuts {
         SourceText file = errors.get(0).source();
         SourceMembers members = new SourceMembers(file);
         StringBuilder text = new StringBuilder(file.getCharContent(true));
+        List<Located> left = ofChecks ? errors : blankUnknownLabels(text, errors, members);
         // From the end, so that the positions of the others stay right.
         SortedMap<Member, Located> broken = new TreeMap<>(
                 Comparator.comparingInt((Member member) -> member.span().start())
                         .reversed());
-        for (Located error : errors) {
+        for (Located error : left) {
             Optional<Member> member = members.around(error.position())
                     .filter(one -> !ofChecks
                             || !one.isImplicit()
@@ -141,6 +142,25 @@ public final class SourceCuts {
             }
         });
         files.put(file.fileName(), text.toString());
+    }
+
+    /** Editors import labels such as {@code @NotNull} from libraries that the kit lacks. Returns the other errors. */
+    private static List<Located> blankUnknownLabels(StringBuilder text, List<Located> errors, SourceMembers members) {
+        List<Integer> unknown = errors.stream()
+                .filter(error -> error.unknownName().isPresent())
+                .map(Located::position)
+                .toList();
+        List<Located> left = new ArrayList<>(errors);
+        if (!unknown.isEmpty()) {
+            members.labels().forEach((name, label) -> {
+                if (unknown.stream().anyMatch(name::contains)) {
+                    String blanks = text.substring(label.start(), label.end()).replaceAll("[^\n]", " ");
+                    text.replace(label.start(), label.end(), blanks);
+                    left.removeIf(error -> label.contains(error.position()));
+                }
+            });
+        }
+        return left;
     }
 
     private static boolean isAround(Member outer, Member inner) {

@@ -54,7 +54,7 @@ final class LinkedBench {
         metered.replaceAll((name, bytes) -> mockable(bytes));
         this.tests = metered;
         this.process = process;
-        process.load(new CompiledTests(tests.name(), tests.leftOut(), metered), seed);
+        process.load(tests.with(metered), seed);
         process.use(link(lab, lab.project().declarations()));
     }
 

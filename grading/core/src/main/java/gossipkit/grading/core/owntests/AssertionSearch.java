@@ -1,66 +1,163 @@
 package gossipkit.grading.core.owntests;
 
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.Reachable;
+import java.lang.reflect.Modifier;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.AnnotationNode;
+import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /**
- * Looks for assertions in compiled tests. Whatever might be one counts, so that a doubt costs no points.
- *
- * @param methods those of the tests and their helpers
- * @param given the sources of the given classes, by path, which may have the teacher's own assertions
+ * Looks for assertions in the bytecode of tests, of their helpers, and of the given classes that they call. Whatever
+ * might be one counts, so that a doubt costs no points.
  */
-record AssertionSearch(List<MethodNode> methods, Map<String, String> given) {
-    private static final Pattern ASSERTING_CALL = Pattern.compile(
-            "[aA]ssert(?!ionStatus)|/truth/|BDDMockito.then|junit/rules/|\\.(fail|check|verify|require|orElseThrow)(?![a-z])");
-    private static final Pattern ASSERTING_SOURCE = Pattern.compile("assert|throw");
+final class AssertionSearch {
 
-    /**
-     * Whether the code has an assertion if those tests are ignored, unless other code calls them. Methods that are not
-     * tests are always searched, since JUnit may call them, as it does with {@code @AfterEach}.
-     */
-    boolean findsOneOutside(List<MethodNode> tests) {
-        List<MethodNode> start = methods.stream()
-                .filter(method -> !tests.contains(method) && !method.name.startsWith("lambda$"))
-                .toList();
-        return Reachable.from(start, this::calledBy).stream().anyMatch(this::asserts);
+    /** Only the methods of libraries are judged by their names. */
+    private static final Pattern ASSERTING_CALL = Pattern.compile("[aA]ssert(?!ionStatus|ion(Failed)?Error)|/truth/"
+            + "|BDDMockito.then|junit/rules/(Err|Exp)|\\.(fail|check|verify|require|orElseThrow)(?![a-z])");
+
+    /** What a trap throws, and what javac adds to a switch that has all cases. */
+    private static final Pattern GENERATED_ERROR =
+            Pattern.compile("gossipkit/grading/.*|java/lang/(MatchException|IncompatibleClassChangeError)");
+
+    private final Collection<ClassNode> tests;
+    private final Map<String, ClassNode> searched = new HashMap<>();
+    private final Set<String> underTest = new HashSet<>();
+
+    /** @param given the top-level classes among those of the reference that are not under test */
+    AssertionSearch(Collection<ClassNode> tests, Map<String, byte[]> reference, List<String> given) {
+        this.tests = tests;
+        reference.forEach((name, bytes) -> {
+            ClassNode type = ClassFiles.parse(bytes);
+            if (given.contains(ClassFiles.topLevel(name))) {
+                searched.put(type.name, type);
+            } else {
+                underTest.add(type.name);
+            }
+        });
+        tests.forEach(type -> searched.put(type.name, type));
     }
 
-    private Collection<MethodNode> calledBy(MethodNode caller) {
-        List<String> called = calls(caller).map(call -> call.name + call.desc).toList();
-        return methods.stream()
-                .filter(method -> called.contains(method.name + method.desc))
+    /** Whether the code has an assertion if those tests are ignored, unless other code calls them. */
+    boolean findsOneOutside(List<MethodNode> ignored) {
+        List<MethodNode> start = tests.stream()
+                .flatMap(type -> type.methods.stream())
+                .filter(method -> !ignored.contains(method) && mayBeCalledByLibrary(method))
+                .toList();
+        return Reachable.from(
+                        start, method -> calls(method).flatMap(this::targetsOf).toList())
+                .stream()
+                .anyMatch(this::asserts);
+    }
+
+    /** JUnit calls fixtures such as {@code @AfterEach}, overriding methods, and the sources of arguments. */
+    private static boolean mayBeCalledByLibrary(MethodNode method) {
+        boolean mayOverride = (method.access & (Opcodes.ACC_STATIC | Opcodes.ACC_PRIVATE)) == 0;
+        return (method.access & Opcodes.ACC_SYNTHETIC) == 0
+                && (mayOverride
+                        || method.visibleAnnotations != null
+                        || method.name.startsWith("<")
+                        || Type.getReturnType(method.desc).getSort() >= Type.ARRAY);
+    }
+
+    /** An object that has a supertype may be a hand-written mock, whose methods the class under test calls. */
+    private Stream<MethodNode> targetsOf(MethodInsnNode call) {
+        ClassNode owner = searched.get(call.owner);
+        if (owner == null) {
+            return Stream.empty();
+        }
+        boolean makesMock =
+                call.name.equals("<init>") && (!owner.interfaces.isEmpty() || searched.containsKey(owner.superName));
+        return Stream.concat(
+                declarationsOf(call),
+                owner.methods.stream().filter(method -> makesMock && !Modifier.isStatic(method.access)));
+    }
+
+    private Stream<MethodNode> declarationsOf(MethodInsnNode call) {
+        return Reachable.from(List.of(call.owner), this::supertypesOf).stream()
+                .filter(searched::containsKey)
+                .flatMap(type -> searched.get(type).methods.stream())
+                .filter(method -> method.name.equals(call.name) && method.desc.equals(call.desc));
+    }
+
+    private List<String> supertypesOf(String name) {
+        return Stream.ofNullable(searched.get(name))
+                .flatMap(type -> Stream.concat(Stream.of(type.superName), type.interfaces.stream()))
                 .toList();
     }
 
     private boolean asserts(MethodNode method) {
-        return Stream.of(method.instructions.toArray()).anyMatch(code -> code.getOpcode() == Opcodes.ATHROW)
+        return Stream.of(method.instructions.toArray())
+                        .anyMatch(code -> code.getOpcode() == Opcodes.ATHROW && !isGeneratedThrow(code, method))
                 || calls(method).anyMatch(this::isAssertion)
                 || Stream.ofNullable(method.visibleAnnotations)
                         .flatMap(List::stream)
                         .anyMatch(annotation -> demandsResult(annotation, method));
     }
 
+    /** To implement {@code finally}, {@code synchronized} and try-with-resources, javac catches and rethrows everything. */
+    private static boolean isGeneratedThrow(AbstractInsnNode athrow, MethodNode method) {
+        AbstractInsnNode thrown = before(athrow).findFirst().orElseThrow();
+        if (!(thrown instanceof VarInsnNode load)) {
+            return thrown instanceof MethodInsnNode call
+                    && GENERATED_ERROR.matcher(call.owner).matches();
+        }
+        boolean closesResource = calls(method).anyMatch(call -> call.name.equals("addSuppressed"));
+        return before(load)
+                .filter(code -> code instanceof VarInsnNode store
+                        && store.getOpcode() == Opcodes.ASTORE
+                        && store.var == load.var)
+                .limit(1)
+                .anyMatch(store -> method.tryCatchBlocks.stream()
+                        .filter(block -> block.type == null || closesResource && block.type.endsWith("/Throwable"))
+                        .anyMatch(block -> before(block.handler)
+                                .findFirst()
+                                .equals(before(store).findFirst())));
+    }
+
+    /** The instructions before that one, the nearest first, without labels and line numbers. */
+    private static Stream<AbstractInsnNode> before(AbstractInsnNode code) {
+        return Stream.iterate(code.getPrevious(), Objects::nonNull, AbstractInsnNode::getPrevious)
+                .filter(one -> one.getOpcode() >= 0);
+    }
+
+    /** A test may inherit a library's assertions. The null check that javac adds to a method reference is none. */
     private boolean isAssertion(MethodInsnNode call) {
-        String source = given.getOrDefault(call.owner.replaceFirst("\\$.*", "") + ".java", "");
-        return ASSERTING_CALL.matcher(call.owner + "." + call.name).find()
-                || ASSERTING_SOURCE.matcher(source).find();
+        if (call.name.equals("requireNonNull")) {
+            return before(call).limit(1).noneMatch(code -> code.getOpcode() == Opcodes.DUP);
+        }
+        return !call.name.equals("<init>")
+                && declarationsOf(call).findAny().isEmpty()
+                && Reachable.from(List.of(call.owner), this::supertypesOf).stream()
+                        .filter(type -> !searched.containsKey(type) && !underTest.contains(type))
+                        .anyMatch(type ->
+                                ASSERTING_CALL.matcher(type + "." + call.name).find());
     }
 
     /** A property of jqwik may return false, and a test of JUnit 4 may expect an exception. */
     private static boolean demandsResult(AnnotationNode annotation, MethodNode method) {
-        return annotation.desc.matches("Lnet/jqwik/api/(Property|Example);") && !method.desc.endsWith(")V")
-                || annotation.values != null && annotation.values.contains("expected");
+        return annotation.desc.matches("Lnet/jqwik/api/(Property|Example);")
+                        && method.desc.matches(".*\\)(Z|Ljava/lang/(Boolean|Object);)")
+                || annotation.desc.equals("Lorg/junit/Test;")
+                        && annotation.values != null
+                        && annotation.values.contains("expected");
     }
 
     /** The calls in a method, including its lambdas and method references. */

@@ -1,6 +1,7 @@
 package gossipkit.grading.core.owntests;
 
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.submission.CompiledSubject;
 import gossipkit.grading.core.submission.CompiledTests;
 import gossipkit.grading.core.submission.LeftOut;
 import gossipkit.grading.core.submission.SubjectSources;
@@ -33,6 +34,9 @@ final class TestCode {
 
     private static final Pattern TYPE = Pattern.compile("L([^;]+);");
 
+    /** The gate makes a forbidden annotation invisible. That changes a test only if an engine would act on it. */
+    private static final Pattern ACTED_ON = Pattern.compile("/(org/junit/(jupiter|experimental/theories)|net/jqwik)/");
+
     private final Map<String, ClassNode> classes = new TreeMap<>();
     private final SubjectSources sources;
     private boolean reachesStaticState;
@@ -61,12 +65,14 @@ final class TestCode {
     }
 
     /** Whether one of the chosen tests, or any helper, may assert something. */
-    boolean hasAssertion(List<TestMethod> chosen, List<TestMethod> all) {
+    boolean hasAssertion(List<TestMethod> chosen, List<TestMethod> all, CompiledSubject reference) {
         List<MethodNode> otherTests = new ArrayList<>(methodsOf(all));
         otherTests.removeAll(methodsOf(chosen));
-        List<MethodNode> methods =
-                classes.values().stream().flatMap(type -> type.methods.stream()).toList();
-        return new AssertionSearch(methods, sources.lab().project().given()).findsOneOutside(otherTests);
+        return new AssertionSearch(
+                        classes.values(),
+                        reference.classes(),
+                        sources.lab().project().outline().given())
+                .findsOneOutside(otherTests);
     }
 
     private List<MethodNode> methodsOf(List<TestMethod> tests) {
@@ -146,7 +152,8 @@ final class TestCode {
                         Stream.ofNullable(method.visibleParameterAnnotations).flatMap(Stream::of))
                 .filter(Objects::nonNull)
                 .flatMap(List::stream)
-                .map(annotation -> annotation.desc);
+                .map(annotation -> annotation.desc)
+                .filter(ACTED_ON.asPredicate());
         return Stream.concat(annotations, Stream.of(method.desc));
     }
 

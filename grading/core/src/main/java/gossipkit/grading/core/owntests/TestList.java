@@ -1,5 +1,6 @@
 package gossipkit.grading.core.owntests;
 
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.sandbox.TestProcess;
@@ -22,7 +23,13 @@ final class TestList {
      * @param name its class without the package, and its method
      * @param earlier the tests of its class that its engine would run before it
      */
-    record Test(String name, TestMethod method, List<TestMethod> earlier) {}
+    record Test(String name, TestMethod method, List<TestMethod> earlier) {
+
+        /** Its name in the class that declares it. */
+        String declaredName() {
+            return shortName(method.declaringClass(), method);
+        }
+    }
 
     private final TestCode code;
     private final SortedMap<String, Test> tests = new TreeMap<>();
@@ -71,8 +78,8 @@ final class TestList {
     }
 
     private static String instead(String type) {
-        if (type.matches("TempDir|CsvFileSources?|Path|File")) {
-            return "a graded test must not use files. Put the data into the test, with @CsvSource or @MethodSource.";
+        if (type.matches("TempDir|Path|File")) {
+            return "a graded test must not use files. Give the test its data with @CsvSource, @CsvFileSource or @MethodSource.";
         } else if (type.matches("(En|Dis)abled.*")) {
             return "a graded test must do the same on each machine. Remove this annotation.";
         }
@@ -97,8 +104,11 @@ final class TestList {
     }
 
     private static String shortName(TestMethod method) {
-        String className = method.className().substring(method.className().lastIndexOf('.') + 1);
-        return className.replace('$', '.') + "." + method.name();
+        return shortName(method.className(), method);
+    }
+
+    private static String shortName(String className, TestMethod method) {
+        return ClassFiles.simpleName(className).replace('$', '.') + "." + method.name();
     }
 
     /** The tests, sorted by name. */

@@ -15,6 +15,7 @@ import gossipkit.grading.core.submission.LeftOut;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.Limits;
+import gossipkit.grading.remote.testrunner.DataClass;
 import gossipkit.grading.remote.testrunner.TestMethod;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,11 +28,15 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Compiles, finds and runs the tests of one learner. A fault in them costs its own test or file, never the others. */
 public final class TestRunner {
 
     private static final int REASONS_SHOWN = 20;
+    /** Tests share the CPU time in groups of this size, so that further tests take none from the first ones. */
+    private static final int GROUP_SIZE = 100;
+
     private static final String NO_ASSERTION = "No kill counts, since no test that fails on a mutant has an assertion."
             + " Check what the code does, for example with assertEquals.";
 
@@ -39,6 +44,7 @@ public final class TestRunner {
     private final TestCode code;
     private final List<OwnTest> results = new ArrayList<>();
     private final List<LeftOut> leftOut;
+    private final Set<String> unrelated;
     private final List<String> remarks;
     private final Set<Implementation> earned = new HashSet<>();
 
@@ -46,6 +52,7 @@ public final class TestRunner {
         this.sources = sources;
         this.code = new TestCode(sources, compiled);
         this.leftOut = new ArrayList<>(compiled.leftOut());
+        this.unrelated = new HashSet<>(compiled.unrelated());
         this.remarks = new ArrayList<>(LabKind.of(sources.lab()).remarksOnMove(sources.files()));
     }
 
@@ -61,7 +68,7 @@ public final class TestRunner {
             SubjectSources sources, Supplier<TestBench> bench, long seed, IsolatedTests isolated, Progress progress)
             throws Ungradable {
         try (TestProcess process = isolated.newProcess(sources.lab())) {
-            return run(sources, isolated.compile(sources), bench, seed, process, progress);
+            return run(sources, isolated.compile(sources.withoutData()), bench, seed, process, progress);
         }
     }
 
@@ -74,10 +81,11 @@ public final class TestRunner {
             TestProcess process,
             Progress progress)
             throws Ungradable {
-        process.load(compiled, seed);
+        CompiledTests withData = CsvFiles.addedTo(compiled, sources);
+        process.load(withData, seed);
         Optional<Consumer<Implementation>> linked =
-                BenchKind.of(sources.lab()).linker(sources.lab(), compiled, process, seed);
-        TestRunner runner = new TestRunner(sources, compiled);
+                BenchKind.of(sources.lab()).linker(sources.lab(), withData, process, seed);
+        TestRunner runner = new TestRunner(sources.withoutData(), compiled);
         List<Test> tests = runner.find(process);
         if (!tests.isEmpty()) {
             TestBench ready = bench.get();
@@ -89,35 +97,39 @@ public final class TestRunner {
     private List<Test> find(TestProcess process) {
         TestList list = new TestList(code, process);
         leftOut.addAll(list.leftOut());
-        List<Test> all = list.tests();
+        List<Test> all = new ArrayList<>(list.tests());
+        all.stream()
+                .filter(test -> unrelated.contains(test.declaredName()))
+                .forEach(test -> unrelated.add(test.name()));
+        all.sort(Comparator.comparing(test -> unrelated.contains(test.name())));
         String tooMany = "only the first " + Limits.TESTS + " tests by name are graded."
                 + " Join similar ones in a @ParameterizedTest.";
-        all.stream().skip(Limits.TESTS).forEach(test -> leftOut.add(atItsName(test, Verdict.NOT_FOUND, tooMany)));
+        all.stream()
+                .skip(Limits.TESTS)
+                .filter(test -> !unrelated.contains(test.name()))
+                .forEach(test -> leftOut.add(atItsName(test, Verdict.NOT_FOUND, tooMany)));
         return all.stream().limit(Limits.TESTS).toList();
     }
 
     private void run(List<Test> tests, Runs runs, TestBench bench, Rounds rounds, Progress progress) {
         Contradictions contradictions = new Contradictions(runs, bench, rounds);
         Map<Test, Trial> passed = new LinkedHashMap<>();
-        for (Test test : tests) {
-            try {
-                Trial trial = new Trial(runs, bench, rounds, test, contradictions);
-                trial.findKills();
-                passed.put(test, trial);
-            } catch (Rejected rejected) {
-                reject(test, rejected);
+        for (int start = 0; start < tests.size(); start += GROUP_SIZE) {
+            Map<Test, Trial> group = new LinkedHashMap<>();
+            for (Test test : tests.subList(start, Math.min(tests.size(), start + GROUP_SIZE))) {
+                try {
+                    Trial trial = new Trial(runs, bench, rounds, test, contradictions);
+                    trial.findKills();
+                    group.put(test, trial);
+                } catch (Rejected rejected) {
+                    reject(test, rejected);
+                }
+                progress.ended(tests.indexOf(test), tests.size());
             }
-            progress.ended(tests.indexOf(test), tests.size());
+            group.forEach(this::finish);
+            passed.putAll(group);
         }
-        passed.forEach((test, trial) -> {
-            trial.finish();
-            if (trial.untried() > 0) {
-                String why =
-                        "the time ran out before " + test.name() + " had met " + trial.untried() + " of the mutants.";
-                leftOut.add(code.leftOut(Optional.empty(), test.method(), Verdict.NOT_FOUND, why));
-            }
-        });
-        if (sources.lab().isTestsOnly() && killWithoutAssertion(tests, passed)) {
+        if (sources.lab().isTestsOnly() && killWithoutAssertion(tests, passed, bench)) {
             passed.values().forEach(Trial::forfeitKills);
             remarks.add(NO_ASSERTION);
         }
@@ -134,14 +146,25 @@ public final class TestRunner {
         results.sort(Comparator.comparing(OwnTest::name));
     }
 
+    private void finish(Test test, Trial trial) {
+        trial.finish();
+        if (trial.untried() > 0) {
+            String why = "the time ran out before " + test.name() + " had met " + trial.untried() + " of the mutants.";
+            leftOut.add(code.leftOut(Optional.empty(), test.method(), Verdict.NOT_FOUND, why));
+        }
+    }
+
     /** In some classes every mutant throws an exception, so mere calls would earn all points. */
-    private boolean killWithoutAssertion(List<Test> tests, Map<Test, Trial> passed) {
+    private boolean killWithoutAssertion(List<Test> tests, Map<Test, Trial> passed, TestBench bench) {
         List<TestMethod> killers = passed.keySet().stream()
                 .filter(test -> !passed.get(test).killed().isEmpty())
                 .map(Test::method)
                 .toList();
         return !killers.isEmpty()
-                && !code.hasAssertion(killers, tests.stream().map(Test::method).toList());
+                && !code.hasAssertion(
+                        killers,
+                        tests.stream().map(Test::method).toList(),
+                        bench.original().compiled());
     }
 
     /** A mutant that another test has earned gives no more points, so that kill is not confirmed. */
@@ -187,6 +210,9 @@ public final class TestRunner {
         LeftOut cut =
                 new LeftOut(Optional.empty(), result.file(), result.line(), Verdict.NOT_COMPILED, result.message());
         Verdict cause = result.trapped() && code.traps().contains(cut) ? cut.cause() : Verdict.FORBIDDEN;
+        if (result.message().startsWith(DataClass.MISSING)) {
+            return atItsName(test, Verdict.NOT_FOUND, result.message());
+        }
         return result.line() > 0
                 ? new LeftOut(Optional.of(test.name()), result.file(), result.line(), cause, result.message())
                 : atItsName(test, Verdict.FORBIDDEN, result.message());
@@ -200,11 +226,17 @@ public final class TestRunner {
     private TestResults results() throws Ungradable {
         Set<String> places = leftOut.stream().map(LeftOut::place).collect(Collectors.toCollection(HashSet::new));
         code.traps().stream().filter(trap -> places.add(trap.place())).forEach(leftOut::add);
+        // What neither compiles nor uses the lab's classes belongs to another lab.
+        leftOut.removeIf(one -> one.cause() == Verdict.NOT_COMPILED && unrelated.contains(one.testOrPlace()));
         leftOut.sort(LeftOut.ORDER);
         if (results.isEmpty()) {
             throw nothingToGrade();
         }
-        return new TestResults(results, leftOut, remarks);
+        List<String> shown = Stream.concat(
+                        results.stream().map(OwnTest::name), leftOut.stream().map(LeftOut::testOrPlace))
+                .filter(unrelated::contains)
+                .toList();
+        return new TestResults(results, leftOut, remarks, shown);
     }
 
     private Ungradable nothingToGrade() {

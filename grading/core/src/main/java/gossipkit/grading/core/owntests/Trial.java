@@ -67,6 +67,8 @@ final class Trial {
     void finish() {
         tryMutants(Integer.MAX_VALUE);
         contradictions.addKills(test, expected.transcript(), killed.keySet());
+        // The transcripts of all tests might not fit into memory.
+        expected = null;
     }
 
     int untried() {

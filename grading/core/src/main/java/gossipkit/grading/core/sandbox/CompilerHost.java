@@ -100,6 +100,7 @@ final class CompilerHost {
     private void write(CompiledTests compiled) {
         answer.u8(COMPILED);
         Lists.write(answer, compiled.leftOut(), Codec.of(LeftOut.class)::write);
+        Lists.write(answer, compiled.unrelated(), Encoder::text);
         answer.classes(compiled.classes());
     }
 

@@ -74,7 +74,11 @@ final class CompilerProcess implements AutoCloseable {
         CompiledTests compiled = exchange(
                 CompilerHost.TESTS,
                 sources,
-                answer -> new CompiledTests(sources.name(), Lists.readAll(answer, LeftOut.class), answer.classes()));
+                answer -> new CompiledTests(
+                        sources.name(),
+                        Lists.readAll(answer, LeftOut.class),
+                        Lists.read(answer, Decoder::text),
+                        answer.classes()));
         OwnTestsCompiler.requireAllowed(compiled, sources.lab());
         return compiled;
     }

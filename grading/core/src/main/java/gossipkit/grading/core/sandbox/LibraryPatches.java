@@ -44,6 +44,8 @@ final class LibraryPatches {
                     "conversion"),
             new Patch(PROVIDERS + "MethodArgumentsProvider", "validateFactoryMethod", Method.class, "source"),
             new Patch(PROVIDERS + "FieldArgumentsProvider", "validateField", Field.class, "source"),
+            new Patch(
+                    PROVIDERS + "CsvFileArgumentsProvider$DefaultInputStreamProvider", "open.*", String.class, "rows"),
             new Patch(INTROSPECTION + "FieldUtils", "readField", Field.class, "property"),
             new Patch(INTROSPECTION + "Introspection", "getPropertyGetter", Method.class, "property"),
             new Patch(INTROSPECTION + "MethodSupport", "invokeMethod", Method.class, "property"));

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -52,6 +53,7 @@ final class Inventory {
     private final Map<ByteBuffer, Outline> outlines;
     private final List<SourceFile> sources = new ArrayList<>();
     private final List<String> others = new ArrayList<>();
+    private final SortedMap<String, SourceTree> data = new TreeMap<>();
     private final SortedMap<String, SourceTree> closed = new TreeMap<>();
     private final SortedMap<String, Ungradable> problems = new TreeMap<>();
     private int types;
@@ -128,6 +130,20 @@ final class Inventory {
         return others;
     }
 
+    /** The paths of the files that may hold the rows of a test. */
+    Set<String> dataPaths() {
+        return data.keySet();
+    }
+
+    /** The content of such a file; empty if it is larger than that, or a link, which might lead to another's file. */
+    Optional<byte[]> readData(String path, int bytesMax) throws IOException {
+        try {
+            return Optional.of(data.get(path).read(path, bytesMax + 1)).filter(bytes -> bytes.length <= bytesMax);
+        } catch (Ungradable link) {
+            return Optional.empty();
+        }
+    }
+
     /** The paths of the archives that there was no need to open. */
     Set<String> closed() {
         return closed.keySet();
@@ -162,6 +178,9 @@ final class Inventory {
 
     private void add(SourceTree tree, int depth) throws IOException, Ungradable {
         for (String path : withoutTheKitsOwn(tree.files())) {
+            if (FileKinds.mayBeData(path)) {
+                data.put(path, tree);
+            }
             if (FileKinds.isArchive(path)) {
                 closed.put(path, tree);
             } else if (FileKinds.mayBeSource(path)) {

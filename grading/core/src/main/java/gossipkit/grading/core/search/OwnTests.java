@@ -1,17 +1,23 @@
 package gossipkit.grading.core.search;
 
+import gossipkit.grading.core.archive.FileKinds;
+import gossipkit.grading.core.archive.UnpackLimit;
+import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Finds the sources of somebody's own tests in a folder, archive or .java file. */
 public final class OwnTests {
@@ -32,6 +38,27 @@ public final class OwnTests {
         try {
             TestSearch search = new TestSearch(new Inventory(name, Map.of(name, path)));
             return search.find(lab.isPresent() ? lab.get() : labOf(search.labs(), name));
+        } catch (IOException e) {
+            throw SourceSearch.unreadable(name, e);
+        }
+    }
+
+    /**
+     * The tests in a learner's own folder for that lab, with the data files of the project around it.
+     *
+     * @throws Ungradable as {@link #find}
+     */
+    public static SubjectSources local(KitFolder kit, Lab lab) throws Ungradable {
+        Path folder = path(kit.ownTests(lab).toString());
+        String name = SubjectFinder.nameOf(folder);
+        String inRoot = PathOrder.nameIn(kit.rootOf(lab), folder) + "/";
+        String project = SubjectSources.projectOf(inRoot);
+        Predicate<String> wanted = path -> (project + path).startsWith(inRoot)
+                || inRoot.equals("/")
+                || FileKinds.mayBeData(path) && !path.contains(".jav");
+        try {
+            SourceTree tree = new FolderTree(name, kit.rootOf(lab).resolve(project), wanted);
+            return new TestSearch(new Inventory(name, tree, new UnpackLimit(name), new HashMap<>())).find(lab);
         } catch (IOException e) {
             throw SourceSearch.unreadable(name, e);
         }

@@ -31,7 +31,7 @@ public interface SourceTree {
     /**
      * The first bytes of a file.
      *
-     * @param path one of {@link #files} that is an archive or {@link FileKinds#mayBeSource may be a source}
+     * @param path one of {@link #files} that {@link FileKinds#mayHoldSource may hold a source} or {@link FileKinds#mayBeData data}
      * @param bytesMax how many to read at most
      * @throws Ungradable if it is a link or a pipe
      * @throws IOException if it cannot be read

@@ -2,6 +2,7 @@ package gossipkit.grading.core.search;
 
 import gossipkit.grading.core.archive.FileKinds;
 import gossipkit.grading.core.base.JavaLexer;
+import gossipkit.grading.core.base.Reachable;
 import gossipkit.grading.core.base.SourceCode;
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.Verdict;
@@ -17,6 +18,7 @@ import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +45,16 @@ final class TestSearch {
     /** The test classes of the tasks, which come with the kit, call this package. */
     private static final String OF_TASKS = "gossipkit.grading.junit.";
 
+    /** Stands for the lab's classes among the paths, and begins the paths of its visible tests. */
+    private static final String OF_LAB = "kit//";
+
+    /** As in {@code @MethodSource("bank.Rows#fees")}. */
+    private static final Pattern CLASS_IN_STRING = Pattern.compile("(?<!\")\"([\\w.]++)(?=[\\w$]*+#)");
+
+    /** Among more files, the search for those of one lab would take too long. */
+    private static final int FILES_MAX = 5 * Limits.SOURCE_FILES;
+
+    private final Set<String> foldersOfLab = new HashSet<>();
     private final String name;
     private final Inventory inventory;
 
@@ -80,19 +92,77 @@ final class TestSearch {
 
     /** @throws Ungradable if there are none or too many, or it is not clear which copy of a class is meant */
     SubjectSources find(Lab lab) throws IOException, Ungradable {
-        List<SourceFile> candidates = candidates(lab);
+        List<SourceFile> candidates = usingLab(candidates(lab), lab);
         requireSome(candidates, lab);
         SourceReader reader = new SourceReader(name);
         SortedMap<String, String> texts = new TreeMap<>();
-        for (SourceFile file : withoutCopies(candidates)) {
+        for (SourceFile file : withoutCopies(candidates, lab)) {
             texts.put(pathOf(file), TextFile.decode(reader.bytes(file.tree(), file.path())));
         }
         texts.values().removeIf(text -> text.contains(OF_TASKS));
-        return new SubjectSources(name, lab, testsAndHelpers(texts, lab));
+        SortedMap<String, String> tests = testsAndHelpers(texts, lab);
+        return new SubjectSources(name, lab, tests).withData(dataOf(tests));
+    }
+
+    /**
+     * The files that use the lab's classes, directly or not, and what these use. If there are none, it returns all
+     * files outside the packages of other labs, so that the report can say what is wrong with them.
+     */
+    private List<SourceFile> usingLab(List<SourceFile> files, Lab lab) throws IOException, Ungradable {
+        SortedMap<String, String> texts = new TreeMap<>();
+        for (SourceFile file : files.size() > FILES_MAX ? List.<SourceFile>of() : files) {
+            texts.put(file.path(), TextFile.decode(file.tree().read(file.path(), Limits.SOURCE_FILE_BYTES)));
+        }
+        texts.values().removeIf(text -> text.contains(OF_TASKS));
+        SortedMap<String, String> all = new TreeMap<>(LabKind.of(lab).moved(texts));
+        lab.project().tests(false).forEach((path, text) -> all.put(OF_LAB + path, text));
+        TypeIndex<String> types = new TypeIndex<>(lab);
+        all.forEach((path, text) -> types.add(path, Outline.of(text)));
+        SubjectPackage.usableByTests(lab).forEach(type -> types.add(OF_LAB, type));
+
+        Map<String, List<String>> uses = new HashMap<>(Map.of(OF_LAB, List.of()));
+        all.forEach((path, text) ->
+                uses.put(path, types.filesUsedBy(CLASS_IN_STRING.matcher(text).replaceAll("$1.class + \""))));
+        Set<String> users = Reachable.leadingTo(List.of(OF_LAB), all.keySet(), uses::get);
+        users.retainAll(texts.keySet());
+        Set<String> needed = Reachable.from(users, uses::get);
+        files.stream()
+                .filter(file -> uses.getOrDefault(file.path(), List.of()).contains(OF_LAB))
+                .forEach(file -> foldersOfLab.add(file.folder()));
+        return files.stream()
+                .filter(file -> users.isEmpty()
+                        ? Labs.all().stream().noneMatch(other -> !other.equals(lab) && isIn(file, other))
+                        : needed.contains(file.path()))
+                .toList();
+    }
+
+    /** The files whose names are in a string of the tests, in each project that uses {@code @CsvFileSource}. */
+    private Map<String, byte[]> dataOf(SortedMap<String, String> tests) throws IOException {
+        Map<String, byte[]> data = new TreeMap<>();
+        List<String> projects = tests.keySet().stream()
+                .filter(path -> tests.get(path).contains("CsvFileSource"))
+                .map(path -> tests.get(path).contains("\"../") ? "" : SubjectSources.projectOf(path))
+                .toList();
+        Set<String> named = tests.values().stream()
+                .flatMap(text -> JavaLexer.tokens(text).stream())
+                .filter(token -> token.startsWith("\""))
+                .map(token -> token.replace("\"", "").replace('\\', '/'))
+                .map(path -> path.substring(path.lastIndexOf('/') + 1))
+                .collect(Collectors.toSet());
+        int bytesLeft = Limits.DATA_BYTES;
+        for (String path : inventory.dataPaths()) {
+            String file = path.substring(path.lastIndexOf('/') + 1);
+            boolean isNamed = named.contains(file) || named.contains(file.replaceFirst("\\.\\w+$", ""));
+            if (isNamed && projects.stream().anyMatch(path::startsWith)) {
+                Optional<byte[]> content = inventory.readData(path, Math.min(bytesLeft, Limits.SOURCE_FILE_BYTES));
+                content.ifPresent(bytes -> data.put(path, bytes));
+                bytesLeft -= content.map(bytes -> bytes.length).orElse(0);
+            }
+        }
+        return data;
     }
 
     private List<SourceFile> candidates(Lab lab) {
-        List<Lab> others = Labs.all().stream().filter(one -> !one.equals(lab)).toList();
         LabKind kind = LabKind.of(lab);
         boolean isWholeKit = inventory.sources().stream()
                 .anyMatch(file -> file.outline().packageName().startsWith("gossipkit.grading"));
@@ -105,7 +175,6 @@ final class TestSearch {
                         && !file.path().contains("module-info"))
                 .filter(file -> !kind.isGiven(file.outline()))
                 .filter(isNamedAsTest.or(file -> !isProvidedBy(lab, file)))
-                .filter(file -> others.stream().noneMatch(other -> isIn(file, other)))
                 .toList();
     }
 
@@ -144,7 +213,7 @@ final class TestSearch {
         return new Ungradable(Verdict.NOT_FOUND, name, reason);
     }
 
-    private List<SourceFile> withoutCopies(List<SourceFile> files) throws IOException, Ungradable {
+    private List<SourceFile> withoutCopies(List<SourceFile> files, Lab lab) throws IOException, Ungradable {
         SortedMap<String, List<SourceFile>> byClass = new TreeMap<>();
         files.forEach(file -> byClass.computeIfAbsent(file.outline().qualified(typeOf(file)), key -> new ArrayList<>())
                 .add(file));
@@ -154,6 +223,8 @@ final class TestSearch {
                     .preferNoBackup()
                     .preferLatest(inventory.order())
                     .preferPlain()
+                    .prefer(file -> foldersOfLab.contains(file.folder()), "it is beside the tests of another lab")
+                    .prefer(file -> ("/" + file.path()).contains("/" + lab + "/"), "it is outside the lab's folder")
                     .choose());
         }
         return chosen;

@@ -10,13 +10,21 @@ import java.util.TreeMap;
  *
  * @param name the last part of their path
  * @param leftOut the files and members that are not among the classes at all
+ * @param unrelated the names of the tests that never use the lab's classes, and the places of code that only they use
  * @param classes the class files, by binary name
  */
-public record CompiledTests(String name, List<LeftOut> leftOut, SortedMap<String, byte[]> classes) {
+public record CompiledTests(
+        String name, List<LeftOut> leftOut, List<String> unrelated, SortedMap<String, byte[]> classes) {
 
     /** Copies the collections. */
     public CompiledTests {
         leftOut = List.copyOf(leftOut);
+        unrelated = List.copyOf(unrelated);
         classes = Collections.unmodifiableSortedMap(new TreeMap<>(classes));
+    }
+
+    /** The same tests after a change of their class files. */
+    public CompiledTests with(SortedMap<String, byte[]> changed) {
+        return new CompiledTests(name, leftOut, unrelated, changed);
     }
 }

@@ -36,6 +36,11 @@ public record LeftOut(Optional<String> test, String file, int line, Verdict caus
         return line > 0 ? file + ":" + line : file;
     }
 
+    /** The name of the test, or the place of other code. */
+    public String testOrPlace() {
+        return test.orElse(place());
+    }
+
     /** Its place, and the test if it is one. */
     public String title() {
         return place() + test.map(", test "::concat).orElse("");

@@ -46,6 +46,14 @@ public final class SubjectPackage {
                 .toList();
     }
 
+    /** The full names of all top-level classes of the lab that a learner's tests can use. */
+    public static List<String> usableByTests(Lab lab) {
+        Stream<String> declared = lab.project().declarations().keySet().stream().map(ClassFiles::topLevel);
+        return Stream.concat(Stream.of(ofLearners(lab) + "." + lab.exercise().className()), declared)
+                .distinct()
+                .toList();
+    }
+
     /** Whether that is the kit's package for the learner's class, or for the reference. */
     public static boolean isAccepted(Lab lab, String packageName) {
 

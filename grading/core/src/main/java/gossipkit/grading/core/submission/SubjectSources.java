@@ -1,14 +1,17 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.archive.FileKinds;
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.Reachable;
 import gossipkit.grading.core.base.SourceCode;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.remote.host.StarterTodo;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -68,6 +71,35 @@ public record SubjectSources(String name, Lab lab, SortedMap<String, String> fil
         code.keySet().removeIf(file -> file.endsWith("package-info.java"));
         code.replaceAll((file, text) -> SourceCode.ofJava(text));
         return SourceCode.hash(code);
+    }
+
+    /** The same with data files for {@code @CsvFileSource}. As texts among the files, they are hashed and sent with them. */
+    public SubjectSources withData(Map<String, byte[]> data) {
+        SortedMap<String, String> all = new TreeMap<>(files);
+        // The usual alphabet has the slash, and the hash of the code would take two of them for a comment.
+        data.forEach((path, content) -> all.put(path, Base64.getUrlEncoder().encodeToString(content)));
+        return new SubjectSources(name, lab, all, selection);
+    }
+
+    /** The data files, by their paths. */
+    public SortedMap<String, byte[]> data() {
+        SortedMap<String, byte[]> data = new TreeMap<>();
+        files.keySet().stream()
+                .filter(path -> !FileKinds.isJava(path))
+                .forEach(path -> data.put(path, Base64.getUrlDecoder().decode(files.get(path))));
+        return data;
+    }
+
+    /** The Java files alone. */
+    public SubjectSources withoutData() {
+        SortedMap<String, String> java = new TreeMap<>(files);
+        java.keySet().removeIf(path -> !FileKinds.isJava(path));
+        return new SubjectSources(name, lab, java, selection);
+    }
+
+    /** The folder above the {@code src/test} in a path, with a slash at the end; empty if there is none. */
+    public static String projectOf(String path) {
+        return path.substring(0, Math.max(0, ("/" + path).lastIndexOf("/src/test/")));
     }
 
     /** The same under another name. */

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.submission;
 
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.Reachable;
 import gossipkit.grading.core.lab.Lab;
 import java.util.ArrayList;
@@ -28,13 +29,15 @@ public final class TypeIndex<F> {
     }
 
     public void add(F file, Outline outline) {
-        for (String type : Set.copyOf(outline.types())) {
-            files.computeIfAbsent(outline.qualified(type), first -> new ArrayList<>())
-                    .add(file);
-            typesByPackage
-                    .computeIfAbsent(outline.packageName(), first -> new TreeMap<>())
-                    .put(type, outline.qualified(type));
-        }
+        Set.copyOf(outline.qualifiedTypes()).forEach(type -> add(file, type));
+    }
+
+    /** Adds one type, by its full name. */
+    public void add(F file, String type) {
+        files.computeIfAbsent(type, first -> new ArrayList<>()).add(file);
+        typesByPackage
+                .computeIfAbsent(ClassFiles.packageName(type), first -> new TreeMap<>())
+                .put(ClassFiles.simpleName(type), type);
     }
 
     /** The files that declare the type with that full name. */

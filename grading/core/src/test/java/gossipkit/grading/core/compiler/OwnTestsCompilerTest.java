@@ -87,8 +87,6 @@ class OwnTestsCompilerTest {
                 "void a() { new Thread(() -> {}).start(); }",
                 "void a(Object x) { org.assertj.core.api.Assertions.assertThat(\"<x/>\").isXmlEqualTo(\"<y/>\"); }",
                 "void a() { org.assertj.core.api.Assertions.contentOf(new java.io.File(\"/etc/passwd\")); }",
-                "@org.junit.jupiter.params.ParameterizedTest"
-                        + " @org.junit.jupiter.params.provider.CsvFileSource(files = \"/etc/passwd\") void a(String s) {}",
                 "@org.junit.jupiter.api.Test void a(@org.junit.jupiter.api.io.TempDir java.io.File folder) {}",
                 "void a(java.time.LocalDateTime t) { org.assertj.core.api.Assertions.assertThat(t).isCloseToUtcNow("
                         + "org.assertj.core.api.Assertions.within(1, java.time.temporal.ChronoUnit.DAYS)); }",
@@ -121,6 +119,40 @@ class OwnTestsCompilerTest {
             })
     void neitherTheChecksNorTheGraderNorTheInsideOfTheClassAreThere(String field) throws Ungradable {
         assertThat(leftOut(test(field))).singleElement().asString().startsWith("ATest.java:2: does not compile: ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "@org.jetbrains.annotations.NotNull Object field;",
+                "@Owner(value = Team.RED) class Inner { @Pure void a(@Nls String s) { @Nls String t = s; } }",
+                "java.util.List<@Nullable String> a() { return null; }"
+            })
+    void aLabelFromALibraryThatTheKitLacksIsIgnored(String body) throws Ungradable {
+        assertThat(isTrapped(body)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"@Test void a() {}", "@BeforeEach void a() {}", "@Mock Object a;"})
+    void anUnknownAnnotationThatWouldRunCodeIsAnError(String body) throws Ungradable {
+        assertThat(leftOut(test(body))).singleElement().asString().contains("does not compile");
+    }
+
+    @Test
+    void aTestIsUnrelatedUnlessItsHelpersFieldsOrFixturesLeadToTheLab() throws Ungradable {
+        CompiledTests tests = compiler.compile(test("""
+                GossipProtocol member;
+                int size;
+                @org.junit.jupiter.api.BeforeEach void start() { size = member.allMembers().size(); }
+                static Object made() { return GossipProtocol.class; }
+                static Object other() { return new Kettle(); }
+                @org.junit.jupiter.api.Test void byField() { member.tick(); }
+                @org.junit.jupiter.api.Test void byFixture() { assert size == 1; }
+                @org.junit.jupiter.api.Test void byHelper() { made(); }
+                @org.junit.jupiter.api.Test void boils() { other(); /* no GossipProtocol */ }
+                """));
+
+        assertThat(tests.unrelated()).containsExactlyInAnyOrder("ATest.boils", "ATest.java:6", "ATest.java:10");
     }
 
     @Test

@@ -2,29 +2,39 @@ package gossipkit.grading.core.owntests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.base.ClassFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodNode;
 
 class AssertionSearchTest {
-    private static final String GIVEN = "class Given { static void holds(boolean b) { assert b; } }";
+    private static final String LAB = """
+            class Given {
+                static void holds(boolean b) { assert b; }
+                static void near(int a) { if (a > 1) throw new IllegalStateException(); }
+                static void indirect() { holds(true); }
+                static String load() throws Exception { return "assert and throw"; /* throw */ }
+                static void read() throws Exception { try (var in = new java.io.StringReader("")) { in.read(); } }
+            }
+            class Strict implements Runnable { public void run() { throw new IllegalStateException(); } }
+            class Tested { void verify(Runnable other) { throw new IllegalStateException(); } }
+            """;
+    private static final String JUNIT_4 =
+            "package org.junit; import java.lang.annotation.*; @Retention(RetentionPolicy.RUNTIME) public @interface Test { Class<?> expected(); }";
     private static final String TESTS = """
-            import java.lang.annotation.Retention;
-            import java.lang.annotation.RetentionPolicy;
             import org.junit.jupiter.api.AfterEach;
             import org.junit.jupiter.api.Assertions;
             import org.junit.jupiter.api.DynamicTest;
-            @Retention(RetentionPolicy.RUNTIME) @interface OldTest { Class<?> expected(); }
-            class Sample {
+            class Sample implements org.assertj.core.api.WithAssertions {
                 static boolean checkout() { return true; }
                 void example() { assert checkout(); Runnable later = () -> Assertions.fail(); }
                 %s
@@ -35,8 +45,23 @@ class AssertionSearchTest {
             false | void test() { checkout(); }
             false | Object test() { return DynamicTest.dynamicTest("a", () -> checkout()); }
             false | @net.jqwik.api.Property void test() { checkout(); }
+            false | void test() throws Exception { Given.load(); Given.read(); }
+            false | void test() { new Tested().verify(null); }
+            false | void test() { assertNothing(); } void assertNothing() {}
+            false | void test() {} private void unused() { assert checkout(); }
+            false | @org.junit.jupiter.api.DisplayName("expected") void test() {}
+            false | void test() { Runnable later = new Tested()::hashCode; }
+            false | void test() { try { checkout(); } finally { checkout(); } synchronized (this) { checkout(); } }
+            false | int test(Thread.State s) { return switch (s) { case NEW, RUNNABLE, BLOCKED, WAITING, TIMED_WAITING, TERMINATED -> 1; }; }
+            true  | void test() { try { checkout(); } finally { checkout(); } Error e = new Error(), f = e; throw f; }
+            true  | void test() { try { checkout(); } catch (Error e) { if (e.getCause() == null) throw e; } }
+            true  | void test() { java.util.Objects.requireNonNull(new Tested()); }
+            true  | void test() { assertThat(checkout()).isTrue(); }
+            true  | void test() { Given.near(1); }
+            true  | void test() { Given.indirect(); }
+            true  | void test() { new Tested().verify(new Strict()); }
             true  | @net.jqwik.api.Property boolean test() { return checkout(); }
-            true  | @OldTest(expected = Error.class) void test() { checkout(); }
+            true  | @org.junit.Test(expected = Error.class) void test() { checkout(); }
             true  | void test() { assert checkout(); }
             true  | void test() { if (checkout()) throw new Error(); }
             true  | void test() { Assertions.assertDoesNotThrow(Sample::checkout); }
@@ -48,16 +73,21 @@ class AssertionSearchTest {
             true  | void test() {} @AfterEach void after() { assert checkout(); }
             """)
     void eachWayToAssertCounts(boolean found, String members, @TempDir Path folder) throws IOException {
-        Path source = Files.writeString(folder.resolve("Sample.java"), TESTS.formatted(members) + GIVEN);
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", source.toString()))
+        Path source = Files.writeString(folder.resolve("Sample.java"), TESTS.formatted(members) + LAB);
+        Path junit4 = Files.writeString(folder.resolve("Test.java"), JUNIT_4);
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                        .run(null, null, null, "-proc:none", source.toString(), junit4.toString()))
                 .isZero();
-        ClassNode type = new ClassNode();
-        new ClassReader(Files.readAllBytes(folder.resolve("Sample.class"))).accept(type, 0);
+        ClassNode type = ClassFiles.parse(Files.readAllBytes(folder.resolve("Sample.class")));
+        Map<String, byte[]> lab = new HashMap<>();
+        for (String name : List.of("Given", "Strict", "Tested")) {
+            lab.put(name, Files.readAllBytes(folder.resolve(name + ".class")));
+        }
         List<MethodNode> example = type.methods.stream()
                 .filter(method -> method.name.equals("example"))
                 .toList();
 
-        assertThat(new AssertionSearch(type.methods, Map.of("Given.java", GIVEN)).findsOneOutside(example))
+        assertThat(new AssertionSearch(List.of(type), lab, List.of("Given", "Strict")).findsOneOutside(example))
                 .isEqualTo(found);
     }
 }

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.submission.KitFolder;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -16,6 +18,8 @@ import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class OwnTestsTest {
@@ -93,6 +97,67 @@ class OwnTestsTest {
 
         assertThat(sources.lab().id()).isEqualTo("seal");
         assertThat(sources.files()).containsOnlyKeys("GateTest.java");
+    }
+
+    @Test
+    void filesThatNeverLeadToTheLabsClassAreNotTakenAndReachNoLimit() throws Exception {
+        String junit = "import org.junit.jupiter.api.Test; ";
+        for (int i = 0; i <= Limits.SOURCE_FILES; i++) {
+            save("week1/Old" + i + "Test.java", junit + "class Old" + i + "Test { Kettle kettle; }");
+        }
+        save("week1/MyTest.java", junit + "class MyTest extends Base {}");
+        save("week1/Base.java", "class Base { Kettle kettle; }");
+        save("week2/Base.java", "class Base { ReplicatedSet set; }");
+        save("week2/MyTest.java", junit + "class MyTest extends Base { @Source(\"rows.Rows#all\") void a() {} }");
+        save("week2/Rows.java", "package rows; " + junit + "class Rows {}");
+        save("week2/Namesake.java", "package other; " + junit + "class Namesake { ReplicatedSet set; }");
+
+        assertThat(OwnTests.find(folder.toString(), Optional.of(Labs.of("sets")))
+                        .files())
+                .containsOnlyKeys("week2/Base.java", "week2/MyTest.java", "week2/Rows.java");
+    }
+
+    @Test
+    void onlyTheNamedDataOfTheSameProjectIsTakenWithinTheLimit() throws Exception {
+        save("two/src/test/java/MyTest.java", """
+                import org.junit.jupiter.api.Test;
+                class MyTest { ReplicatedSet set; @CsvFileSource(resources = {"/a.csv", "/large.csv"}) void a() {} }""");
+        save("two/src/test/resources/a.csv", "1");
+        save("two/src/test/resources/unnamed.csv", "2");
+        save("two/src/test/resources/large.csv", "3".repeat(Limits.SOURCE_FILE_BYTES + 1));
+        save("one/src/test/resources/a.csv", "4");
+
+        SubjectSources before = find(folder.toString());
+        save("two/src/test/resources/a.csv", "5");
+
+        assertThat(before.data()).containsOnlyKeys("two/src/test/resources/a.csv");
+        assertThat(find(folder.toString()).codeHash()).isNotEqualTo(before.codeHash());
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aLinkIsNoDataFile() throws Exception {
+        save("secret.csv", "1");
+        save("ada/MyTest.java", "class MyTest { @CsvFileSource(files = {\"a.csv\", \"../secret.csv\"}) void a() {} }");
+        Files.createSymbolicLink(folder.resolve("ada/a.csv"), folder.resolve("secret.csv"));
+
+        assertThat(find(folder.resolve("ada").toString()).data()).isEmpty();
+    }
+
+    @Test
+    void aLocalRunFindsTheResourcesBesideTheFolderOfTheTests() throws Exception {
+        write(
+                "exercise/src/test/java/gossipkit/exercise/sets/MyTest.java",
+                "sets",
+                "class MyTest { @CsvFileSource(resources = \"/a.csv\") void a() {} }");
+        save("exercise/src/test/resources/a.csv", "1");
+
+        assertThat(OwnTests.local(new KitFolder(folder), Labs.of("sets")).data())
+                .containsOnlyKeys("src/test/resources/a.csv");
+    }
+
+    private void save(String path, String text) {
+        OutputFolder.writeFile(folder.resolve(path), text);
     }
 
     private static SubjectSources find(String path) throws Ungradable {

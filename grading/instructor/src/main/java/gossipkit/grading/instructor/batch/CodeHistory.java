@@ -170,7 +170,7 @@ final class CodeHistory {
         public byte[] read(String path, int bytesMax) throws IOException {
             ObjectId blob = blobs.get(path).orElseThrow();
             byte[] bytes = git.firstBytes(blob, bytesMax);
-            if (!FileKinds.mayBeSource(path)) {
+            if (FileKinds.isArchive(path)) {
                 git.charge(WORK_PER_ARCHIVE);
             } else if (parsed.add(blob)) {
                 git.charge((long) WORK_PER_NEW_BYTE * bytes.length);

@@ -102,9 +102,9 @@ final class GradeTestsCommand extends Subcommand {
                 IsolatedTests isolated = IsolatedTests.start()) {
             unsafe.check(isolated.box(), !atHome);
             try {
-                SubjectSources tests = OwnTests.find(
-                        atHome ? kit.ownTests(named).toString() : path,
-                        Optional.of(named).filter(any -> atHome || lab.isGiven()));
+                SubjectSources tests = atHome
+                        ? OwnTests.local(kit, named)
+                        : OwnTests.find(path, Optional.of(named).filter(any -> lab.isGiven()));
                 new GradedMutants(kit, tests.lab())
                         .warning()
                         .ifPresent(warning -> terminal.notice("warning: " + warning));

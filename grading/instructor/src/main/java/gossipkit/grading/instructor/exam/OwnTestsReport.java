@@ -185,7 +185,7 @@ public record OwnTestsReport(
                 isolation,
                 verdict,
                 reason,
-                new TestResults(tests, results.leftOut(), results.remarks()),
+                new TestResults(tests, results.leftOut(), results.remarks(), results.unrelated()),
                 List.copyOf(numbered));
     }
 

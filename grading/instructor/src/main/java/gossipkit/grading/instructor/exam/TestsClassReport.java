@@ -4,6 +4,7 @@ import gossipkit.grading.core.base.CsvLine;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.OutputFolder;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.owntests.TestResults;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Points;
 import gossipkit.grading.core.submission.KnownMutant;
@@ -54,7 +55,7 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks
 
         /** How many of its tests and rows fail on the reference. */
         public long failing() {
-            return report.tests().stream()
+            return report.results().ofLab().tests().stream()
                     .flatMap(test -> test.faults().stream())
                     .filter(fault ->
                             fault.outcome() == Outcome.FAILED && fault.on().equals(Implementations.REFERENCE))
@@ -73,19 +74,20 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks
             if (report.score().equals(OwnTestsReport.MAX)) {
                 return losses;
             }
+            TestResults results = report.results().ofLab();
             if (report.verdict() == Verdict.FORBIDDEN
-                    || report.results().leftOut().stream().anyMatch(code -> code.cause() == Verdict.FORBIDDEN)) {
+                    || results.leftOut().stream().anyMatch(code -> code.cause() == Verdict.FORBIDDEN)) {
                 losses.add(new LostPoints(
                         Notice.Kind.FORBIDDEN, "forbidden code in the tests was left out, which may have cost points"));
             }
-            if (report.results().leftOut().stream()
+            if (results.leftOut().stream()
                     .anyMatch(code -> code.cause() == Verdict.NOT_FOUND
                             || code.cause() == Verdict.NOT_COMPILED
                                     && code.test().isPresent())) {
                 losses.add(
                         new LostPoints(Notice.Kind.NOT_RUN, "not all tests were graded, which may have cost points"));
             }
-            if (report.tests().stream()
+            if (results.tests().stream()
                     .flatMap(test -> test.faults().stream())
                     .anyMatch(fault -> fault.outcome() == Outcome.TIMED_OUT)) {
                 losses.add(new LostPoints(

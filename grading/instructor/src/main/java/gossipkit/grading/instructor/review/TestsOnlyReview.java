@@ -1,5 +1,6 @@
 package gossipkit.grading.instructor.review;
 
+import gossipkit.grading.core.archive.FileKinds;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Fingerprint;
@@ -17,6 +18,7 @@ import gossipkit.grading.mutation.ResultStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /** Grades the teacher's tests as a submission to a lab in which learners write only tests. */
@@ -69,8 +71,10 @@ public record TestsOnlyReview(KitFolder kit, Lab lab) {
 
     private Grade grade(OwnTestsGrader grader) {
         try (IsolatedTests sandbox = IsolatedTests.start()) {
+            SortedMap<String, byte[]> data = lab.project().checkFiles(true);
+            data.keySet().removeIf(path -> !FileKinds.mayBeData(path));
             SubjectSources tests =
-                    new SubjectSources("your tests", lab, lab.project().tests(true));
+                    new SubjectSources("your tests", lab, lab.project().tests(true)).withData(data);
             OwnTestsReport report = grader.grade(tests, SEED, sandbox, Progress.NONE);
             if (report.verdict() == Verdict.GRADER_ERROR) {
                 throw new GraderFault(report.reason().orElseThrow());

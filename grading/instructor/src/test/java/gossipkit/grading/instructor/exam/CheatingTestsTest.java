@@ -2,6 +2,8 @@ package gossipkit.grading.instructor.exam;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.base.TextFile;
+import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.fixtures.Checkout;
 import gossipkit.grading.core.fixtures.Swim;
@@ -68,7 +70,10 @@ class CheatingTestsTest {
     /** Each file of the corpus has one test, and says whether it passes, or why it is left out. */
     @Test
     void noTestOfTheHostileCorpusGetsWhatItIsAfter() throws Ungradable {
-        SubjectSources corpus = OwnTests.find(HOSTILE.toString(), Optional.of(Swim.LAB));
+        // The search for tests would leave out the files that do not use the lab's class.
+        Map<String, String> files = new TreeMap<>();
+        CourseFolder.files(HOSTILE).forEach(file -> files.put(file.getFileName().toString(), TextFile.read(file)));
+        SubjectSources corpus = Swim.sources("hostile", files);
 
         TestResults results = TestRunner.run(corpus, () -> BENCH, 1, isolated, Progress.NONE);
 

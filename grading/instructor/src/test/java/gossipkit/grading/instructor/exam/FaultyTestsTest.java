@@ -36,7 +36,7 @@ class FaultyTestsTest {
                     new VersionedRegister("a").getReplica(); }
                 @Test void thread() { new Thread().start(); }
                 @Test void byAHelper() { helper(); }
-                void helper() { Clocks.union(); }
+                void helper() { Clocks.union(new VersionedRegister("a")); }
                 @Test private void hidden() {}
                 @Test int returns() { return 1; }
                 class Inner { @Test void forgotten() {} }
@@ -47,7 +47,7 @@ class FaultyTestsTest {
             }""", "Setup", """
             class Setup { @BeforeAll void start() {} @Test void test() {} }""", "Old", """
             import org.junit.Test;
-            class Old { @Test public void test() {} }""", "Base", """
+            class Old { @Test public void test() { Story.twoWrites(); } }""", "Base", """
             abstract class Base { @Test void orphan() {} }""", "Steps", """
             @TestMethodOrder(MethodOrderer.OrderAnnotation.class) class Steps {
                 static Register register = new VersionedRegister("a");

@@ -61,8 +61,11 @@ public final class Limits {
     /** How large all of them may be: in a small zip, many can be one and the same. */
     public static final int SOURCE_BYTES = 8_000_000;
 
-    /** How many tests of their own learners may hand in. */
-    public static final int TESTS = 100;
+    /** How many of a learner's own tests of a lab are graded. */
+    public static final int TESTS = 500;
+
+    /** The size of all data files that those tests read. Each may be as large as a source file. */
+    public static final int DATA_BYTES = 2_000_000;
 
     /** What one of them may compute between two calls. */
     public static final Duration COMPUTING_OF_TEST = Duration.ofSeconds(10);

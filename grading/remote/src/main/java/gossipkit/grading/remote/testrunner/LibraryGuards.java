@@ -1,5 +1,6 @@
 package gossipkit.grading.remote.testrunner;
 
+import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.remote.host.jdk.OrderedHashMap;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
@@ -80,6 +81,19 @@ public final class LibraryGuards {
                     + " Write a static method that returns the arguments.");
         }
         return member;
+    }
+
+    /** JUnit is about to read rows from that resource or file. The grader has renamed those that it has found. */
+    public static String rows(String name) {
+        if (!(Thread.currentThread().getContextClassLoader() instanceof TestLoader tests
+                && name.startsWith("/")
+                && tests.hasData(name.substring(1)))) {
+            throw Trap.reached(DataClass.MISSING + name + " for this test. Put it into src/test/resources, and hand"
+                    + " it in. It reads such files if they end in .csv, .tsv, .psv, .dat, .data or .txt, up to "
+                    + Limits.SOURCE_FILE_BYTES / 1_000_000 + " MB each and " + Limits.DATA_BYTES / 1_000_000
+                    + " MB together.");
+        }
+        return name;
     }
 
     /** AssertJ is about to read that field, or to call that getter. */

@@ -3,6 +3,7 @@ package gossipkit.grading.remote.testrunner;
 import gossipkit.grading.remote.host.ForbiddenCall;
 import gossipkit.grading.remote.host.SubmissionScope;
 import java.io.File;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -92,6 +93,15 @@ public final class TestLoader extends ClassLoader implements SubmissionScope {
         } catch (MalformedURLException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    @Override
+    public InputStream getResourceAsStream(String name) {
+        return hasData(name) ? DataClass.open(tests.get(name)) : super.getResourceAsStream(name);
+    }
+
+    boolean hasData(String name) {
+        return DataClass.isNamed(name) && defines(name);
     }
 
     /** Whether the class with that binary name is one of the tests. */
