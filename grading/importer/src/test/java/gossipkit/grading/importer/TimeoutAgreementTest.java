@@ -30,7 +30,7 @@ class TimeoutAgreementTest {
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"bigIntegers", "arraySums"})
+    @ValueSource(strings = {"bigIntegers", "concatenation"})
     void aSampleOfWhatJunitPassesPasses(String kind) throws Exception {
         assertThat(losses(kind, roundsUnderJunit(kind))).isEmpty();
     }
@@ -41,7 +41,7 @@ class TimeoutAgreementTest {
                 "bigDecimals",
                 "librarySort",
                 "insertionSort",
-                "concatenation",
+                "arraySums",
                 "formatting",
                 "regularExpressions",
                 "hashMaps",

@@ -92,6 +92,11 @@ public final class Steps {
         longCalls = judge;
     }
 
+    /** Makes the call under way ask its judge at the next step. Steps are rare while it works inside the JDK. */
+    public static void askJudgeSoon() {
+        watchedBelow = UNLIMITED;
+    }
+
     /** Ends the call under way for that reason, even if it catches the result. The steps that it had left stay unspent. */
     static EndlessCall stop(EndlessCall reason) {
         if (budget != UNLIMITED && spent == null) {

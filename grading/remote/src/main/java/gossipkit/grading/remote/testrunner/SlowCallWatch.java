@@ -86,6 +86,7 @@ final class SlowCallWatch extends TimerTask implements Consumer<CheckProgress> {
             listener.accept(new CheckProgress(index, Optional.empty(), Optional.of(SlowCall.OVERDUE)));
         } else if (scope.samplesOverdue() > GRACE_PERIODS) {
             longCalls.timeUp();
+            Steps.askJudgeSoon();
         } else if (scope.isHalfUsed() && !pastHalfTime) {
             pastHalfTime = true;
             longCalls.halfTime();

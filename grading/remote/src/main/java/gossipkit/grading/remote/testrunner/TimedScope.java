@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 final class TimedScope {
 
     /** The sandbox can be slower than plain Java, and CPU time varies with the load. Neither may cost a point. */
-    private static final int MARGIN = 4;
+    private static final int MARGIN = 5;
 
     /** Extra time for class loading and JIT compilation. Under plain JUnit, an earlier test may already have done both. */
     private static final long WARM_UP_MILLIS = 1_000;

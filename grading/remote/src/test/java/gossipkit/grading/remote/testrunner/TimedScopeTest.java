@@ -15,8 +15,8 @@ class TimedScopeTest {
     private static final int PERIOD_MILLIS = 100;
 
     @ParameterizedTest
-    @CsvSource({"10000, 40000", "1000, 4000", "200, 1200"})
-    void aSubmissionGetsFourTimesItsTimeoutAndAtLeastOneSecondMore(long timeoutMillis, int allowedMillis) {
+    @CsvSource({"10000, 50000", "1000, 5000", "200, 1200"})
+    void aSubmissionGetsFiveTimesItsTimeoutAndAtLeastOneSecondMore(long timeoutMillis, int allowedMillis) {
         assertThat(isOverdueAfter(timeoutMillis, allowedMillis, sample -> true)).isFalse();
         assertThat(isOverdueAfter(timeoutMillis, allowedMillis + PERIOD_MILLIS, sample -> true))
                 .isTrue();
@@ -24,7 +24,7 @@ class TimedScopeTest {
 
     @Test
     void theTimesOfSeveralCallsAddUp() {
-        assertThat(isOverdueAfter(1_000, 6_000, sample -> sample % 10 != 0)).isTrue();
+        assertThat(isOverdueAfter(1_000, 7_000, sample -> sample % 10 != 0)).isTrue();
     }
 
     @Test
