@@ -39,6 +39,7 @@ final class AssertionSearch {
 
     private final Collection<ClassNode> tests;
     private final Map<String, ClassNode> searched = new HashMap<>();
+    private final Map<String, Set<String>> lineages = new HashMap<>();
     private final Set<String> underTest = new HashSet<>();
 
     /** @param given the top-level classes among those of the reference that are not under test */
@@ -82,19 +83,31 @@ final class AssertionSearch {
         ClassNode owner = searched.get(call.owner);
         if (owner == null) {
             return Stream.empty();
+        } else if (call.name.equals("<init>")) {
+            boolean mayBeMock = !owner.interfaces.isEmpty() || !owner.superName.matches("java/lang/(Object|Record)");
+            return owner.methods.stream()
+                    .filter(method -> isCalled(method, call) || mayBeMock && !Modifier.isStatic(method.access));
         }
-        boolean makesMock =
-                call.name.equals("<init>") && (!owner.interfaces.isEmpty() || searched.containsKey(owner.superName));
-        return Stream.concat(
-                declarationsOf(call),
-                owner.methods.stream().filter(method -> makesMock && !Modifier.isStatic(method.access)));
+        Stream<MethodNode> overriding = searched.values().stream()
+                .filter(type -> lineageOf(type.name).contains(call.owner))
+                .flatMap(type -> type.methods.stream())
+                .filter(method -> isCalled(method, call));
+        return Stream.concat(declarationsOf(call), overriding);
+    }
+
+    private static boolean isCalled(MethodNode method, MethodInsnNode call) {
+        return method.name.equals(call.name) && method.desc.equals(call.desc);
+    }
+
+    private Set<String> lineageOf(String type) {
+        return lineages.computeIfAbsent(type, first -> Reachable.from(List.of(type), this::supertypesOf));
     }
 
     private Stream<MethodNode> declarationsOf(MethodInsnNode call) {
-        return Reachable.from(List.of(call.owner), this::supertypesOf).stream()
+        return lineageOf(call.owner).stream()
                 .filter(searched::containsKey)
                 .flatMap(type -> searched.get(type).methods.stream())
-                .filter(method -> method.name.equals(call.name) && method.desc.equals(call.desc));
+                .filter(method -> isCalled(method, call));
     }
 
     private List<String> supertypesOf(String name) {
@@ -145,7 +158,7 @@ final class AssertionSearch {
         }
         return !call.name.equals("<init>")
                 && declarationsOf(call).findAny().isEmpty()
-                && Reachable.from(List.of(call.owner), this::supertypesOf).stream()
+                && lineageOf(call.owner).stream()
                         .filter(type -> !searched.containsKey(type) && !underTest.contains(type))
                         .anyMatch(type ->
                                 ASSERTING_CALL.matcher(type + "." + call.name).find());

@@ -26,6 +26,9 @@ class AssertionSearchTest {
                 static void read() throws Exception { try (var in = new java.io.StringReader("")) { in.read(); } }
             }
             class Strict implements Runnable { public void run() { throw new IllegalStateException(); } }
+            class Full extends java.io.OutputStream { public void write(int b) { throw new IllegalStateException(); } }
+            interface Rule { Rule USUAL = new Usual(); void apply(); }
+            class Usual implements Rule { public void apply() { assert false; } }
             class Tested { void verify(Runnable other) { throw new IllegalStateException(); } }
             """;
     private static final String JUNIT_4 =
@@ -59,6 +62,8 @@ class AssertionSearchTest {
             true  | void test() { assertThat(checkout()).isTrue(); }
             true  | void test() { Given.near(1); }
             true  | void test() { Given.indirect(); }
+            true  | void test() { new Tested().equals(new Full()); }
+            true  | void test() { Rule.USUAL.apply(); }
             true  | void test() { new Tested().verify(new Strict()); }
             true  | @net.jqwik.api.Property boolean test() { return checkout(); }
             true  | @org.junit.Test(expected = Error.class) void test() { checkout(); }
@@ -80,14 +85,15 @@ class AssertionSearchTest {
                 .isZero();
         ClassNode type = ClassFiles.parse(Files.readAllBytes(folder.resolve("Sample.class")));
         Map<String, byte[]> lab = new HashMap<>();
-        for (String name : List.of("Given", "Strict", "Tested")) {
+        for (String name : List.of("Given", "Strict", "Full", "Rule", "Usual", "Tested")) {
             lab.put(name, Files.readAllBytes(folder.resolve(name + ".class")));
         }
         List<MethodNode> example = type.methods.stream()
                 .filter(method -> method.name.equals("example"))
                 .toList();
 
-        assertThat(new AssertionSearch(List.of(type), lab, List.of("Given", "Strict")).findsOneOutside(example))
+        assertThat(new AssertionSearch(List.of(type), lab, List.of("Given", "Strict", "Full", "Rule", "Usual"))
+                        .findsOneOutside(example))
                 .isEqualTo(found);
     }
 }
