@@ -21,7 +21,7 @@ public final class CheckLimits {
 
     private static final int SLOW_CALLS_FACTOR = 10;
 
-    /** This bounds all that a timeout is not charged for. It is below nine, so that code nine times too slow fails. */
+    /** A timeout is not charged for the kit's own work, so a test's whole CPU time needs a limit too. */
     private static final int CPU_TIME_PER_TIMEOUT = 8;
 
     private static final int TURNS_OF_TASK = 10;

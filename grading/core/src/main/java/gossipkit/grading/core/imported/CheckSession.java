@@ -46,28 +46,14 @@ final class CheckSession implements LinkedSubject.Sandbox {
         try {
             runWithinTask(subject, hidden, requests, listener);
         } catch (HostGone gone) {
-            boolean mayBeInnocent = servedOtherTask;
+            boolean mayBeInnocent = servedOtherTask && gone.reason() == HostGone.Reason.CRASHED;
             servedOtherTask = false;
-            if (gone.reason() != HostGone.Reason.CRASHED) {
+            if (!mayBeInnocent) {
                 throw gone;
             }
             // The static fields of another task may have taken up the memory.
-            List<CheckRequest> again = mayBeInnocent ? requests : guardingHeapOf(running, requests);
-            if (!mayBeInnocent && again.equals(requests)) {
-                throw gone;
-            }
-            run(subject, hidden, again, listener);
+            runWithinTask(subject, hidden, requests, listener);
         }
-    }
-
-    /**
-     * A test with a timeout may use the whole heap, as under JUnit. If that ends its process, a second run stops the
-     * call in time, to name the loop and to keep the other rows.
-     */
-    private static List<CheckRequest> guardingHeapOf(CheckRequest crashed, List<CheckRequest> requests) {
-        return requests.stream()
-                .map(one -> one == crashed && one.limits().isTimed() ? one.guardingHeap() : one)
-                .toList();
     }
 
     private void runWithinTask(

@@ -145,11 +145,9 @@ public final class ClassRun {
             if (gone.reason() == HostGone.Reason.TIMED_OUT && !running.limits().isTimed()) {
                 subject.hangs().add();
             }
-            answers.put(
-                    running,
-                    gone.reason() == HostGone.Reason.TIMED_OUT
-                            ? hung(gone, slow.get())
-                            : CheckAnswer.of(Kind.DIED, gone.getMessage()));
+            CheckRequest lost = running;
+            answers.put(lost, gone.reason() == HostGone.Reason.TIMED_OUT ? hung(gone, slow.get()) : died(lost, gone));
+            running = lost;
         } catch (TaskTime.UsedUp usedUp) {
             for (CheckRequest one : requests.stream().filter(usedUp::stops).toList()) {
                 Kind kind = hasBegun && one == running ? Kind.ENDLESS : Kind.NOT_RUN;
@@ -157,6 +155,18 @@ public final class ClassRun {
             }
         }
         return answers;
+    }
+
+    /**
+     * A test with a timeout may use the whole heap, as under JUnit. If that ends its process, a second run stops the
+     * call in time, to name the loop and to keep the other rows.
+     */
+    private CheckAnswer died(CheckRequest lost, HostGone gone) {
+        return Optional.of(lost.guardingHeap())
+                .filter(other -> other.limits().isTimed() && !other.equals(lost))
+                .map(other -> execute(List.of(other)).get(other))
+                .filter(again -> isCutOff(again) || again.ending().kind() == Kind.PASSED)
+                .orElse(CheckAnswer.of(Kind.DIED, gone.getMessage()));
     }
 
     private static CheckAnswer hung(HostGone gone, Optional<SlowCall> slow) {

@@ -16,7 +16,7 @@ public final class Limits {
     /** The steps of one call in an imported test that does not grade speed: a few seconds of a plain loop. */
     public static final long STEPS_OF_SLOW_CALL = 2_000_000_000;
 
-    /** Counting so many steps takes a few tenths of a second. Under a timeout, counting then pauses. */
+    /** The steps after which counting pauses under a timeout. Counting them takes a few tenths of a second. */
     public static final long STEPS_OF_LONG_CALL = 150_000_000;
 
     /** The steps that one second of an imported test's own timeout stands for. */
@@ -64,10 +64,10 @@ public final class Limits {
     /** How many of a learner's own tests of a lab are graded. */
     public static final int TESTS = 500;
 
-    /** The size of all data files that those tests read. Each may be as large as a source file. */
+    /** The size of all data files that a learner's tests read. Each may be as large as a source file. */
     public static final int DATA_BYTES = 2_000_000;
 
-    /** What one of them may compute between two calls. */
+    /** What one of a learner's tests may compute between two calls. */
     public static final Duration COMPUTING_OF_TEST = Duration.ofSeconds(10);
 
     /** What one run of one of them may compute, with the implementation that it calls. */

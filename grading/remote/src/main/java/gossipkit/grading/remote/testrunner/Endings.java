@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 /** Describes what has ended a test. The methods of an exception may be the submission's, so steps must still be counted. */
 record Endings(TestLoader loader) {
     private static final int CAUSES_MAX = 20;
-    /** The kit's replacements for parts of the JDK, and the collections that the sandbox does not compile. */
+    /** The kit's replacements for parts of the JDK. Its hash tables pass most calls on, so only their ordering is slower. */
     private static final Pattern SLOWER_IN_KIT = Pattern.compile(
-            "gossipkit.(tests.purity|grading.(?!.*Steps$))|com.google.common.jimfs|java.util.ImmutableCollections");
+            "gossipkit.(tests.purity|grading.(?!.*(Steps|OrderedHashMap|OrderedHashSet)$))|com.google.common.jimfs");
 
     private static final int CHARS_MAX = 20_000;
 
