@@ -163,7 +163,9 @@ class EverydayTestsTest {
     @Test
     void theTestsOfOtherLabsCauseNoNotice() throws IOException {
         assertThat(summary).contains("rows.zip: not all tests were graded").doesNotContain("mixed:");
-        assertThat(reportOf("mixed").toString()).doesNotContain("boils", "Kettle", "TeaTest");
+        assertThat(reportOf("mixed").toString()).doesNotContain("Kettle", "TeaTest");
+        assertThat(reportOf("mixed").get("leftOut").toString()).doesNotContain("boils");
+        assertThat(reportOf("mixed").get("remarks").toString()).contains("another lab", "Both.boils0");
     }
 
     @Test
@@ -172,8 +174,8 @@ class EverydayTestsTest {
         writeMixed("many", Limits.TESTS + 1);
 
         assertThat(new WorkingFolder(folder).kit(0, "grade-tests many --course course"))
-                .contains("Both.zeal")
-                .doesNotContain("boils", "only the first");
+                .contains("Both.zeal", "496 more")
+                .doesNotContain("only the first");
     }
 
     @Test

@@ -28,7 +28,7 @@ public final class Reachable {
         return reached;
     }
 
-    /** The targets, and those of the nodes from which edges lead to one. */
+    /** The targets, and each of the nodes that has a path to a target. */
     public static <T> Set<T> leadingTo(
             Collection<T> targets, Collection<T> nodes, Function<T, Collection<T>> successors) {
         Map<T, List<T>> before = new HashMap<>();

@@ -18,6 +18,7 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.AnnotationNode;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -59,8 +60,8 @@ final class AssertionSearch {
     /** Whether the code has an assertion if those tests are ignored, unless other code calls them. */
     boolean findsOneOutside(List<MethodNode> ignored) {
         List<MethodNode> start = tests.stream()
-                .flatMap(type -> type.methods.stream())
-                .filter(method -> !ignored.contains(method) && mayBeCalledByLibrary(method))
+                .flatMap(type -> type.methods.stream().filter(method -> mayBeCalledByLibrary(type, method)))
+                .filter(method -> !ignored.contains(method))
                 .toList();
         return Reachable.from(
                         start, method -> calls(method).flatMap(this::targetsOf).toList())
@@ -69,8 +70,8 @@ final class AssertionSearch {
     }
 
     /** JUnit calls fixtures such as {@code @AfterEach}, overriding methods, and the sources of arguments. */
-    private static boolean mayBeCalledByLibrary(MethodNode method) {
-        boolean mayOverride = (method.access & (Opcodes.ACC_STATIC | Opcodes.ACC_PRIVATE)) == 0;
+    private static boolean mayBeCalledByLibrary(ClassNode type, MethodNode method) {
+        boolean mayOverride = hasSupertype(type) && (method.access & (Opcodes.ACC_STATIC | Opcodes.ACC_PRIVATE)) == 0;
         return (method.access & Opcodes.ACC_SYNTHETIC) == 0
                 && (mayOverride
                         || method.visibleAnnotations != null
@@ -84,15 +85,19 @@ final class AssertionSearch {
         if (owner == null) {
             return Stream.empty();
         } else if (call.name.equals("<init>")) {
-            boolean mayBeMock = !owner.interfaces.isEmpty() || !owner.superName.matches("java/lang/(Object|Record)");
             return owner.methods.stream()
-                    .filter(method -> isCalled(method, call) || mayBeMock && !Modifier.isStatic(method.access));
+                    .filter(method ->
+                            isCalled(method, call) || hasSupertype(owner) && !Modifier.isStatic(method.access));
         }
         Stream<MethodNode> overriding = searched.values().stream()
                 .filter(type -> lineageOf(type.name).contains(call.owner))
                 .flatMap(type -> type.methods.stream())
                 .filter(method -> isCalled(method, call));
         return Stream.concat(declarationsOf(call), overriding);
+    }
+
+    private static boolean hasSupertype(ClassNode type) {
+        return !type.interfaces.isEmpty() || !type.superName.matches("java/lang/(Object|Record)");
     }
 
     private static boolean isCalled(MethodNode method, MethodInsnNode call) {
@@ -156,7 +161,7 @@ final class AssertionSearch {
         if (call.name.equals("requireNonNull")) {
             return before(call).limit(1).noneMatch(code -> code.getOpcode() == Opcodes.DUP);
         }
-        return !call.name.equals("<init>")
+        return !call.name.startsWith("<")
                 && declarationsOf(call).findAny().isEmpty()
                 && lineageOf(call.owner).stream()
                         .filter(type -> !searched.containsKey(type) && !underTest.contains(type))
@@ -184,6 +189,12 @@ final class AssertionSearch {
                     .filter(Handle.class::isInstance)
                     .map(Handle.class::cast)
                     .map(to -> new MethodInsnNode(Opcodes.INVOKESTATIC, to.getOwner(), to.getName(), to.getDesc()));
+        }
+        if (code instanceof FieldInsnNode field
+                && field.getOpcode() == Opcodes.GETSTATIC
+                && field.desc.startsWith("L")) {
+            // A constant may be a lambda that asserts, which the static initialiser makes.
+            return Stream.of(new MethodInsnNode(Opcodes.INVOKESTATIC, field.owner, "<clinit>", "()V"));
         }
         return code instanceof MethodInsnNode call ? Stream.of(call) : Stream.empty();
     }

@@ -67,7 +67,7 @@ final class CsvFiles {
         }
     }
 
-    /** The values of an annotation alternate with their keys, and only the two keys in question have lists of names. */
+    /** Removes an attribute that lists file names, and returns them. ASM keeps keys and values in one list, in turn. */
     private static List<String> remove(AnnotationNode source, String key) {
         for (int index = 0; index < source.values.size(); index += 2) {
             if (source.values.get(index).equals(key)) {
@@ -79,7 +79,7 @@ final class CsvFiles {
         return List.of();
     }
 
-    /** Returns what the test names instead. The name of a missing file stays, for the message. */
+    /** Adds a data file to the classes, and returns its new name. A missing file keeps its name, for the message. */
     private String add(String name, String path) {
         return nearest(handedIn, path)
                 .or(() -> nearest(handedOut, path))
@@ -87,7 +87,7 @@ final class CsvFiles {
                 .orElse(name);
     }
 
-    /** Uploads lose their folders, so any file of that name will do. That whose path ends most alike is meant. */
+    /** Uploads lose their folders, so any file of that name will do. Of several, the longest common end of the path wins. */
     private static Optional<byte[]> nearest(Map<String, byte[]> files, String wanted) {
         return files.keySet().stream()
                 .filter(path -> commonEnd(path, wanted) > 0)

@@ -9,7 +9,7 @@ import java.util.List;
  * @param tests those that have run, by name
  * @param leftOut the others, and further code that is not graded, as they stand in the sources
  * @param remarks on the sources, in sentences
- * @param unrelated the names and places, among those tests and that code, of what never uses the lab's classes
+ * @param unrelated the names of the tests that never use the lab's classes, and the places of code that only they use
  */
 public record TestResults(List<OwnTest> tests, List<LeftOut> leftOut, List<String> remarks, List<String> unrelated) {
 

@@ -34,6 +34,8 @@ import java.util.stream.Stream;
 public final class TestRunner {
 
     private static final int REASONS_SHOWN = 20;
+    private static final int NAMES_SHOWN = 5;
+
     /** Tests share the CPU time in groups of this size, so that further tests take none from the first ones. */
     private static final int GROUP_SIZE = 100;
 
@@ -226,8 +228,7 @@ public final class TestRunner {
     private TestResults results() throws Ungradable {
         Set<String> places = leftOut.stream().map(LeftOut::place).collect(Collectors.toCollection(HashSet::new));
         code.traps().stream().filter(trap -> places.add(trap.place())).forEach(leftOut::add);
-        // What neither compiles nor uses the lab's classes belongs to another lab.
-        leftOut.removeIf(one -> one.cause() == Verdict.NOT_COMPILED && unrelated.contains(one.testOrPlace()));
+        foldCodeOfOtherLabs();
         leftOut.sort(LeftOut.ORDER);
         if (results.isEmpty()) {
             throw nothingToGrade();
@@ -237,6 +238,21 @@ public final class TestRunner {
                 .filter(unrelated::contains)
                 .toList();
         return new TestResults(results, leftOut, remarks, shown);
+    }
+
+    /** Code that neither compiles nor uses the lab's classes belongs to another lab, unless it misspells their names. */
+    private void foldCodeOfOtherLabs() {
+        List<LeftOut> folded = leftOut.stream()
+                .filter(one -> one.cause() == Verdict.NOT_COMPILED && unrelated.contains(one.testOrPlace()))
+                .toList();
+        leftOut.removeAll(folded);
+        List<String> tests =
+                folded.stream().flatMap(one -> one.test().stream()).sorted().toList();
+        if (!tests.isEmpty()) {
+            remarks.add("The kit takes these tests for those of another lab, since they do not compile here and name no"
+                    + " class of this lab: " + tests.stream().limit(NAMES_SHOWN).collect(Collectors.joining(", "))
+                    + (tests.size() > NAMES_SHOWN ? " and " + (tests.size() - NAMES_SHOWN) + " more." : "."));
+        }
     }
 
     private Ungradable nothingToGrade() {

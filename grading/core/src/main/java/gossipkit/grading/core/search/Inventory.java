@@ -135,7 +135,7 @@ final class Inventory {
         return data.keySet();
     }
 
-    /** The content of such a file; empty if it is larger than that, or a link, which might lead to another's file. */
+    /** The content of a data file. Empty if it is too large, or a link, which might lead out of the submission. */
     Optional<byte[]> readData(String path, int bytesMax) throws IOException {
         try {
             return Optional.of(data.get(path).read(path, bytesMax + 1)).filter(bytes -> bytes.length <= bytesMax);

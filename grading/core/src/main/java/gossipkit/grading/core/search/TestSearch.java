@@ -1,6 +1,7 @@
 package gossipkit.grading.core.search;
 
 import gossipkit.grading.core.archive.FileKinds;
+import gossipkit.grading.core.base.ClassFiles;
 import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.Reachable;
 import gossipkit.grading.core.base.SourceCode;
@@ -17,6 +18,8 @@ import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.remote.host.Limits;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -45,7 +48,9 @@ final class TestSearch {
     /** The test classes of the tasks, which come with the kit, call this package. */
     private static final String OF_TASKS = "gossipkit.grading.junit.";
 
-    /** Stands for the lab's classes among the paths, and begins the paths of its visible tests. */
+    private static final String CSV_SOURCE = "CsvFileSource";
+
+    /** The made-up path of the lab's classes, and the folder of its visible tests. No real path has two slashes. */
     private static final String OF_LAB = "kit//";
 
     /** As in {@code @MethodSource("bank.Rows#fees")}. */
@@ -100,7 +105,7 @@ final class TestSearch {
             texts.put(pathOf(file), TextFile.decode(reader.bytes(file.tree(), file.path())));
         }
         texts.values().removeIf(text -> text.contains(OF_TASKS));
-        SortedMap<String, String> tests = testsAndHelpers(texts, lab);
+        SortedMap<String, String> tests = testsAndHelpers(texts, lab, hasOwnData(texts, lab));
         return new SubjectSources(name, lab, tests).withData(dataOf(tests));
     }
 
@@ -119,6 +124,7 @@ final class TestSearch {
         TypeIndex<String> types = new TypeIndex<>(lab);
         all.forEach((path, text) -> types.add(path, Outline.of(text)));
         SubjectPackage.usableByTests(lab).forEach(type -> types.add(OF_LAB, type));
+        additionsTo(lab).forEach(type -> types.add(OF_LAB, type));
 
         Map<String, List<String>> uses = new HashMap<>(Map.of(OF_LAB, List.of()));
         all.forEach((path, text) ->
@@ -140,7 +146,7 @@ final class TestSearch {
     private Map<String, byte[]> dataOf(SortedMap<String, String> tests) throws IOException {
         Map<String, byte[]> data = new TreeMap<>();
         List<String> projects = tests.keySet().stream()
-                .filter(path -> tests.get(path).contains("CsvFileSource"))
+                .filter(path -> tests.get(path).contains(CSV_SOURCE))
                 .map(path -> tests.get(path).contains("\"../") ? "" : SubjectSources.projectOf(path))
                 .toList();
         Set<String> named = tests.values().stream()
@@ -162,6 +168,34 @@ final class TestSearch {
         return data;
     }
 
+    /** Whether a data file differs from the handout's, as it does if the learner has added rows for a given test. */
+    private boolean hasOwnData(SortedMap<String, String> tests, Lab lab) throws IOException {
+        Collection<byte[]> given = lab.project().checkFiles(false).values();
+        return dataOf(tests).values().stream()
+                .anyMatch(data -> given.stream().noneMatch(file -> Arrays.equals(file, data)));
+    }
+
+    /** The learner's own main classes that name a class of the lab. A test of one is kept, to say why it is not graded. */
+    private List<String> additionsTo(Lab lab) throws IOException, Ungradable {
+        List<String> ofLab = SubjectPackage.usableByTests(lab);
+        Set<String> packages = ofLab.stream().map(ClassFiles::packageName).collect(Collectors.toSet());
+        List<String> names = ofLab.stream().map(ClassFiles::simpleName).toList();
+        List<String> additions = new ArrayList<>();
+        for (SourceFile file : inventory.sources()) {
+            if (isMain(file) && packages.contains(file.outline().packageName())) {
+                String text = TextFile.decode(file.tree().read(file.path(), Limits.SOURCE_FILE_BYTES));
+                if (!Collections.disjoint(JavaLexer.words(List.of(text)), names)) {
+                    additions.addAll(file.outline().qualifiedTypes());
+                }
+            }
+        }
+        return additions;
+    }
+
+    private static boolean isMain(SourceFile file) {
+        return ("/" + file.path()).contains("/src/main/");
+    }
+
     private List<SourceFile> candidates(Lab lab) {
         LabKind kind = LabKind.of(lab);
         boolean isWholeKit = inventory.sources().stream()
@@ -171,8 +205,7 @@ final class TestSearch {
                 && typeOf(file).endsWith("Test")
                 && !SubjectPackage.classesOf(lab).contains(typeOf(file));
         return inventory.sources().stream()
-                .filter(file -> !("/" + file.path()).contains("/src/main/")
-                        && !file.path().contains("module-info"))
+                .filter(file -> !isMain(file) && !file.path().contains("module-info"))
                 .filter(file -> !kind.isGiven(file.outline()))
                 .filter(isNamedAsTest.or(file -> !isProvidedBy(lab, file)))
                 .toList();
@@ -265,7 +298,8 @@ final class TestSearch {
     }
 
     /** If no file uses a library for tests, all are kept: the compiler or the search for tests will say why. */
-    private static SortedMap<String, String> testsAndHelpers(SortedMap<String, String> texts, Lab lab) {
+    private static SortedMap<String, String> testsAndHelpers(
+            SortedMap<String, String> texts, Lab lab, boolean hasOwnData) {
         TypeIndex<String> types = new TypeIndex<>(lab);
         SortedMap<String, String> given = lab.project().handedOut().tests(false);
         SortedMap<String, String> all =
@@ -285,7 +319,8 @@ final class TestSearch {
         // Copies of the given tests earn nothing, and would use up the limit on the number of tests.
         Set<String> copies = given.values().stream().map(SourceCode::ofJava).collect(Collectors.toSet());
         List<String> own = tests.stream()
-                .filter(path -> !copies.contains(SourceCode.ofJava(texts.get(path))))
+                .filter(path -> !copies.contains(SourceCode.ofJava(texts.get(path)))
+                        || hasOwnData && texts.get(path).contains(CSV_SOURCE))
                 .toList();
         all.keySet().retainAll(types.reachedFrom(own.isEmpty() ? tests : own, all));
         return all.isEmpty() ? texts : all;

@@ -23,7 +23,7 @@ public record CompiledTests(
         classes = Collections.unmodifiableSortedMap(new TreeMap<>(classes));
     }
 
-    /** The same tests after a change of their class files. */
+    /** These tests with other class files. */
     public CompiledTests with(SortedMap<String, byte[]> changed) {
         return new CompiledTests(name, leftOut, unrelated, changed);
     }

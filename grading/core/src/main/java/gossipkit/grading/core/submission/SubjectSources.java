@@ -73,7 +73,7 @@ public record SubjectSources(String name, Lab lab, SortedMap<String, String> fil
         return SourceCode.hash(code);
     }
 
-    /** The same with data files for {@code @CsvFileSource}. As texts among the files, they are hashed and sent with them. */
+    /** Adds data files for {@code @CsvFileSource}. They become texts among the files, and so are hashed and sent too. */
     public SubjectSources withData(Map<String, byte[]> data) {
         SortedMap<String, String> all = new TreeMap<>(files);
         // The usual alphabet has the slash, and the hash of the code would take two of them for a comment.

@@ -126,6 +126,7 @@ class OwnTestsCompilerTest {
             strings = {
                 "@org.jetbrains.annotations.NotNull Object field;",
                 "@Owner(value = Team.RED) class Inner { @Pure void a(@Nls String s) { @Nls String t = s; } }",
+                "@DataSource @BusinessRule void a() {}",
                 "java.util.List<@Nullable String> a() { return null; }"
             })
     void aLabelFromALibraryThatTheKitLacksIsIgnored(String body) throws Ungradable {

@@ -21,6 +21,7 @@ class AssertionSearchTest {
             class Given {
                 static void holds(boolean b) { assert b; }
                 static void near(int a) { if (a > 1) throw new IllegalStateException(); }
+                static final java.util.function.IntConsumer SMALL = a -> near(a);
                 static void indirect() { holds(true); }
                 static String load() throws Exception { return "assert and throw"; /* throw */ }
                 static void read() throws Exception { try (var in = new java.io.StringReader("")) { in.read(); } }
@@ -62,6 +63,7 @@ class AssertionSearchTest {
             true  | void test() { assertThat(checkout()).isTrue(); }
             true  | void test() { Given.near(1); }
             true  | void test() { Given.indirect(); }
+            true  | void test() { Given.SMALL.accept(1); }
             true  | void test() { new Tested().equals(new Full()); }
             true  | void test() { Rule.USUAL.apply(); }
             true  | void test() { new Tested().verify(new Strict()); }

@@ -118,6 +118,19 @@ class OwnTestsTest {
     }
 
     @Test
+    void aTestOfAnOwnMainClassThatUsesTheLabIsTaken() throws Exception {
+        String head = "package gossipkit.exercise.sets; import org.junit.jupiter.api.Test; ";
+        save("src/main/java/Pair.java", head + "class Pair { ReplicatedSet left; }");
+        save("src/main/java/Kettle.java", head + "class Kettle {}");
+        save("src/test/java/MyTest.java", head + "class MyTest { ReplicatedSet set; }");
+        save("src/test/java/PairTest.java", head + "class PairTest { Pair pair; }");
+        save("src/test/java/KettleTest.java", head + "class KettleTest { Kettle kettle; }");
+
+        assertThat(find(folder.toString()).files())
+                .containsOnlyKeys("src/test/java/MyTest.java", "src/test/java/PairTest.java");
+    }
+
+    @Test
     void onlyTheNamedDataOfTheSameProjectIsTakenWithinTheLimit() throws Exception {
         save("two/src/test/java/MyTest.java", """
                 import org.junit.jupiter.api.Test;

@@ -29,7 +29,7 @@ public record GradeRequest(
         JavaRelease java,
         SortedMap<String, String> failures) {
 
-    /** Jobs of earlier releases of the kit lack up to three of the last components. */
+    /** Jobs of earlier releases of the kit may lack {@code dropped}, {@code java} and {@code failures}. */
     public GradeRequest {
         dropped = dropped == null ? List.of() : dropped;
         java = java == null ? JavaRelease.DEFAULT : java;

@@ -160,7 +160,7 @@ public final class QueueWorker implements AutoCloseable {
                 scheduler::resume, CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS));
     }
 
-    /** A job's attempts count anew while there is hope in another worker, so a broken one cannot use them up. */
+    /** A job's attempts start again while a busy worker has yet to try it, so a broken worker cannot use them up. */
     private void handBack(
             ExecutionComplete failure, ExecutionOperations<GradeRequest> job, String worker, String reason)
             throws SQLException {

@@ -46,7 +46,7 @@ public final class ReportFiles {
         return Collections.unmodifiableMap(files);
     }
 
-    /** The files of {@link GradeReport#forUpload}. The two in which programs read the verdict keep the exact one. */
+    /** The files of {@link GradeReport#forUpload}. Programs read the verdict in JSON and XML, so these keep the original. */
     public static Map<String, String> ofUpload(GradeReport report, String subject, int hintSteps, Feedback feedback) {
         Map<String, String> files = new LinkedHashMap<>(of(report.forUpload(), subject, hintSteps, feedback));
         files.put("report.json", JsonReport.of(report));
