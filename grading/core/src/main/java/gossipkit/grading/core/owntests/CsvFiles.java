@@ -32,7 +32,7 @@ final class CsvFiles {
         this.handedOut = sources.lab().project().checkFiles(false);
     }
 
-    /** Those tests, with the files that they name among their classes. */
+    /** Adds each data file that the tests name to their classes. */
     static CompiledTests addedTo(CompiledTests tests, SubjectSources sources) {
         CsvFiles files = new CsvFiles(sources);
         tests.classes().forEach((name, bytes) -> files.classes.put(name, ClassFiles.edited(bytes, files::redirect)));

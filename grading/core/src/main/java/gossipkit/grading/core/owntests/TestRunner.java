@@ -249,8 +249,9 @@ public final class TestRunner {
         List<String> tests =
                 folded.stream().flatMap(one -> one.test().stream()).sorted().toList();
         if (!tests.isEmpty()) {
-            remarks.add("The kit takes these tests for those of another lab, since they do not compile here and name no"
-                    + " class of this lab: " + tests.stream().limit(NAMES_SHOWN).collect(Collectors.joining(", "))
+            remarks.add("These tests are not graded. They do not compile here and name no class of this lab, so they"
+                    + " may belong to another lab: "
+                    + tests.stream().limit(NAMES_SHOWN).collect(Collectors.joining(", "))
                     + (tests.size() > NAMES_SHOWN ? " and " + (tests.size() - NAMES_SHOWN) + " more." : "."));
         }
     }
