@@ -18,6 +18,12 @@
 @template.report.check(check = failure.get(), page = view.page(), open = failure.isFirst() && !view.open())
 @endif
 @endfor
+@if(!view.item().writtenAdvice().isEmpty())
+<p class="above soft">Advice: these failures cost no points.</p>
+@endif
+@for(var advice : view.item().writtenAdvice())
+@template.report.check(check = advice, page = view.page(), open = false)
+@endfor
 @template.report.names(heading = "Not written yet", names = view.unwritten())
 @template.report.names(heading = "Passed", names = view.passed())
 `)

@@ -13,10 +13,13 @@
 @if(page.next().isPresent())
 <p>Next: <strong class="quoted">${page.next().get()}</strong></p>
 @endif
-@if(page.mistake().isPresent())
-<p class="bad"><strong>${page.mistake().get()}</strong></p>
-@endif
+@for(var obstacle : page.obstacles())
+<p class="bad"><strong>${obstacle}</strong></p>
+@endfor
 <p class="soft">${page.checks()}</p>
+@if(Result.advice(page.report()).isPresent())
+<p class="soft">${Result.advice(page.report()).get()}. Each task shows its own.</p>
+@endif
 @else
 <h2 class="bad">${page.result()}</h2>
 @if(page.apology().isPresent())

@@ -45,7 +45,8 @@ public final class ScoreInputs {
         shared.put(
                 Input.COURSE,
                 List.of(points, mistakes, lab.terms().dropped(), lab.java().number())
-                        .toString());
+                                .toString()
+                        + (lab.terms().rules() ? "" : " rules=false"));
         shared.put(Input.CHECKS, Fingerprint.ofChecks(lab, true));
         shared.put(Input.SEED, seed.toString());
         shared.put(Input.ISOLATION, isolation);

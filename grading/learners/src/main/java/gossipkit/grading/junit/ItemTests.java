@@ -155,7 +155,9 @@ public final class ItemTests {
                 .map(FailureGroup::first)
                 .or(() -> report.diagnosis()
                         .nextTask()
-                        .flatMap(task -> task.failures().stream().findFirst()))
+                        .flatMap(task -> task.failures().stream()
+                                .filter(check -> !task.isAdvice(check))
+                                .findFirst()))
                 .or(report.diagnosis()::leadingGuarantee);
         leading.ifPresent(check -> lastGrades.rememberTests(starter, List.of(check)));
         return leading.map(check -> "\n" + fullText(check.replayedByName()).stripTrailing() + "\n")
@@ -164,7 +166,11 @@ public final class ItemTests {
 
     private String closingLines(GradeReport report) {
         Optional<String> next = Result.next(report).filter(any -> refusal.isEmpty());
+        String allFailures = KitCommand.ON_TERMINAL.line("grade", starter.argument(), "--all-failures");
         return "\n" + lab + ": " + Result.of(report) + "\n" + TextReport.score(report, Paint.PLAIN) + "\n"
+                + Result.advice(report)
+                        .map(count -> "  " + count + ": see " + allFailures + "\n")
+                        .orElse("")
                 + next.map(task -> "  Next: " + task + "\n").orElse("");
     }
 
@@ -186,7 +192,7 @@ public final class ItemTests {
     /**
      * A check runs only when its test does: an editor may have selected just one.
      *
-     * @param chosen whether they were chosen by name or in an editor. If not, a task has at most one red test
+     * @param chosen whether they were chosen by name or in an editor. If not, a learner gets at most one red test for each task
      */
     Stream<DynamicTest> tests(Item item, boolean chosen) {
         LoadedSubject subject = load(item);
@@ -236,8 +242,10 @@ public final class ItemTests {
                 .filter(one -> one.id().equals(check.id()))
                 .findFirst()
                 .orElseThrow();
-        if (result.passed()) {
+        boolean isAdvice = report.allItems().stream().anyMatch(task -> task.isAdvice(result));
+        if (result.passed() || isAdvice) {
             green.add(check);
+            Assumptions.assumeFalse(isAdvice, () -> "advice: " + FailureText.reason(result, REASON_CHARS_MAX));
             return;
         }
         boolean inFull = red.isEmpty()
@@ -248,7 +256,7 @@ public final class ItemTests {
         red.put(check, result);
         lastGrades.rememberTests(starter, List.copyOf(red.values()));
         String reason = FailureText.reason(result, REASON_CHARS_MAX);
-        if (!failedTasks.add(check.item()) && !chosen) {
+        if (!failedTasks.add(check.item()) && !chosen && starter instanceof Subject.Starter) {
             Assumptions.abort(reason);
         }
         Optional<StackTraceElement> frame =

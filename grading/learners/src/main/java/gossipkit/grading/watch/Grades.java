@@ -46,7 +46,8 @@ record Grades(Optional<GradeReport> newest, Set<Item> fresh, Optional<GradeRepor
         String printed = fresh.isEmpty() ? "" : newest.map(GradeReport::printed).orElse("");
         Set<Item> known = new TreeSet<>(fresh);
         known.add(graded);
-        return new Grades(Optional.of(report.with(all, printed + report.printed())), known, Optional.empty());
+        return new Grades(
+                Optional.of(report.with(all, printed + report.printed()).withAdvice()), known, Optional.empty());
     }
 
     /** The newest report of each item, in the rubric's order. */

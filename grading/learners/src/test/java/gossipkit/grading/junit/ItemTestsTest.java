@@ -9,8 +9,11 @@ import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Swim;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CourseLabs;
 import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;
+import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.Origin;
@@ -26,6 +29,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -296,5 +300,36 @@ class ItemTestsTest {
                     failures.put(test.getDisplayName(), thrown == null ? "" : thrown.toString());
                 });
         return failures;
+    }
+
+    @Test
+    void eachFailedCheckOfAMutantIsRedAndOnlyOneIsShownInFull() throws Ungradable {
+        Subject mutant = new Subjects().parse("mutant:no-indirect-probe");
+        ItemTests tests = new ItemTests(mutant, new Subjects(), CheckCatalogue.of(Swim.LAB), grades());
+
+        assertThat(outcomes(tests, "indirect_probe", false))
+                .filteredOn(Objects::nonNull)
+                .hasSizeGreaterThan(2)
+                .hasOnlyElementsOfType(CheckFailure.class)
+                .filteredOn(thrown -> thrown.toString().lines().count() > 2)
+                .hasSize(1);
+    }
+
+    @Test
+    void adviceIsSkippedAndNotRed() {
+        Lab lab = CourseLabs.of("swim", "rules: false");
+        SubjectLoader careless = starter -> new Subjects()
+                .load(new SubjectSources(
+                        starter.name(),
+                        lab,
+                        new Subjects().find("mutant:a-newcomer-shifts-the-turn").files()));
+        ItemTests tests = new ItemTests(new Subjects().starter(lab), careless, CheckCatalogue.of(lab), grades());
+
+        assertThat(outcomes(tests, "probe_cycle", true))
+                .filteredOn(Objects::nonNull)
+                .isNotEmpty()
+                .allSatisfy(thrown -> assertThat(thrown)
+                        .isInstanceOf(TestAbortedException.class)
+                        .hasMessageContaining("advice: "));
     }
 }

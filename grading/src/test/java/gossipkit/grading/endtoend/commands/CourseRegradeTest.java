@@ -111,6 +111,32 @@ class CourseRegradeTest {
         assertThat(results("fresh")).containsEntry("grades.csv", before);
     }
 
+    @Test
+    void aRegradeFollowsTheKeyForRulesWithoutRunningAnything() throws Exception {
+        new Subjects().find("mutant:" + MUTANT).files().forEach((name, text) -> write("class/ada/" + name, text));
+        String batch = "batch class --unsafe --jobs 1";
+        kit(batch);
+
+        write("course/course.yaml", "labs: {versions: {rules: false}}");
+        assertThat(kit(batch)).contains(NOTHING, "the course's settings changed");
+        assertSameAsFresh(batch);
+    }
+
+    @Test
+    void theKeyForRulesWarnsOfAnOwnCheckAndIsRefusedWithoutEssentialChecks() throws Exception {
+        write(
+                "course/checks/versions/SelfMergeChecks.java",
+                Files.readString(folder.resolve("course/checks/README.md")).split("```(java)?\n")[1]);
+        write("course/course.yaml", "labs: {versions: {rules: false}}");
+        assertThat(kit("course check")).contains("earns nothing");
+
+        importTwice();
+        write("course/course.yaml", "labs: {twice: {rules: false}}");
+        Process refused = start("course check");
+        assertThat(refused.getInputStream()).asString(StandardCharsets.UTF_8).contains("has no essential checks");
+        assertThat(refused.waitFor()).isEqualTo(2);
+    }
+
     private void importTwice() throws Exception {
         write("twice/Doubler.java", "public class Doubler {\npublic int of(int n) {\nreturn 2 * n;\n}\n}\n");
         write("twice/TwiceTest.java", """

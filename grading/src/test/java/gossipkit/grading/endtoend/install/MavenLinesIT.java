@@ -97,7 +97,12 @@ class MavenLinesIT {
     @Order(3)
     void theMutantIsRedWithItsRuleAndOneDiagram() throws Exception {
         assertThat(run(RED, inReadme("-Dmutant")))
-                .contains("rule P4", "on the mutant no-indirect-probe", "Next: task 5")
+                .contains(
+                        "rule P4",
+                        "on the mutant no-indirect-probe",
+                        "Next: task 5",
+                        "a-silent-member-is-probed-through-others")
+                .containsPattern("Tests run: \\d{3}, Failures: \\d+, Errors: 0, Skipped: 0")
                 .containsOnlyOnce("node1 with scripted peers");
     }
 

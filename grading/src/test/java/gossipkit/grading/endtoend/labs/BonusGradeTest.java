@@ -127,6 +127,38 @@ class BonusGradeTest {
         assertThat(grader.grade(starter, 1, Optional.empty())).isEqualTo(grader.grade(base, 1, Optional.empty()));
     }
 
+    /** With this first class, the starter of the bonus passes an essential check. */
+    @Test
+    @Tag("exhaustive")
+    void theStarterOfTheBonusEarnsNothingUntilItsCodeIsEdited() throws Ungradable, IOException {
+        String starter = Files.readString(KitFolder.find().exercise(Swim.LAB).resolve(Swim.BONUS_FILE));
+
+        assertThat(besideNewestFirst("// Ada\r\n" + starter).bonusItems())
+                .as("renew bonus-starter.sha256 after an edit of the starter")
+                .isEmpty();
+        assertThat(besideNewestFirst(starter.replaceFirst("class Advanced.*\\{", "$0 int begun;"))
+                        .bonus())
+                .isGreaterThan(Points.ZERO);
+    }
+
+    private static GradeReport besideNewestFirst(String bonus) throws Ungradable {
+        Subjects subjects = new Subjects();
+        TreeMap<String, String> files =
+                new TreeMap<>(subjects.find("src/test/resources/first-page").files());
+        files.compute(
+                Swim.FILE,
+                (name, text) -> text.replace("news.put(id, 0);", "news.remove(id); news.put(id, 0);")
+                        .replace("news.keySet().stream()", "newestFirst().stream()")
+                        .replace(
+                                "// Helpers",
+                                "List<MemberId> newestFirst() { var ids = new ArrayList<>(news.keySet());"
+                                        + " java.util.Collections.reverse(ids); return ids; }"));
+        files.put(Swim.BONUS_FILE, bonus);
+        try (LoadedSubject subject = subjects.load(Swim.sources("ada", files))) {
+            return new Grader(CheckCatalogue.of(Swim.LAB), SuiteSettings.outcomesOnly()).gradeTasks(subject, 1);
+        }
+    }
+
     @Test
     @Tag("exhaustive")
     void theStarterOfTheBonusBesideAFinishedBaseIsNotSpokenOf() throws Ungradable, IOException {

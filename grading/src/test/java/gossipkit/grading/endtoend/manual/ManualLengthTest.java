@@ -4,18 +4,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.fixtures.Checkout;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The tutorial stays short. Words are counted as {@code wc -w} counts them. */
+/** The first pages stay short. Words are counted as {@code wc -w} counts them. */
 class ManualLengthTest {
 
     @Test
     void theTutorialHasUnder700Words() {
-        assertThat(words(Checkout.path("grading/docs/TUTORIAL.md"))).isLessThan(700);
+        assertThat(words(TextFile.read(Checkout.path("grading/docs/TUTORIAL.md"))))
+                .isLessThan(700);
     }
 
-    private static int words(Path page) {
-        return TextFile.read(page).strip().split("\\s+").length;
+    @ParameterizedTest
+    @ValueSource(strings = {"README.md", "README.fr.md"})
+    void theFirstPageOfSwimHasAtMost700Words(String name) {
+        String[] sections =
+                TextFile.read(Checkout.path("exercise/swim/" + name)).split("\\R## ");
+
+        assertThat(sections[1]).contains("| 10 `fanout_limit` |");
+        assertThat(words(sections[0]) + words(sections[1])).isLessThanOrEqualTo(700);
+    }
+
+    private static int words(String text) {
+        return text.strip().split("\\s+").length;
     }
 }

@@ -57,6 +57,9 @@ class TerminalReportTest {
             first.first().replay().ifPresent(token -> labels.add("    replay "));
         });
 
+        if (report.unmetGuarantees().stream().anyMatch(CheckReport::breaksGuarantee)) {
+            labels.add("roken guarantee: ");
+        }
         LostPointsTest.assertExplained(report);
         for (int hints : List.of(1, 3)) {
             String screen = screen(report, hints);

@@ -68,6 +68,16 @@ class ReportPageTest {
     }
 
     @Test
+    void theHeadNamesTheBrokenGuaranteeAndTheNextTaskOnce() {
+        browser.open(report);
+
+        assertThat(browser.find(".score").getText())
+                .contains("guarantee: lost messages rarely make a running member a suspect")
+                .containsOnlyOnce("Next")
+                .doesNotContain("is next");
+    }
+
+    @Test
     void onAPhoneTheFirstFailureStandsOnceAndItsDiagramBeginsOnTheFirstScreen() {
         browser.open(report, 390, "light");
 

@@ -1,6 +1,9 @@
 package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.base.JavaLexer;
+import gossipkit.grading.core.base.Resource;
+import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
@@ -51,6 +54,9 @@ final class BonusRun {
         if (subject.bonus().usable().isEmpty()) {
             return Result.without(subject.bonus().problem());
         }
+        if (isStarter(subject)) {
+            return Result.NONE;
+        }
         try {
             int before = catalogue.base().size() + catalogue.guarantees().size();
             SuiteResult essential = suite.run(subject, seed, catalogue.bonusEssentials(), after(before, progress));
@@ -86,6 +92,29 @@ final class BonusRun {
         return (done, total) -> progress.ended(
                 before + done,
                 catalogue.checks().size() + catalogue.guarantees().size());
+    }
+
+    /**
+     * Whether the bonus class is the starter's, apart from comments and layout. The checks cannot tell: a starter that
+     * passes its calls on to the first class may pass some of them. The kit knows the starter by a checksum.
+     */
+    private static boolean isStarter(LoadedSubject subject) {
+        String checksums = "/gossipkit/tests/" + subject.lab() + "/bonus-starter.sha256";
+        String file = subject.lab().bonus().orElseThrow().file();
+        return BonusRun.class.getResource(checksums) != null
+                && subject.origin()
+                        .map(origin -> origin.sources().files().get(file))
+                        .map(BonusRun::checksum)
+                        .filter(Resource.text(BonusRun.class, checksums)::contains)
+                        .isPresent();
+    }
+
+    /** Leaves out the package and the imports, which editors and the grader rearrange. */
+    static String checksum(String source) {
+        String code = String.join(" ", JavaLexer.tokens(source));
+        return new Sha256()
+                .add(code.replaceAll("\\b(package|import) [^;]*; ", ""))
+                .hex();
     }
 
     /** Nobody has begun with it as long as the calls that the first class does not have are not written. */

@@ -57,7 +57,9 @@ public final class Fingerprint {
         return lab.items().stream()
                 .map(item -> item.id() + "=" + item.points())
                 .collect(Collectors.joining(
-                        " ", lab.passMark() + " " + lab.terms().dropped() + lab.classicMistakes(), ""));
+                        " ",
+                        lab.passMark() + " " + lab.terms().dropped() + lab.classicMistakes(),
+                        lab.terms().rules() ? "" : " rules=false"));
     }
 
     /**

@@ -176,7 +176,7 @@ public final class Grader {
                     subject.origin().map(origin -> origin.compiled().remarks()).orElse(List.of()));
             List<CheckResult> both =
                     Stream.concat(checks.stream(), ofBonus.stream()).toList();
-            GradeReport shown = states.addTo(report, subject, both);
+            GradeReport shown = states.addTo(report.withAdvice(), subject, both);
             return suspects.addTo(shown, subject, both, all.passed());
         } catch (GraderFault fault) {
             String reason = told(fault);

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  * The marking table. Without its essential check an item is worth nothing. With it, it is worth a quarter of its
  * points, and each of its rules that no failed check blames earns an equal share of the rest. Full points are only for
  * items that lose no share. A check that names no rule counts as a rule of its own, with its {@link Weights weight}. An
- * item without an essential check, as in an imported lab, has no such quarter.
+ * item without an essential check, as in an imported lab, has no such quarter. If a course sets
+ * {@code rules: false}, the essential checks alone decide the points of each task that has one.
  */
 public final class Rubric {
 
@@ -58,7 +59,8 @@ public final class Rubric {
     public static GradeReport scoredAnew(GradeReport report) {
         Lab lab = report.lab();
         return report.with(scoredAnew(lab, report.items()), scoredAnew(lab, report.bonusItems()))
-                .withGuarantees(toldBy(lab, report.guarantees()));
+                .withGuarantees(toldBy(lab, report.guarantees()))
+                .withAdvice();
     }
 
     private static List<ItemReport> scoredAnew(Lab lab, List<ItemReport> items) {
@@ -112,10 +114,25 @@ public final class Rubric {
                 item,
                 better.points(),
                 better.checks().stream().filter(isDropped.negate()).toList(),
-                checks.stream().filter(isDropped).toList());
+                checks.stream().filter(isDropped).toList(),
+                List.of());
     }
 
     private static ItemReport scored(Lab lab, Item item, List<CheckReport> checks) {
+        return lab.terms().rules() || checks.stream().noneMatch(CheckReport::essential)
+                ? byRules(lab, item, checks)
+                : byEssentialChecks(item, checks);
+    }
+
+    private static ItemReport byEssentialChecks(Item item, List<CheckReport> checks) {
+        boolean earned = checks.stream().filter(CheckReport::essential).allMatch(CheckReport::passed);
+        return new ItemReport(
+                item,
+                earned ? Points.of(item.points()) : Points.ZERO,
+                checks.stream().map(check -> check.withWorth(Optional.empty())).toList());
+    }
+
+    private static ItemReport byRules(Lab lab, Item item, List<CheckReport> checks) {
         Weights weights = lab.weights();
         ToDoubleFunction<CheckReport> weight =
                 check -> check.rules().isEmpty() ? weights.of(check.id()).doubleValue() : 0;

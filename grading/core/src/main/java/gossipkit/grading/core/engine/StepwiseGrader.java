@@ -105,7 +105,9 @@ public final class StepwiseGrader {
         }
         report.allChecks().filter(one -> one.id().equals(check.id())).forEach(one -> results.put(one.id(), one));
         report.items().forEach(task -> task.dropped().forEach(one -> results.put(one.id(), one)));
-        return report;
+        // Whether a failure is only advice depends on the essential checks, which have run before it.
+        List<Item> task = report.items().stream().map(ItemReport::item).toList();
+        return report.with(scored(task).toList(), report.bonusItems()).withAdvice();
     }
 
     /**
@@ -122,7 +124,8 @@ public final class StepwiseGrader {
                 .filter(task -> !task.checks().isEmpty())
                 .toList();
         GradeReport total = step.with(scored(grader.lab().exercise().items()).toList(), bonus);
-        return Optional.of(total.withGuarantees(resultsOf(catalogue.guarantees().stream())))
+        return Optional.of(total.withGuarantees(resultsOf(catalogue.guarantees().stream()))
+                        .withAdvice())
                 .filter(any -> complete);
     }
 

@@ -87,10 +87,7 @@ final class SuspectSearch {
     }
 
     private static ItemReport withoutHidden(ItemReport item) {
-        return new ItemReport(
-                item.item(),
-                item.points(),
-                item.checks().stream().filter(check -> !check.hidden()).toList());
+        return item.only(check -> !check.hidden());
     }
 
     private static Suspects best(Spectrum spectrum, Probes probes, Origin origin) {

@@ -23,6 +23,7 @@ import java.util.function.BiConsumer;
  * @param parts what each part of the final mark is worth, in the course's order; empty if the code is all
  * @param maxIfNotPassed the highest final mark without a pass
  * @param autograderPoints what Gradescope awards if all that the kit grades there is correct
+ * @param rules whether rules earn points. If not, a task's essential checks decide all its points
  */
 public record CourseTerms(
         Optional<String> course,
@@ -32,7 +33,8 @@ public record CourseTerms(
         Optional<LatePolicy> late,
         Map<String, Integer> parts,
         Optional<Integer> maxIfNotPassed,
-        Optional<BigDecimal> autograderPoints) {
+        Optional<BigDecimal> autograderPoints,
+        boolean rules) {
 
     /** The terms of a lab as its card has it. */
     public static final CourseTerms NONE = named(Optional.empty());
@@ -41,6 +43,19 @@ public record CourseTerms(
     public CourseTerms {
         dropped = Collections.unmodifiableSortedSet(new TreeSet<>(dropped));
         parts = Collections.unmodifiableMap(new LinkedHashMap<>(parts));
+    }
+
+    /** Terms under which rules earn points. */
+    public CourseTerms(
+            Optional<String> course,
+            Optional<String> deadline,
+            Optional<Integer> hints,
+            SortedSet<String> dropped,
+            Optional<LatePolicy> late,
+            Map<String, Integer> parts,
+            Optional<Integer> maxIfNotPassed,
+            Optional<BigDecimal> autograderPoints) {
+        this(course, deadline, hints, dropped, late, parts, maxIfNotPassed, autograderPoints, true);
     }
 
     /** The terms of a lab for which a course sets nothing. */

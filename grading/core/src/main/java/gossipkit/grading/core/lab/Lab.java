@@ -118,7 +118,8 @@ public record Lab(
                 terms.late(),
                 terms.parts(),
                 terms.maxIfNotPassed(),
-                terms.autograderPoints());
+                terms.autograderPoints(),
+                terms.rules());
         return with(passMark, Item::points, classicMistakes, others, java);
     }
 

@@ -22,6 +22,7 @@ final class LabSettings {
     private static final String HINTS = "hints";
     private static final String GUARANTEES = "guarantees";
     private static final String MISTAKES = "classicMistakes";
+    private static final String RULES = "rules";
     private static final String LATE = "late";
     private static final String PARTS = "parts";
     private static final String CAP = "maxIfNotPassed";
@@ -34,6 +35,7 @@ final class LabSettings {
             HINTS,
             GUARANTEES,
             MISTAKES,
+            RULES,
             LATE,
             PARTS,
             CAP,
@@ -80,7 +82,8 @@ final class LabSettings {
                         find(keys, LATE).map(LatePolicy::read),
                         find(keys, PARTS).map(LabSettings::parts).orElse(Map.of()),
                         find(keys, CAP).map(node -> node.number(0, FULL)),
-                        find(keys, AUTOGRADER).map(LabSettings::autograderPoints)),
+                        find(keys, AUTOGRADER).map(LabSettings::autograderPoints),
+                        find(keys, RULES).map(node -> rules(node, card)).orElse(true)),
                 card.java());
     }
 
@@ -141,6 +144,14 @@ final class LabSettings {
         return chosen;
     }
 
+    private static boolean rules(CardNode node, Lab card) {
+        if (!node.yesOrNo() && card.essential().isEmpty()) {
+            throw node.wrongKey("cannot be false, since the lab " + card
+                    + " has no essential checks. Remove it, or give the tasks an \"essential\" check in lab.yaml");
+        }
+        return node.yesOrNo();
+    }
+
     private static Map<String, Integer> parts(CardNode all) {
         Map<String, Integer> parts = new LinkedHashMap<>();
         all.entries().forEach((name, node) -> {
@@ -176,6 +187,9 @@ final class LabSettings {
         settings.put(JavaSetting.KEY, lab.java().number());
         terms.hints().ifPresent(hints -> settings.put(HINTS, hints));
         settings.put(PASS_MARK, lab.passMark()).put(GUARANTEES, !terms.drops(Item.GUARANTEES.id()));
+        if (!terms.rules()) {
+            settings.put(RULES, false);
+        }
         ArrayNode letters = settings.putArray(MISTAKES);
         lab.classicMistakes().forEach(mistake -> letters.add(mistake.letter()));
         ObjectNode points = settings.putObject(POINTS);

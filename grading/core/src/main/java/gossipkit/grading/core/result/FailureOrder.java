@@ -82,10 +82,14 @@ final class FailureOrder {
         }
     }
 
+    private static List<CheckReport> withoutAdvice(ItemReport task) {
+        return task.failures().stream().filter(check -> !task.isAdvice(check)).toList();
+    }
+
     /** Begins with the first task that has a visible failure. */
     static List<FailureGroup> byTask(List<ItemReport> items) {
         Set<String> idsOfFirst = items.stream()
-                .map(ItemReport::failures)
+                .map(FailureOrder::withoutAdvice)
                 .filter(failures -> failures.stream()
                         .anyMatch(check -> !check.hidden() && !check.didNotRun() && !check.isUnwritten()))
                 .limit(1)
@@ -98,7 +102,8 @@ final class FailureOrder {
     /** Urgent failures first, then the earliest task; within a task, an essential check, and then the shortest run. */
     static List<FailureGroup> of(List<ItemReport> items, Predicate<CheckReport> isUrgent) {
         Map<Object, List<Failed>> byCause = items.stream()
-                .flatMap(item -> item.failures().stream().map(check -> new Failed(item, check, isUrgent.test(check))))
+                .flatMap(item ->
+                        withoutAdvice(item).stream().map(check -> new Failed(item, check, isUrgent.test(check))))
                 .filter(failed -> !failed.check().isUnwritten())
                 .collect(Collectors.groupingBy(
                         failed -> failed.check().cause(), LinkedHashMap::new, Collectors.toList()));

@@ -54,7 +54,7 @@ public record GradeDiagnosis(GradeReport report) {
         }
         List<CheckReport> unmet = report.unmetGuarantees();
         List<CheckReport> failures = ItemReport.failures(report.items()).stream()
-                .filter(check -> unmet.stream().anyMatch(guarantee -> canExplain(check, guarantee)))
+                .filter(this::canExplainGuarantee)
                 .toList();
         if (failures.isEmpty() && unmet.stream().anyMatch(guarantee -> guarantee.outcome() == Outcome.FAILED)) {
             failures = ItemReport.failures(tasksThatGuaranteesNeed());
@@ -71,7 +71,14 @@ public record GradeDiagnosis(GradeReport report) {
                 .toList();
         return report.items().stream()
                 .filter(task -> ids.contains(task.item().id()))
+                .map(task -> task.only(check -> !task.isAdvice(check)))
                 .toList();
+    }
+
+    /** Whether guarantees prevent the pass, and that failure of a task can be the reason. */
+    boolean canExplainGuarantee(CheckReport check) {
+        return leadingGuarantee().isPresent()
+                && report.unmetGuarantees().stream().anyMatch(guarantee -> canExplain(check, guarantee));
     }
 
     private boolean canExplain(CheckReport check, CheckReport guarantee) {
@@ -123,7 +130,8 @@ public record GradeDiagnosis(GradeReport report) {
 
     /** The lines that may cause the first failure of a public check. */
     public Suspects suspects() {
-        return report.allFailures().stream()
+        return report.allItems().stream()
+                .flatMap(task -> task.failures().stream().filter(check -> !task.isAdvice(check)))
                 .map(CheckReport::suspects)
                 .filter(found -> !found.lines().isEmpty())
                 .findFirst()

@@ -100,6 +100,12 @@ public record GradeReport(
         return new GradeDiagnosis(this);
     }
 
+    /** This report with the {@link Advice} of each task marked, if the course gives no points for rules. */
+    public GradeReport withAdvice() {
+        Advice advice = new Advice(this);
+        return lab().terms().rules() ? this : with(advice.markedIn(items), advice.markedIn(bonusItems));
+    }
+
     /** The same, had the subject run elsewhere. */
     public GradeReport withIsolation(Isolation another) {
         return with(new GradeHeader(header.kit(), lab(), subject(), header.seed(), another));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import gossipkit.grading.core.lab.Item;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -13,31 +14,55 @@ import java.util.function.UnaryOperator;
  * @param points what it earned
  * @param checks its checks, in the catalogue's order
  * @param dropped its checks that the course drops. They are not shown, and count only if that gives more points
+ * @param advice the ids of its failed checks that cost nothing, under {@code rules: false}
  */
 public record ItemReport(
         Item item,
         Points points,
         List<CheckReport> checks,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CheckReport> dropped) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<CheckReport> dropped,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> advice) {
 
     /** A cached grade leaves an empty list out. */
     public ItemReport {
         dropped = dropped == null ? List.of() : dropped;
+        advice = advice == null ? List.of() : advice;
     }
 
     /** A task of which no check is dropped. */
     public ItemReport(Item item, Points points, List<CheckReport> checks) {
-        this(item, points, checks, List.of());
+        this(item, points, checks, List.of(), List.of());
     }
 
-    /** Whether it earned all that it is worth, and its checks without weight have passed too. */
+    /** Whether it earned all that it is worth, and no failure is left but advice. */
     public boolean isFull() {
-        return points.equals(Points.of(item.points())) && failures().isEmpty();
+        return hasAllPoints() && failures().stream().allMatch(this::isAdvice);
+    }
+
+    boolean hasAllPoints() {
+        return points.equals(Points.of(item.points()));
+    }
+
+    /** Whether that check of this task has failed at no cost. */
+    public boolean isAdvice(CheckReport check) {
+        return advice.contains(check.id());
+    }
+
+    /** This task with only the chosen checks. The points stay. */
+    public ItemReport only(Predicate<CheckReport> chosen) {
+        return new ItemReport(item, points, checks.stream().filter(chosen).toList(), dropped, advice);
+    }
+
+    /** The failures that cost nothing. A check that stops at a TODO or did not run gives no advice. */
+    public List<CheckReport> writtenAdvice() {
+        return failures().stream()
+                .filter(check -> isAdvice(check) && !check.isUnwritten() && !check.didNotRun())
+                .toList();
     }
 
     /** Applies the change to each check of this task. The points stay. */
     ItemReport withEachCheck(UnaryOperator<CheckReport> change) {
-        return new ItemReport(item, points, checks.stream().map(change).toList(), dropped);
+        return new ItemReport(item, points, checks.stream().map(change).toList(), dropped, advice);
     }
 
     /** Those that did not pass. */
@@ -58,6 +83,9 @@ public record ItemReport(
     /** How many checks failed, in words; empty if none did. */
     public String remark() {
         String none = item.points() == 0 ? "only your instructor has its checks" : "no checks";
+        if (isFull() && !advice.isEmpty()) {
+            return "done, with advice";
+        }
         return checks.isEmpty() ? none : remark(checks);
     }
 

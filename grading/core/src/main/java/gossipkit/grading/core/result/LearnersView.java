@@ -50,12 +50,17 @@ public record LearnersView(boolean hiddenChecks, boolean seed) {
 
     private ItemReport of(ItemReport item) {
         List<CheckReport> checks = new ArrayList<>();
+        List<String> advice = new ArrayList<>();
         int hidden = 0;
         for (CheckReport check : item.checks()) {
             boolean unnamed = check.hidden() && !hiddenChecks;
-            checks.add(unnamed ? check.unnamed(name(item.item(), ++hidden)) : check);
+            CheckReport shown = unnamed ? check.unnamed(name(item.item(), ++hidden)) : check;
+            checks.add(shown);
+            if (item.isAdvice(check)) {
+                advice.add(shown.id());
+            }
         }
-        return new ItemReport(item.item(), item.points(), checks, item.dropped());
+        return new ItemReport(item.item(), item.points(), checks, item.dropped(), advice);
     }
 
     /** What a check is called in this view, for those that are not called by their ids. */

@@ -35,6 +35,9 @@ public record CourseSummary(Lab lab, Lab card) {
         if (lab.passMark() != card.passMark()) {
             lines.add("pass mark: " + lab.passMark());
         }
+        if (!lab.terms().rules()) {
+            lines.add("rules: false, so essential checks decide the points");
+        }
         lab.terms().maxIfNotPassed().ifPresent(cap -> lines.add("highest final mark without a pass: " + cap));
         lab.terms()
                 .autograderPoints()
@@ -55,6 +58,28 @@ public record CourseSummary(Lab lab, Lab card) {
             boolean runs = !lab.terms().drops(check.item().id());
             lines.add((check.hidden() ? "hidden" : "visible") + " check: " + check.id()
                     + (runs ? "" : ", which does not run: its task is dropped"));
+        }
+        return lines;
+    }
+
+    /** What {@code rules: false} does that its instructor is unlikely to want, a sentence each. */
+    public List<String> warnings() {
+        List<String> lines = new ArrayList<>();
+        if (lab.terms().rules()) {
+            return lines;
+        }
+        CheckCatalogue catalogue = CheckCatalogue.unverified(lab);
+        for (Item task : lab.items()) {
+            List<CheckInfo> checks = catalogue.of(task);
+            if (checks.stream().noneMatch(CheckInfo::essential)) {
+                lines.add(lab + ": the task " + task.id()
+                        + " has no essential check, so all its checks share its points");
+                continue;
+            }
+            checks.stream()
+                    .filter(check -> isHiddenOrAdded(check) && !check.essential())
+                    .forEach(check -> lines.add(lab + ": with \"rules: false\", your check " + check.id()
+                            + " earns nothing. To let it count, write @Check(essential = true)"));
         }
         return lines;
     }

@@ -20,6 +20,7 @@ import gossipkit.grading.instructor.review.TestsOnlyReview;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -77,7 +78,9 @@ final class CourseCommand extends Subcommand {
                 .forEach(lab ->
                         new TestsOnlyReview(equipment.kit(), lab).warning().ifPresent(terminal::notice));
         Labs.all().stream()
-                .flatMap(lab -> FreeTests.warning(lab, equipment.subjects()).stream())
+                .flatMap(lab -> Stream.concat(
+                        FreeTests.warning(lab, equipment.subjects()).stream(),
+                        new CourseSummary(lab, Labs.whole(lab.id())).warnings().stream()))
                 .forEach(warning -> terminal.notice("warning: " + warning));
         return ExitStatus.OK.code();
     }

@@ -37,6 +37,11 @@ final class CourseInstructions {
 
     private static final Pattern GLOSSARY = Pattern.compile("(you need to pass: )\\d+( of 100)");
 
+    private static final Pattern ENOUGH_TO_PASS =
+            Pattern.compile("(This page is enough to pass\\. |Cette page suffit pour réussir\\. )([^.]*\\.)");
+    private static final Pattern MARKING = Pattern.compile("(?m)^## .*(Marking|La notation)$");
+    private static final Pattern HOURS = Pattern.compile("(?m)^\\*\\*(Time|Durée)[^.]*100\\s+points\\.[ \\n]");
+
     private final Lab lab;
     private final Lab card;
 
@@ -69,6 +74,12 @@ final class CourseInstructions {
         if (!lab.items().equals(card.items())) {
             text = SUM.matcher(text).replaceAll("");
         }
+        if (!lab.terms().rules()) {
+            text = withRulesAsAdvice(text, words);
+        } else if (changesMarking()) {
+            // With other points or another pass mark, a pass may need rules too.
+            text = ENOUGH_TO_PASS.matcher(text).replaceAll("$2");
+        }
         if (dropsGuarantees()) {
             text = addBelow(GUARANTEES, GUARANTEE_DECIDES.matcher(text).replaceAll(""), words.noGuarantees());
         }
@@ -81,13 +92,24 @@ final class CourseInstructions {
         if (name.startsWith("README") && !summary(words).isEmpty()) {
             return addBelow(TITLE, text, summary(words));
         }
-        return name.equals("GUIDE.md") && changesMarking() ? addBelow(TITLE, text, Words.SAMPLES) : text;
+        return name.equals("GUIDE.md") && (changesMarking() || !lab.terms().rules())
+                ? addBelow(TITLE, text, Words.SAMPLES)
+                : text;
     }
 
     /** What the course sets, as a paragraph; empty if it sets nothing. */
     String terms() {
         String summary = summary(Words.ENGLISH);
         return summary.isEmpty() ? "" : "> " + summary + "\n\n";
+    }
+
+    /** Rewrites or removes the sentences which say that rules earn points, and the hours that the rules take. */
+    private static String withRulesAsAdvice(String page, Words words) {
+        String text = ENOUGH_TO_PASS.matcher(page).replaceAll("$1" + words.rulesAreAdvice());
+        text = HOURS.matcher(text).replaceAll("");
+        text = text.replace("Rules that count", "Rules that are checked")
+                .replace("ègles qui comptent", "ègles contrôlées");
+        return addBelow(MARKING, text, words.essentialsOnly());
     }
 
     /** Rewrites or removes the sentences which say that a waived mistake counts. */
@@ -117,7 +139,8 @@ final class CourseInstructions {
         String text = page.replaceAll(heading, "$1" + points + "$2")
                 .replaceAll(
                         "(?i)(#(?:task|tâche)-" + item.task() + "--?" + id + "-)\\d+(-points)", "$1" + points + "$2")
-                .replaceAll("(?m)^(\\| " + item.task() + " \\| `" + id + "` \\| [^|]+ \\| )\\d+", "$1" + points);
+                .replaceAll("(?m)^(\\| " + item.task() + " \\| `" + id + "` \\| [^|]+ \\| )\\d+", "$1" + points)
+                .replaceAll("(?m)^(\\| " + item.task() + " `" + id + "` \\| )\\d+", "$1" + points);
         return points > 0 ? text : addBelow(Pattern.compile(heading), text, noteOnDropped(item, words));
     }
 
@@ -155,6 +178,9 @@ final class CourseInstructions {
         }
         if (lab.passMark() != card.passMark()) {
             lines.add(words.passMark().formatted(lab.passMark()));
+        }
+        if (!lab.terms().rules()) {
+            lines.add(words.essentialsOnly());
         }
         String dropped = card.items().stream()
                 .filter(item -> lab.terms().drops(item.id()))
@@ -205,6 +231,8 @@ final class CourseInstructions {
             String allGuarantees,
             String noMistake,
             String and,
+            String essentialsOnly,
+            String rulesAreAdvice,
             MarkingNotice marking) {
 
         static final String SAMPLES = "Your course has other points or another pass mark than the reports on this page."
@@ -226,6 +254,9 @@ final class CourseInstructions {
                 "all [guarantees](#guarantees)",
                 "none of these classic mistakes: %s",
                 " and ",
+                "In your course, a task has all its points if its essential checks pass, and otherwise none. Other failed checks"
+                        + " are advice, unless they prevent a pass.",
+                "In your course, the rules after it earn no points.",
                 MarkingNotice.ENGLISH);
 
         static final Words FRENCH = new Words(
@@ -246,6 +277,9 @@ final class CourseInstructions {
                 "toutes les [garanties](#garanties)",
                 "aucune de ces erreurs classiques : %s",
                 " et ",
+                "Dans votre cours, une tâche a tous ses points si ses contrôles essentiels réussissent, et sinon aucun."
+                        + " Les autres échecs sont des conseils, sauf s'ils empêchent de réussir.",
+                "Dans votre cours, les règles qui la suivent ne rapportent pas de points.",
                 MarkingNotice.FRENCH);
     }
 }

@@ -22,7 +22,6 @@ record Overview(HandoutFiles files) {
     void write(List<Lab> labs, Projects projects) {
         Lab first = labs.get(0);
         Item task = first.exercise().items().get(0);
-        String start = guide(first).orElse("[the instructions](exercise/" + first + "/README.md)");
         String documents = Stream.concat(labs.stream().map(Lab::id), Stream.of("docs"))
                 .flatMap(folder -> documents("exercise/" + folder + "/"))
                 .collect(Collectors.joining("\n"));
@@ -36,7 +35,10 @@ record Overview(HandoutFiles files) {
                 projects.byLab().isEmpty() ? "" : "\nThese labs are projects of their own:\n\n" + projects.overview();
         Map<String, String> values = Map.of(
                 "lab", first.id(),
-                "start", start,
+                "guide",
+                        guide(first)
+                                .map(" Then %s leads through the first hour."::formatted)
+                                .orElse(""),
                 "item", task.id(),
                 "test", TaskTests.nameOf(task),
                 "labs", labs.stream().map(this::row).collect(Collectors.joining("\n")),
@@ -70,7 +72,7 @@ record Overview(HandoutFiles files) {
                                 .deadline()
                                 .map(time -> ", due **" + MarkdownText.escape(time) + "**")
                                 .orElse(""),
-                        guide(lab).map("; start with "::concat).orElse(""));
+                        guide(lab).map(", with "::concat).orElse(""));
     }
 
     /** A row for each page in that folder, with its title. */

@@ -19,4 +19,12 @@ class CourseSummaryTest {
                 .anyMatch(line -> line.contains(
                         "still prevent a pass: " + lab.classicMistakes().get(0)));
     }
+
+    @Test
+    void itSaysThatRulesEarnNothingAndWarnsOfNoCheckOfTheKit() {
+        CourseSummary summary = new CourseSummary(CourseLabs.of("swim", "rules: false"), Labs.whole("swim"));
+
+        assertThat(summary.changes()).anyMatch(line -> line.startsWith("rules: false"));
+        assertThat(summary.warnings()).isEmpty();
+    }
 }

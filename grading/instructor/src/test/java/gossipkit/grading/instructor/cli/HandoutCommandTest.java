@@ -37,7 +37,8 @@ class HandoutCommandTest {
         assertThat(folder.resolve("course/exercise/swim/README.md")).exists();
         assertThat(folder.resolve("course/README.md"))
                 .content()
-                .contains("Start with [the guide](exercise/swim/GUIDE.md)");
+                .contains(
+                        "Start with [the first page](exercise/swim/README.md)", "[the guide](exercise/swim/GUIDE.md)");
     }
 
     @Test

@@ -85,12 +85,12 @@ class CourseInstructionsTest {
 
     @Test
     void theFrenchPageAndItsLinksFollow() {
-        String page = page(Labs.flagship(), "README.fr.md", "passMark: 60, points: {leave: 0, bootstrap: 10}");
+        String page = page(Labs.flagship(), "README.fr.md", "passMark: 60, points: {leave: 0, probe_cycle: 15}");
 
         assertThat(page)
-                .contains("### Tâche 1 : bootstrap (10 points)", "#tâche-1--bootstrap-10-points", "faut 60 points")
+                .contains("### Tâche 2 : probe_cycle (15 points)", "#tâche-2--probe_cycle-15-points", "faut 60 points")
                 .contains("Cette tâche n'est pas notée")
-                .doesNotContain("bootstrap-5-points");
+                .doesNotContain("probe_cycle-10-points");
     }
 
     @ParameterizedTest
@@ -133,5 +133,21 @@ class CourseInstructionsTest {
                 .doesNotContain(mistakes, "more hints");
         assertThat(page(swim, name, "points: {ping_ack: 0, refutation: 25}, guarantees: yes"))
                 .contains(needed);
+    }
+
+    @ParameterizedTest
+    @MethodSource("labs")
+    void theInstructionsOfEachLabSayThatRulesEarnNothing(Lab card) {
+        assertThat(page(card, "README.md", "rules: false"))
+                .containsPattern("Marking\n\n> In your course, a task has all its points")
+                .doesNotContain("lead to 100", "Rules that count", "for 100 points");
+    }
+
+    @Test
+    void theFirstPageHasThePointsOfTheCourseAndPromisesNoPassAtAnotherMark() {
+        assertThat(page(Labs.flagship(), "README.md", "passMark: 95, points: {bootstrap: 8, leave: 2}"))
+                .contains("| 1 `bootstrap` | 8 |", "| 9 `leave` | 2 |")
+                .doesNotContain("enough to pass");
+        assertThat(page(Labs.flagship(), "README.fr.md", "rules: false")).contains("ne rapportent pas de points");
     }
 }

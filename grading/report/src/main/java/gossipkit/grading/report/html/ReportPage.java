@@ -16,6 +16,7 @@ import gossipkit.grading.report.text.Result;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * {@code report.html}: the score, what broke first and why; below, each item with its checks. One file that asks
@@ -86,9 +87,15 @@ public record ReportPage(GradeReport report, String subject, int hintSteps, Feed
         };
     }
 
-    /** What prevents the pass, or which task is next. */
-    public Optional<String> mistake() {
-        return Result.explanation(report).map(why -> why + ".");
+    /** What prevents the pass apart from the points, a sentence each. */
+    public List<String> obstacles() {
+        boolean namesGuarantee = report.diagnosis().leadingGuarantee().isPresent();
+        return Stream.of(
+                        Result.whyNotPassed(report),
+                        Result.brokenGuarantee(report).filter(any -> !namesGuarantee))
+                .flatMap(Optional::stream)
+                .map(why -> why + ".")
+                .toList();
     }
 
     /** How many checks there are, and what came of them. */

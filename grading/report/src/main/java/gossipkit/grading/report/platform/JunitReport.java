@@ -14,7 +14,7 @@ import gossipkit.grading.report.text.Result;
 
 /**
  * {@code junit.xml}, as Surefire writes it: one suite, a test case for the result, and one for each check, with its
- * item for a class. A broken rule is a failure, whatever else did not pass is an error, and nothing is skipped. Seed
+ * item for a class. A broken rule is a failure, whatever else did not pass is an error, and only advice is skipped. Seed
  * and points are properties. A subject without a grade has one test case, which says why. Times are 0: a report says
  * nothing that differs from run to run.
  */
@@ -31,6 +31,7 @@ final class JunitReport {
     private int tests;
     private int failed;
     private int errors;
+    private int skipped;
 
     private JunitReport(GradeReport report, FailureText failures) {
         this.report = report;
@@ -46,8 +47,10 @@ final class JunitReport {
         writeProperties();
         if (report.verdict() == Verdict.GRADED) {
             writeResult();
-            report.guarantees().forEach(check -> writeCase(Item.GUARANTEES, check));
-            report.allItems().forEach(item -> item.checks().forEach(check -> writeCase(item.item(), check)));
+            report.guarantees().forEach(check -> writeCase(Item.GUARANTEES, check, false));
+            report.allItems()
+                    .forEach(item ->
+                            item.checks().forEach(check -> writeCase(item.item(), check, item.isAdvice(check))));
         } else {
             writeReason();
         }
@@ -55,7 +58,7 @@ final class JunitReport {
                 .attribute("time", NO_TIME)
                 .attribute("tests", tests)
                 .attribute("errors", errors)
-                .attribute("skipped", 0)
+                .attribute("skipped", skipped)
                 .attribute("failures", failed)
                 .document();
     }
@@ -90,11 +93,14 @@ final class JunitReport {
         Result.reason(report).ifPresent(why -> addProblem(testCase, true, Result.of(report), Outcome.FAILED, why));
     }
 
-    private void writeCase(Item item, CheckReport check) {
+    private void writeCase(Item item, CheckReport check, boolean isAdvice) {
         String id = item.id();
         String name = check.id().replaceFirst("^" + id + "\\.", "");
         XmlElement testCase = addCase(suite + "." + id, name);
-        if (!check.passed()) {
+        if (isAdvice) {
+            skipped++;
+            testCase.add("skipped").attribute("message", "advice: " + FailureText.reason(check, MESSAGE_CHARS_MAX));
+        } else if (!check.passed()) {
             String message = FailureText.reason(check, MESSAGE_CHARS_MAX);
             Object type = check.isUnwritten() ? "NOT_WRITTEN" : check.outcome();
             addProblem(testCase, check.outcome() == Outcome.FAILED, message, type, failures.full(check));

@@ -16,7 +16,8 @@ record ClosingFailure(Paint paint, String subject, int hintSteps, CheckCatalogue
 
     private static final int DIAGRAM_ROWS_MAX = 16;
 
-    String text(CheckReport check) {
+    /** @param moreRows the rows that follow the failure, beside those that always do */
+    String text(CheckReport check, int moreRows) {
         int columns = paint.columns();
         FailureText failure = new FailureText(paint, subject, hintSteps);
         List<String> lines = new ArrayList<>(check.diagram()
@@ -35,6 +36,7 @@ record ClosingFailure(Paint paint, String subject, int hintSteps, CheckCatalogue
         }
         advice.addAll(failure.replay(check));
         int room = ROWS_MAX
+                - moreRows
                 - advice.stream()
                         .mapToInt(line -> (line.length() - 1) / columns + 1)
                         .sum();

@@ -60,6 +60,6 @@ public final class ItemTable {
     }
 
     private String remark(ItemReport report) {
-        return report.checks().isEmpty() ? paint.weak(report.remark()) : paint.bad(report.remark());
+        return report.checks().isEmpty() || report.isFull() ? paint.weak(report.remark()) : paint.bad(report.remark());
     }
 }

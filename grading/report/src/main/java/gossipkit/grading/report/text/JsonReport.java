@@ -135,16 +135,19 @@ public final class JsonReport {
         item.put("points", report.points().value());
         item.put("maxPoints", report.item().points());
         ArrayNode checks = item.putArray("checks");
-        report.checks().forEach(check -> putCheck(checks.addObject(), check));
+        report.checks().forEach(check -> putCheck(checks.addObject(), check, report.isAdvice(check)));
     }
 
-    private static void putCheck(ObjectNode check, CheckReport report) {
+    private static void putCheck(ObjectNode check, CheckReport report, boolean isAdvice) {
         check.put("id", report.id());
         check.put("essential", report.essential());
         report.worth().ifPresent(points -> check.put("maxPoints", points.value()));
         ArrayNode rules = check.putArray("rules");
         report.rules().forEach(rule -> rules.add(rule.id()));
         check.put("outcome", report.outcome().name());
+        if (isAdvice) {
+            check.put("advice", true);
+        }
         if (!report.broken().isEmpty()) {
             ArrayNode broken = check.putArray("broken");
             report.broken().forEach(rule -> broken.add(rule.id()));

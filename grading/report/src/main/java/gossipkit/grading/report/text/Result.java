@@ -3,6 +3,7 @@ package gossipkit.grading.report.text;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Item;
+import gossipkit.grading.core.result.Advice;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.GuaranteeReport;
@@ -32,6 +33,19 @@ public final class Result {
 
     /** What follows the points in the headline. It is true of wrong code and of missing code. */
     public static Optional<String> explanation(GradeReport report) {
+        if (namesMistakes(report) || report.passed() || report.verdict() != Verdict.GRADED || isOfOneTask(report)) {
+            return whyNotPassed(report);
+        }
+        Optional<String> next = report.diagnosis()
+                .nextTask()
+                .filter(any -> report.items().size() > 1)
+                .map(task -> "Task " + task.item().task() + " is next");
+        return Stream.concat(whyNotPassed(report).stream(), next.stream())
+                .reduce((first, second) -> first + ". " + second);
+    }
+
+    /** The classic mistakes or the guarantee that prevent a pass which the points would allow. */
+    public static Optional<String> whyNotPassed(GradeReport report) {
         if (namesMistakes(report)) {
             return Optional.of(mistakesByTask(report).entrySet().stream()
                     .map(task -> "Task " + task.getKey().task() + " prevents a pass: "
@@ -40,17 +54,30 @@ public final class Result {
                                     .collect(Collectors.joining(", ")))
                     .collect(Collectors.joining(". ")));
         }
-        if (report.passed() || report.verdict() != Verdict.GRADED || isOfOneTask(report)) {
-            return Optional.empty();
-        }
-        Optional<String> guarantee = obstacle(report)
+        return obstacle(report)
                 .filter(any -> report.hasEnoughPoints())
                 .map(why -> Character.toUpperCase(why.charAt(0)) + why.substring(1));
-        Optional<String> next = report.diagnosis()
-                .nextTask()
-                .filter(any -> report.items().size() > 1)
-                .map(task -> "Task " + task.item().task() + " is next");
-        return Stream.concat(guarantee.stream(), next.stream()).reduce((first, second) -> first + ". " + second);
+    }
+
+    /** Names a broken guarantee, since the score line only counts them. */
+    public static Optional<String> brokenGuarantee(GradeReport report) {
+        List<String> broken = report.unmetGuarantees().stream()
+                .filter(CheckReport::breaksGuarantee)
+                .map(check -> GuaranteeReport.of(report, check).sentence())
+                .toList();
+        return broken.stream()
+                .findFirst()
+                .map(first -> (broken.size() == 1 ? "Broken" : "First broken") + " guarantee: " + first);
+    }
+
+    /** Counts the broken rules that cost nothing, if there are any. */
+    public static Optional<String> advice(GradeReport report) {
+        Advice advice = new Advice(report);
+        int rules = advice.groups().size();
+        String count = rules + (rules == 1 ? " broken rule costs" : " broken rules cost");
+        return Optional.of("Advice: " + count + " no points"
+                        + (advice.mayBreakGuarantee() ? ", but may break a guarantee" : ""))
+                .filter(any -> rules > 0);
     }
 
     private static boolean namesMistakes(GradeReport report) {
@@ -85,9 +112,11 @@ public final class Result {
         return (isSuccess(report) ? "" : "not ") + (isOfOneTask(report) ? "done" : "passed");
     }
 
-    /** A single task is done only if all its checks pass, whatever its points are. */
+    /** A single task is done only if no failure is left but advice, whatever its points are. */
     public static boolean isSuccess(GradeReport report) {
-        return report.passed() && (!isOfOneTask(report) || report.failures().isEmpty());
+        return report.passed()
+                && (!isOfOneTask(report)
+                        || report.failures().stream().allMatch(report.items().get(0)::isAdvice));
     }
 
     /** Whether one task was graded, and not the whole lab. */

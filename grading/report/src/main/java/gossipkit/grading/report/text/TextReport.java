@@ -5,6 +5,7 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.result.Advice;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.FailureGroup;
 import gossipkit.grading.core.result.GradeReport;
@@ -84,6 +85,10 @@ public final class TextReport {
                 guarantees(report);
             }
             bonus(report.bonusItems(), first);
+            if (allFailures) {
+                Result.advice(report).ifPresent(heading -> line("\n  " + paint.strong(heading)));
+                new Advice(report).groups().forEach(this::inFull);
+            }
         }
         return finish(report);
     }
@@ -201,9 +206,17 @@ public final class TextReport {
                         report.diagnosis().firstFailure().map(FailureGroup::first).stream(),
                         report.diagnosis().leadingGuarantee().stream())
                 .toList();
-        closing.ifPresent(last -> inFull.stream().findFirst().map(last::text).ifPresent(text::append));
+        Result.advice(report)
+                .filter(any -> !allFailures)
+                .ifPresent(count -> line("  " + count + "; --all-failures shows them"));
+        Optional<String> broken = Result.brokenGuarantee(report);
+        closing.ifPresent(last -> inFull.stream()
+                .findFirst()
+                .map(check -> last.text(check, broken.isPresent() ? 1 : 0))
+                .ifPresent(text::append));
         failures.furtherHints(inFull).ifPresent(this::line);
         closing.ifPresent(last -> text.append(OpenTodos.next(report, paint)));
+        broken.ifPresent(name -> line("  " + paint.bad(name)));
         line(score(report, paint));
         if (!report.bonusItems().isEmpty()) {
             line("  bonus " + paint.strong(report.bonus() + " of " + report.bonusMax()) + ", xp " + report.xp());

@@ -1,0 +1,54 @@
+package gossipkit.grading.core.result;
+
+import gossipkit.grading.core.lab.Item;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The failures of a grade that are only advice, because the course sets {@code rules: false}. A failure is no advice if
+ * it can explain a lost task, or what prevents the pass.
+ */
+public record Advice(GradeReport report) {
+
+    /** The advice of all tasks, by cause: most causes are a broken rule. */
+    public List<FailureGroup> groups() {
+        return FailureGroup.of(report.allItems().stream()
+                .map(task -> new ItemReport(task.item(), task.points(), task.writtenAdvice()))
+                .toList());
+    }
+
+    /** Whether some advice may be why a guarantee is broken, or why one would be in a grade of the whole lab. */
+    public boolean mayBreakGuarantee() {
+        return report.guarantees().isEmpty()
+                ? report.items().stream()
+                                .flatMap(task -> task.writtenAdvice().stream())
+                                .anyMatch(check ->
+                                        report.lab().guarantees().stream().anyMatch(check::endangers))
+                        && !report.lab().terms().drops(Item.GUARANTEES.id())
+                : report.unmetGuarantees().stream().anyMatch(CheckReport::breaksGuarantee);
+    }
+
+    List<ItemReport> markedIn(List<ItemReport> tasks) {
+        return tasks.stream()
+                .map(task -> new ItemReport(task.item(), task.points(), task.checks(), task.dropped(), idsIn(task)))
+                .toList();
+    }
+
+    private List<String> idsIn(ItemReport task) {
+        if (!task.hasAllPoints() && task.failedEssential().isEmpty()) {
+            // This task has no essential check, so each of its failures costs points.
+            return List.of();
+        }
+        Set<Object> costlyCauses = task.failures().stream()
+                .filter(check -> check.essential()
+                        || check.showsClassicMistake()
+                        || !task.item().bonus() && report.diagnosis().canExplainGuarantee(check))
+                .map(CheckReport::cause)
+                .collect(Collectors.toSet());
+        return task.failures().stream()
+                .filter(check -> !costlyCauses.contains(check.cause()))
+                .map(CheckReport::id)
+                .toList();
+    }
+}
