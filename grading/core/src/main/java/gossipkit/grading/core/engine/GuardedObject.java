@@ -1,6 +1,7 @@
 package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.base.GraderFault;
+import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.sandbox.HostGone;
 import gossipkit.grading.core.submission.Budget;
 import gossipkit.grading.core.submission.Hangs;
@@ -21,6 +22,8 @@ import java.util.function.Supplier;
 public final class GuardedObject implements InvocationHandler {
 
     private static long calls;
+    private static long earlyStops;
+    private static KnownStop knownStop = KnownStop.NONE;
 
     private final InvocationHandler object;
     private final String name;
@@ -46,6 +49,12 @@ public final class GuardedObject implements InvocationHandler {
         T make() throws Throwable;
     }
 
+    /** A call that was stopped when its run was first played. Its number is that of {@link #calls}. */
+    private record KnownStop(long number, String message) {
+
+        static final KnownStop NONE = new KnownStop(0, "");
+    }
+
     /** That call of the subject has thrown this. */
     private static void threw(Throwable thrown, Supplier<String> call) {
         RunState.current().threw(thrown, call);
@@ -66,6 +75,24 @@ public final class GuardedObject implements InvocationHandler {
     /** How many calls all objects have got so far, their constructors included. */
     public static long calls() {
         return calls;
+    }
+
+    /** How many calls were stopped so far before they had used up their own steps. */
+    static long earlyStops() {
+        return earlyStops;
+    }
+
+    /**
+     * Repeats a run that has ended in an endless call. That call is cut short, and reported in its first words, since
+     * all its steps would show nothing new. The calls before it keep their full limits, so the run stays the same.
+     */
+    static <T> T repeatEndless(Failure first, Supplier<T> run) {
+        knownStop = new KnownStop(calls + first.calls(), first.found());
+        try {
+            return run.get();
+        } finally {
+            knownStop = KnownStop.NONE;
+        }
     }
 
     @Override
@@ -124,6 +151,10 @@ public final class GuardedObject implements InvocationHandler {
         // All threads share the count of steps, so an abandoned run would spoil that of later checks.
         WorkerThread.requireNotAbandoned();
         calls++;
+        boolean isKnown = calls == knownStop.number() && knownStop.message().startsWith(name.get());
+        if (isKnown) {
+            budget.cutShort(true);
+        }
         Steps.cutShort(budget.cutsShort());
         Steps.begin();
         try {
@@ -134,12 +165,17 @@ public final class GuardedObject implements InvocationHandler {
         WorkerThread.requireNotAbandoned();
         budget.spendSteps(Steps.end());
         budget.chargeTo(null);
+        if (isKnown) {
+            budget.cutShort(false);
+        }
         if (thrown instanceof ForbiddenCall forbidden) {
             throw RunState.current().stop(forbidden);
         }
         EndlessCall endless = Steps.spent() != null ? Steps.spent() : EndlessCall.in(thrown);
         if (endless != null) {
-            throw limit(endless.of(name.get()), !budget.isSpent(), budget);
+            earlyStops += endless.tookAllSteps() ? 0 : 1;
+            EndlessCall named = isKnown ? new EndlessCall(knownStop.message()) : endless.of(name.get());
+            throw limit(named, !budget.isSpent(), budget);
         }
         try {
             budget.require();

@@ -2,6 +2,7 @@ package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.CheckResult;
+import gossipkit.grading.core.result.Outcome;
 import gossipkit.tests.Minimiser;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,7 @@ public final class Minimisation {
 
     /** Empty if the check has no history, or its failure does not come again or is too costly to look for. */
     static Optional<Shortest> of(SamplePlayer player, CheckResult failed) {
-        if (!failed.playsHistory()) {
+        if (!failed.playsHistory() || failed.outcome() == Outcome.TIMED_OUT) {
             return Optional.empty();
         }
         // The points are decided by now, so these calls need not fit into what the grade has left.

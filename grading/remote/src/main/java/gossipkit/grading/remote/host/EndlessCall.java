@@ -15,6 +15,7 @@ public final class EndlessCall extends Error {
 
     private static final long serialVersionUID = 1L;
     private static final String CUT_SHORT = "was cut short";
+    private static final String AT_LIMIT = " steps and was stopped";
 
     /** How the JVM tells of an error in a static initialiser when somebody needs the class again. */
     private static final Pattern EARLIER =
@@ -40,7 +41,7 @@ public final class EndlessCall extends Error {
     /** @param loop the line at which the loop begins; 0 for a method that is entered */
     static EndlessCall at(int loop, long budget) {
         return stopped(String.format(
-                Locale.ROOT, "took more than %,d steps and was stopped%s: %s", budget, place(loop), SLOW_OR_ENDLESS));
+                Locale.ROOT, "took more than %,d%s%s: %s", budget, AT_LIMIT, place(loop), SLOW_OR_ENDLESS));
     }
 
     /** A call that is stopped early, in one of the {@link EndlessLoops}. */
@@ -66,6 +67,11 @@ public final class EndlessCall extends Error {
     /** Whether the call might still have ended within its limits. */
     public boolean isCutShort() {
         return getMessage().startsWith(CUT_SHORT);
+    }
+
+    /** Whether the call got all its steps. Only the message crosses a pipe, so that has to tell. */
+    public boolean tookAllSteps() {
+        return getMessage().contains(AT_LIMIT);
     }
 
     private static String place(int loop) {
