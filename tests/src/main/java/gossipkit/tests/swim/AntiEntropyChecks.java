@@ -85,7 +85,10 @@ public class AntiEntropyChecks {
         for (int sync = 0; sync < 5; sync++) {
             Actions actions = member.antiEntropySync();
             demandEqual(
-                    "A1", "with node2 " + state + " and node3 LEFT, a SyncRequest to", expected, receivers(actions));
+                    "A1",
+                    "after claims that node2 is " + state + " and node3 LEFT, a SyncRequest to",
+                    expected,
+                    receivers(actions));
             actions.messages(SyncRequest.class).forEach(request -> demandView(member, request));
         }
     }

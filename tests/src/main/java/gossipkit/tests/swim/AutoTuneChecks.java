@@ -70,10 +70,11 @@ public class AutoTuneChecks {
     void theSizeRulesFanoutAndInterval(@ForAll Around size) {
         AdvancedMember member = among(size.members, TUNED);
         member.autoTune();
-        demandFanout("among " + size.members, size.fanout, member);
+        String when = "after a Sync with " + (size.members - 1) + " ALIVE others";
+        demandFanout(when, size.fanout, member);
         demandEqual(
                 "U2",
-                "probeInterval among " + size.members + ":",
+                "probeInterval " + when + ":",
                 size.probeInterval,
                 member.config().probeInterval());
     }
@@ -84,12 +85,12 @@ public class AutoTuneChecks {
     void onlyTheAliveCount(@ForAll @IntRange(min = 1, max = 5) int gone, @ForAll MemberState state) {
         AdvancedMember member = among(50, TUNED);
         member.autoTune();
-        demandFanout("among 50", 4, member);
+        demandFanout("after a Sync with 49 ALIVE others", 4, member);
         MemberUpdate[] changes = Peer.claims(Peer.numbers(2, gone + 1), state, 1);
         member.solo().receive(Peer.number(200), Peer.sync(changes));
         member.autoTune();
         int expected = state == MemberState.ALIVE ? 4 : 3;
-        demandFanout("when " + gone + " of the 50 are " + state, expected, member);
+        demandFanout("after claims that " + gone + " of the 50 are " + state, expected, member);
     }
 
     @Property(tries = 5)
@@ -311,7 +312,7 @@ public class AutoTuneChecks {
             double expected = resolved == 0 ? 0 : (double) refuted / resolved;
             demandClose(
                     "U7",
-                    "falsePositiveRate, after " + refuted + " of " + resolved + " were refuted,",
+                    "falsePositiveRate, after claims that refute " + refuted + " of " + resolved + " suspicions,",
                     expected,
                     member.stats().falsePositiveRate());
         }

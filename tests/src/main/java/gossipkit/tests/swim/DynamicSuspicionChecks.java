@@ -169,7 +169,8 @@ public class DynamicSuspicionChecks {
         Duration expected = Active.suspicionTime(member.solo(), others + suspects);
         demandEqual(
                 "C1",
-                "suspicionTimeout() with " + others + " ALIVE, " + suspects + " SUSPECT and " + dead + " DEAD others:",
+                "suspicionTimeout() after claims that " + others + " others are ALIVE, " + suspects + " SUSPECT and "
+                        + dead + " DEAD:",
                 expected,
                 member.suspicionTimeout());
     }
@@ -217,7 +218,7 @@ public class DynamicSuspicionChecks {
     private static void demandDeath(String rule, SoloMember member, Peer suspect, Duration start, Duration length) {
         Duration rest = start.plus(length).minus(member.now());
         member.advance(rest.minus(MILLISECOND));
-        String when = length.toMillis() + " ms after the suspicion began, " + suspect;
+        String when = "the end of a suspicion that should last " + length.toMillis() + " ms, " + suspect;
         member.demandState(rule, "just before " + when, suspect, MemberState.SUSPECT);
         member.advance(MILLISECOND.multipliedBy(2));
         member.demandState(rule, "just after " + when, suspect, MemberState.DEAD);

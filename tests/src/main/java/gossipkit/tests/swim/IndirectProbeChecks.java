@@ -10,6 +10,7 @@ import gossipkit.swim.GossipMessage.PingReq;
 import gossipkit.swim.MemberState;
 import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
+import gossipkit.tests.RuleBroken;
 import gossipkit.tests.RunState;
 import gossipkit.tests.swim.harness.Actions;
 import gossipkit.tests.swim.harness.Cluster;
@@ -76,6 +77,13 @@ public class IndirectProbeChecks {
         actions = actions.and(member.advance(member.config().probeTimeout()));
         for (int periods = 0; periods < 3 && actions.sends(PingReq.class).isEmpty(); periods++) {
             Optional<MemberState> held = member.state(target).filter(state -> state != MemberState.ALIVE);
+            // A member that knows nobody but the target has no relay to ask, and P4 demands the suspicion at once.
+            if (held.isPresent()
+                    && Peer.numbers(2, 6).stream()
+                            .allMatch(peer ->
+                                    peer.equals(target) || member.state(peer).isEmpty())) {
+                throw new RuleBroken("M1.new-member-is-stored", "node2..node6 in allMembers()", "only " + target);
+            }
             demandNoSymptom(
                     "P4.relays-are-asked",
                     held.isPresent(),

@@ -115,7 +115,7 @@ public class PiggybackPriorityChecks {
         demandEqual("Q1", "an Ack to", List.of(suspect.toString()), actions.receivers(Ack.class));
         demandEqual(
                 "Q1",
-                "in the Ack to the suspect,",
+                "after a claim that " + suspect + " is SUSPECT, in the Ack to it,",
                 List.of(suspect.suspect(0)),
                 actions.messages(Ack.class).get(0).updates());
     }
@@ -195,7 +195,8 @@ public class PiggybackPriorityChecks {
         }
         int limit = multiplier * Active.sizeFactor(survivors);
         int after = member.quieten(FLOOD_TICKS).transmissionsAbout(subject).size();
-        String what = "after " + before + " of " + limit + " sends, messages that carry the news:";
+        String what = "after " + before + " of " + limit + " sends, and claims that all but " + survivors
+                + " others are DEAD, messages that carry the news:";
         demandEqual("Q3", what, Math.max(0, limit - before), after);
     }
 

@@ -211,12 +211,29 @@ public class PingAckChecks {
         member.receive(Peer.number(9), Peer.gossip(target.dead(0)));
         member.advance(MILLISECOND.multipliedBy(2));
         member.tick();
-        Actions later = member.advance(member.config().probeInterval().multipliedBy(2));
-        boolean asked = later.messages(PingReq.class).stream()
-                .anyMatch(request -> request.target().equals(target.id()));
-        demand("R1.forgotten-target", !asked, "no PingReq for the forgotten " + target, later);
+        member.passUntil(member.now().plus(member.config().probeInterval().multipliedBy(2)), timer -> {
+            member.setClock(timer.due());
+            demandNoPingReq(member, target, member.fire(timer.name()));
+        });
         Peer asker = Peer.number(9);
         demandAck(member.receive(asker, asker.ping(7)), asker, 7, member.self());
+    }
+
+    /** The member may not have forgotten the target, or not even have stored its death. Its view shows what to blame. */
+    private static void demandNoPingReq(SoloMember member, Peer target, Actions actions) {
+        if (actions.messages(PingReq.class).stream()
+                .noneMatch(request -> request.target().equals(target.id()))) {
+            return;
+        }
+        Optional<MemberState> held = member.state(target);
+        String expected = "no PingReq for " + target + ", which is ";
+        demand("R1.forgotten-target", held.isPresent(), expected + "not in allMembers()", actions);
+        MemberState state = held.orElseThrow();
+        demand("P4.target-has-changed", Active.is(state), expected + state + " in allMembers()", actions);
+        throw new RuleBroken(
+                "M1.greater-claim-wins",
+                target + " DEAD or forgotten, after the claim " + Wording.of(target.dead(0)),
+                target + " " + state + " in allMembers(), and a PingReq for it");
     }
 
     /** A relay serves two requesters with the same number, and one of them twice. */

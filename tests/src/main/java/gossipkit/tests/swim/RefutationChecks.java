@@ -278,7 +278,9 @@ public class RefutationChecks {
         Cluster cluster = new Cluster(patient(members, seed), Invariants.ownedIncarnations());
         cluster.introduceAll().runForSeconds(2);
         cluster.tell(members, Peer.gossip(Peer.number(members).suspect(0)));
-        cluster.runForSeconds(4).act(running -> running.crash(members)).runForSeconds(secondsDown);
+        Optional<Member> own = cluster.runForSeconds(4).belief(members, members);
+        long before = own.map(Member::incarnation).orElse(0L);
+        cluster.act(running -> running.crash(members)).runForSeconds(secondsDown);
         cluster.act(running -> {
             running.restart(members);
             running.join(members, 1);
@@ -287,12 +289,16 @@ public class RefutationChecks {
         for (int viewer = 1; viewer <= members; viewer++) {
             cluster.demandState("L3.restarted-member-comes-back", viewer, members, MemberState.ALIVE);
             Optional<Member> held = cluster.belief(viewer, members);
+            boolean raised = held.filter(member -> member.incarnation() >= 2).isPresent();
+            // A member that has not refuted the suspicion has no earlier incarnation to outbid.
+            String refutation = "node" + members + " to refute the claim SUSPECT@0 before its restart";
+            cluster.demandOf(members, "S1.is-refuted", raised || before > 0, refutation, own);
             cluster.demandOf(
                     members,
                     "S4.restart-raises-incarnation",
-                    held.filter(member -> member.incarnation() >= 2).isPresent(),
-                    "node" + viewer + " to hold node" + members
-                            + " above incarnation 1, which it had before its restart",
+                    raised,
+                    "node" + viewer + " to hold node" + members + " above incarnation " + before
+                            + ", which it had before its restart",
                     held);
         }
     }

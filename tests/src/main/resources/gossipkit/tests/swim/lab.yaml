@@ -555,8 +555,8 @@ exercise:
     P4.random-relays:
       says: the relays are a random choice among all candidates
       hints:
-        - If the same relays are always asked, a few broken links get healthy members suspected. Your draws
-          left candidates out, or could be guessed. Can each probe choose any candidate?
+        - If the same relays are always asked, a few broken links get healthy members suspected. Do you ask relays at
+          all, and can each probe choose any candidate, with no pattern?
         - Each candidate must have a new chance to be asked in each probe (P4).
         - Shuffle all candidates with random, and then take the first indirectProbes of them.
     P4.broken-link-is-bridged:
@@ -955,8 +955,8 @@ exercise:
     G3.random-receivers:
       says: the receivers of a tick's Gossip are a random choice among all candidates
       hints:
-        - If Gossip follows a pattern, some members hear news often, and others late or never. Your draws
-          left candidates out, or could be guessed. Can each tick choose any candidate?
+        - If Gossip follows a pattern, some members hear news often, and others late or never. Do your ticks send Gossip
+          at all, and can each choose any candidate, with no pattern?
         - Each candidate must have a new chance to get Gossip in each tick (G3).
         - In each tick, shuffle all candidates with random, and then take the first ones.
     G3.news-is-sent:
@@ -1003,8 +1003,8 @@ exercise:
     G4.random-receivers:
       says: the receivers of an announcement are a random choice among all candidates
       hints:
-        - If announcements follow a pattern, a few members that are cut off can delay them all. Your draws left
-          candidates out, or could be guessed. Can that call choose any candidate?
+        - If announcements follow a pattern, a few members that are cut off can delay them all. Does that call announce
+          anything at all, and can it choose any candidate, with no pattern?
         - Each candidate must have a new chance to get Gossip in each call (G4).
         - For each announcement, shuffle all candidates with random, and then take the first ones.
     G4.news-arrives:
@@ -1222,9 +1222,9 @@ exercise:
     R1.forgotten-target:
       says: an open probe does nothing once its target is forgotten
       hints:
-        - Look at handleTimer at probeTimeout. Does it check that the target is still in the view, before it sends
-          PingReqs?
-        - The target died and was forgotten while the probe was open (R1, P4, M6).
+        - Look at handleTimer at probeTimeout. What does it do if the target of the probe is no longer in
+          allMembers()?
+        - A target can die and be forgotten while its probe is open (R1, P4, M6).
         - Look up the target when the timer fires. If there is no entry, or it is DEAD or LEFT, end the probe.
     R2.result-stays:
       says: what a call has returned does not change later
@@ -1376,7 +1376,7 @@ bonus:
           - Each of these calls answers from one and the same view, that of all that you remember.
         the-dead-are-asked-and-the-gone-are-not:
           - After a partition both sides hold each other dead. Whom does a member have to ask, then?
-          - "Look at the list that antiEntropySync chooses from: all but the LEFT (A1)."
+          - "If allMembers() has these states, look at whom antiEntropySync chooses from: all but the LEFT (A1)."
           - ALIVE, SUSPECT or DEAD, each other member may be asked; one that has LEFT is not, and if there is nobody
             else, nothing is sent.
         the-death-of-a-stranger-is-passed-on-to-it-alone:
@@ -1395,11 +1395,11 @@ bonus:
           - What was sent least often comes first; among equals, what was queued last.
         a-smaller-cluster-needs-fewer-sends:
           - Half of the cluster has died. Does news still have to be sent as often as before?
-          - "Look at where you compare how often an update was sent with the limit: only after a send (Q3)?"
+          - "If allMembers() has the deaths, look at where you compare sends with the limit: only after a send (Q3)?"
           - "The limit is that of now: what was sent as often already is not sent once more, it is retired."
         compulsory-copies-come-before-the-news:
-          - A message has room for one update, and its receiver is held SUSPECT. Which one does it carry?
-          - Look at what comes before the queue when you fill a message (Q1, G2, T7).
+          - A message has room for one update, and you hear that its receiver is SUSPECT. Which one does it carry?
+          - If allMembers() has the suspicion, look at what comes before the queue when you fill a message (Q1, G2, T7).
           - Compulsory copies come first, however new the news in the queue is.
         nothing-about-oneself-is-dropped:
           - Your own news is in the queue when a flood comes. Who else would tell it, if you drop it?
@@ -1433,7 +1433,7 @@ bonus:
       hints:
         an-unconfirmed-suspicion-lasts-six-times-as-long:
           - Only one address has said that a member is suspect. What if the fault is on that side?
-          - Look at the delay of the timer that a new suspicion schedules (C2).
+          - If allMembers() has the suspicion, look at the delay of the timer that it schedules (C2).
           - "With C = 0 the formula gives max: six times what T2 says. The suspect has all that time to refute."
         a-late-confirmation-ends-it-at-once:
           - A confirmation comes so late that the shorter time is over already. How much remains?
@@ -1441,7 +1441,8 @@ bonus:
           - "The member is then DEAD at once: in this call, or by a timer that runs out in the same instant."
         a-new-suspicion-begins-afresh:
           - The suspect has refuted, and is suspected anew. Who has confirmed the new suspicion so far?
-          - Look at when you forget the sources of a suspicion, and at which suspicion a timer belongs to (C2, T3).
+          - If allMembers() has the new suspicion, look at when you forget the sources of a suspicion, and at which
+            suspicion a timer belongs to (C2, T3).
           - A suspicion at a higher incarnation begins with max and without confirmations; timers of the old one do
             nothing.
         another-voice-confirms-ones-own:
@@ -1468,7 +1469,7 @@ bonus:
             ALIVE, does not.
         the-timeout-follows-the-size:
           - "Which members does n count: the suspects too? And the dead?"
-          - Look at what suspicionTimeout computes, after joins and after deaths (C1, T2).
+          - If allMembers() has these states, look at what suspicionTimeout computes after joins and deaths (C1, T2).
           - It is probeTimeout x suspicionMultiplier x L(n) now, n being you and the others that are ALIVE or SUSPECT.
         with-nobody-to-confirm-it-is-short:
           - Two members are left, or suspicionMultiplier is 2. Who could confirm a suspicion?
@@ -1482,7 +1483,7 @@ bonus:
       hints:
         the-size-rules-fanout-and-interval:
           - How large is the cluster, and what suits one of that size?
-          - Look at what autoTune does with clusterSize(), and at what config() returns afterwards (U2).
+          - If allMembers() has them all, look at what autoTune does with clusterSize(), and at config() after it (U2).
           - Below 50 it is fanout 3 and 1500 ms, from 50 to 500 it is 4 and 1000 ms, above 500 it is 6 and 500 ms.
         a-latency-step-is-followed:
           - The network has become thirty times slower, for good. Does the timeout follow, and settle?
@@ -1499,11 +1500,13 @@ bonus:
             measured.
         only-the-alive-count:
           - Does a member that is SUSPECT or DEAD belong to the size that the thresholds are about?
-          - "Look at which number autoTune compares: clusterSize() counts the ALIVE, you included (U2, V1)."
+          - "If allMembers() has these states, look at which number autoTune compares: clusterSize() counts the ALIVE,
+            you included (U2, V1)."
           - The size is clusterSize() as it is now; it may shrink again, and the settings with it.
         the-false-alarms-are-those-of-an-observer:
           - Your probe failed, but the member was alive after all. How do you find out, and is that counted?
-          - Look at which claims end a suspicion of your own, and at suspicions that came by hearsay (U7).
+          - If allMembers() follows these claims, look at which of them end a suspicion of your own, and at suspicions
+            that came by hearsay (U7).
           - >-
             A suspicion that your probe began ends with the next claim that wins: refuted if its incarnation is newer,
             else not.

@@ -8,13 +8,17 @@ import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
+import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.LoadedSubject;
+import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
 import gossipkit.grading.endtoend.subjects.EditedReference;
+import gossipkit.mutants.Diffs;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -63,6 +67,11 @@ class FailedSetUpsTest {
             broadcast, never-asks, peers.the-dead-are-not-asked, G2.a-holder-is-asked
             rumour, nothing-is-shown-as-hot, replay.what-is-returned-does-not-change-later, V1.hot-names-the-hot
             rumour, silent-ticks, replay.the-same-seed-gives-the-same-run, P1.hot-rumours-are-pushed
+            swim, asks-for-the-forgotten, ping_ack.a-forgotten-target-breaks-nothing, R1.forgotten-target
+            swim, keeps-the-dead, ping_ack.a-forgotten-target-breaks-nothing, P4.target-has-changed
+            swim, ignores-deaths, ping_ack.a-forgotten-target-breaks-nothing, M1.greater-claim-wins
+            swim, ignores-gossip, refutation.whoever-restarts-is-one-of-the-cluster-again, S1.is-refuted
+            swim, merges-one-claim, indirect_probe.silence-asks-the-relays, M1.new-member-is-stored
             """)
     void aCheckNamesTheClauseThatAnEditBreaks(String lab, String edit, String check, String clause)
             throws IOException, Ungradable {
@@ -80,6 +89,55 @@ class FailedSetUpsTest {
 
             assertThat(result.failure()).as("seed %d", seed).isEmpty();
         }
+    }
+
+    @Test
+    void aStrangerThatLeftMayStayOutOfASyncAlsoIfItIsStoredAsDead() throws IOException, Ungradable {
+        LoadedSubject subject = edited(Labs.of("swim"), "stores-left-as-dead");
+
+        CheckResult result = run(subject, "bootstrap.sync-request-is-answered-with-the-whole-view", 1);
+
+        assertThat(result.failure()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            draws-nobody, indirect_probe.everyone-is-asked-sometimes
+            draws-nobody, fanout_limit.everyone-is-told-sometimes
+            ignores-gossip, fanout_limit.everyone-is-told-sometimes
+            """)
+    void aHintDoesNotAssumeThatReceiversWereDrawn(String edit, String check) throws IOException, Ungradable {
+        CheckResult result = run(edited(Labs.of("swim"), edit), check, 1);
+
+        assertThat(CheckReport.of(result).hints().get(0)).contains("at all").doesNotContain("Your draws");
+    }
+
+    /** The hints of the bonus belong to a check and not to a clause, so they have to fit a wrong view too. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            stores-left-as-dead, anti_entropy.the-dead-are-asked-and-the-gone-are-not, after claims that
+            ignores-suspicions, piggyback_priority.compulsory-copies-come-before-the-news, after a claim that
+            ignores-deaths, piggyback_priority.a-smaller-cluster-needs-fewer-sends, and claims that
+            ignores-suspicions, dynamic_suspicion.an-unconfirmed-suspicion-lasts-six-times-as-long, should last
+            ignores-suspicions, dynamic_suspicion.a-new-suspicion-begins-afresh, should last
+            ignores-deaths, dynamic_suspicion.the-timeout-follows-the-size, after claims that
+            merges-one-claim, auto_tune.the-size-rules-fanout-and-interval, after a Sync
+            ignores-deaths, auto_tune.only-the-alive-count, after claims that
+            ignores-deaths, auto_tune.the-false-alarms-are-those-of-an-observer, after claims that
+            """)
+    void aBonusCheckDoesNotAssumeThatAClaimWasStored(String edit, String check, String words)
+            throws IOException, Ungradable {
+        CheckResult result = run(swimWithBonus(edit), check, 1);
+
+        assertThat(result.failure().flatMap(Failure::expected).orElseThrow()).contains(words);
+        assertThat(CheckReport.of(result).hints().get(1)).startsWith("If allMembers()");
+    }
+
+    private LoadedSubject swimWithBonus(String edit) throws IOException, Ungradable {
+        Lab swim = Labs.of("swim");
+        String diff = Files.readString(EDITS.resolve("swim/" + edit + ".diff"));
+        return subjects.load(new SubjectSources(
+                edit, swim, Diffs.apply(diff, subjects.reference(swim).sources().files())));
     }
 
     private LoadedSubject edited(Lab lab, String edit) throws IOException, Ungradable {
