@@ -50,6 +50,9 @@ record FilePatch(List<String> head, List<Hunk> hunks) {
             throw new BrokenMutant("expected a hunk's @@ line, found \"" + header + "\"", header);
         }
         Hunk hunk = new Hunk(lines);
+        while (hunk.endsBlank() && hunk.before().size() > size(sizes.group(1))) {
+            hunk = hunk.withoutLastLine();
+        }
         if (hunk.before().size() != size(sizes.group(1)) || hunk.after().size() != size(sizes.group(2))) {
             throw new BrokenMutant("the hunk " + header + " has other numbers of lines than it says", header);
         }
@@ -75,7 +78,12 @@ record FilePatch(List<String> head, List<Hunk> hunks) {
      */
     String apply(String text) {
         List<String> lines = new ArrayList<>(List.of(text.split("\n", -1)));
-        for (Hunk hunk : hunks) {
+        for (Hunk written : hunks) {
+            Hunk hunk = written;
+            // In a hunk without numbers, only the file tells a blank line of context from one that an editor has added.
+            while (hunk.endsBlank() && Collections.indexOfSubList(lines, hunk.before()) < 0) {
+                hunk = hunk.withoutLastLine();
+            }
             hunk.apply(lines, theOnlyPlace(hunk.before(), lines));
         }
         return String.join("\n", lines);

@@ -33,6 +33,14 @@ record Hunk(List<String> lines) {
                 .toList();
     }
 
+    boolean endsBlank() {
+        return !lines.isEmpty() && lines.get(lines.size() - 1).isBlank();
+    }
+
+    Hunk withoutLastLine() {
+        return new Hunk(lines.subList(0, lines.size() - 1));
+    }
+
     /** Makes the change in the lines of a file, from that line on. */
     void apply(List<String> file, int place) {
         List<String> there = file.subList(place, place + before().size());

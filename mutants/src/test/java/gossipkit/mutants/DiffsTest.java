@@ -14,10 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DiffsTest {
 
@@ -85,5 +87,14 @@ class DiffsTest {
         Sources.write(reference, copy.solution(lab));
         Files.createDirectories(copy.diffs(lab));
         return new KitMutants().refresh(copy, lab);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"@@ -1,1 +1,1 @@", "@@"})
+    void blankLinesThatAnEditorAddsAtTheEndAreIgnored(String numbers) {
+        String diff = "--- a/A.java\n+++ b/A.java\n" + numbers + "\n-one\n+two\n\n \n\t\n";
+
+        assertThat(Diffs.apply(diff, new TreeMap<>(Map.of("A.java", "one\nend\n"))))
+                .containsValue("two\nend\n");
     }
 }

@@ -18,6 +18,9 @@ public record CallingCheck(String task, List<String> rules) {
 
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
+    /** The class whose property jqwik is running. The stack shows only the contract that it may inherit it from. */
+    static volatile Class<?> container;
+
     /** The nearest caller that is marked {@link Check}. */
     public static Optional<CallingCheck> find() {
         return STACK.walk(frames -> frames.flatMap(CallingCheck::checkAt).findFirst())
@@ -40,7 +43,12 @@ public record CallingCheck(String task, List<String> rules) {
 
     private static CallingCheck of(Method method) {
         Check check = method.getAnnotation(Check.class);
-        String ofClass = marking(method.getDeclaringClass()).map(Checks::value).orElse("");
+        String ofClass = Optional.<Class<?>>ofNullable(container)
+                .filter(method.getDeclaringClass()::isAssignableFrom)
+                .flatMap(CallingCheck::marking)
+                .or(() -> marking(method.getDeclaringClass()))
+                .map(Checks::value)
+                .orElse("");
         return new CallingCheck(check.task().isEmpty() ? ofClass : check.task(), List.of(check.rules()));
     }
 

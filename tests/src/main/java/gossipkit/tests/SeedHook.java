@@ -24,7 +24,9 @@ public final class SeedHook implements AroundPropertyHook {
             String name = check.getDeclaringClass().getSimpleName() + "." + check.getName();
             context.attributes().setSeed(Long.toString(Subject.seedFor(name)));
         }
+        CallingCheck.container = context.containerClass();
         PropertyExecutionResult result = property.execute();
+        CallingCheck.container = null;
         // A harness wraps what a constructor throws, which would blame the learner's code and bury the command.
         boolean notChosen = result.throwable()
                 .filter(thrown -> thrown instanceof NotChosen || thrown.getCause() instanceof NotChosen)

@@ -163,7 +163,7 @@ final class ReplayCommand extends Subcommand {
         Replay replay = equipment.replay(subject.lab());
         List<Told> runs = new ArrayList<>();
         for (Token token : tokens) {
-            try (PrintedOutput printed = new PrintedOutput()) {
+            try (PrintedOutput printed = new PrintedOutput(subject.lab())) {
                 runs.add(told(loaded, replay.withCalls(loaded, replay.run(loaded, token)), printed.text()));
             }
         }

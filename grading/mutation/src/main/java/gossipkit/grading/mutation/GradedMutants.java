@@ -3,6 +3,7 @@ package gossipkit.grading.mutation;
 import gossipkit.grading.core.base.KitCommand;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.UsageError;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.engine.Fingerprint;
 import gossipkit.grading.core.engine.Grader;
@@ -49,7 +50,7 @@ public record GradedMutants(KitFolder kit, Lab lab) {
     public Stream<KnownMutant> stream() {
         Stream<KnownMutant> all = KnownMutants.forOwnTests(lab, new KnownMutants(kit).list()).stream();
         if (!lab.isProject()) {
-            return all;
+            return all.filter(mutant -> lab.isImported() || !isOfCourse(mutant) || !onlyLoops(mutant));
         }
         CheckCatalogue catalogue = catalogue();
         List<CheckInfo> visible =
@@ -65,6 +66,22 @@ public record GradedMutants(KitFolder kit, Lab lab) {
         return lab.isTestsOnly()
                 ? missedByStarter(onlyHidden.map(this::titledByChange).toList())
                 : onlyHidden;
+    }
+
+    /** The kit's own mutants that only loop have a 0 in {@code kills.txt}. */
+    private boolean isOfCourse(KnownMutant mutant) {
+        return ActiveCourse.folder()
+                .filter(course -> kit.diff(mutant).startsWith(course.mutants()))
+                .isPresent();
+    }
+
+    /** No test can kill such a mutant, since a test that hangs kills nothing. */
+    private boolean onlyLoops(KnownMutant mutant) {
+        CheckCatalogue catalogue = catalogue();
+        MutantFailures found = FailureRecord.committed(kit.failures(lab), runOf(catalogue))
+                .find(mutant)
+                .orElseGet(() -> recordOf(catalogue).get(mutant));
+        return found.failed().isEmpty() && !found.killers().isEmpty();
     }
 
     /**
@@ -96,9 +113,13 @@ public record GradedMutants(KitFolder kit, Lab lab) {
     }
 
     private FailureRecord recordOf(CheckCatalogue catalogue) {
-        MutantRun run = new MutantRun(
+        return FailureRecord.kept(
+                ResultStore.inCache(kit, lab, "graded mutants"), runOf(catalogue), FailureRecord.SEED);
+    }
+
+    private MutantRun runOf(CheckCatalogue catalogue) {
+        return new MutantRun(
                 new Subjects(kit), new Grader(catalogue, SuiteSettings.outcomesOnly()), FailureRecord.SEED, 1);
-        return FailureRecord.kept(ResultStore.inCache(kit, lab, "graded mutants"), run, FailureRecord.SEED);
     }
 
     private KnownMutant titledByChange(KnownMutant mutant) {

@@ -1,11 +1,18 @@
 package gossipkit.grading.core.base;
 
+import java.lang.reflect.Array;
+import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * Text with the values of a run in it, written so that different values look different on every terminal. The result is
@@ -38,6 +45,39 @@ public final class Legible {
             lines[i] = i == 0 ? line(lines[i]) : characters(lines[i]);
         }
         return String.join("\n", lines);
+    }
+
+    /** A value as {@code toString} writes it, but with quotes around each part that is empty or blank. */
+    public static String value(Object value) {
+        if (value instanceof Collection<?> elements) {
+            return elements.stream().map(Legible::value).toList().toString();
+        } else if (value instanceof Map<?, ?> map) {
+            return map.entrySet().stream()
+                    .map(entry -> value(entry.getKey()) + "=" + value(entry.getValue()))
+                    .collect(Collectors.joining(", ", "{", "}"));
+        } else if (value instanceof Optional<?> optional) {
+            return optional.map(Legible::value).toString();
+        } else if (value != null && value.getClass().isArray()) {
+            return value(IntStream.range(0, Array.getLength(value))
+                    .mapToObj(index -> Array.get(value, index))
+                    .toList());
+        }
+        String text = String.valueOf(value);
+        if (value instanceof Record && value.getClass().getName().startsWith("gossipkit.")) {
+            text = withVisibleComponents(value, text);
+        }
+        return text.isBlank() ? '"' + text + '"' : text;
+    }
+
+    private static String withVisibleComponents(Object record, String text) {
+        String visible = text;
+        for (RecordComponent component : record.getClass().getRecordComponents()) {
+            Object part = ReflectionSupport.invokeMethod(component.getAccessor(), record);
+            String plain = component.getName() + "=" + part;
+            String quoted = text.contains(plain) ? component.getName() + "=" + value(part) : plain;
+            visible = visible.replace(plain + ",", quoted + ",").replace(plain + "]", quoted + "]");
+        }
+        return visible;
     }
 
     /** {@code 1500 ms} in place of Java's {@code PT1.5S}. */

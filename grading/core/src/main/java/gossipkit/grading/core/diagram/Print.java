@@ -18,11 +18,14 @@ import java.util.Optional;
  */
 public record Print(Moment moment, Optional<String> member, String call, String text) {
 
+    /** In place of the call, for what the check has printed between two calls. */
+    public static final String CHECK = "the check";
+
     private static final int LINE_CHARS_MAX = 200;
 
     /** An object without a name is the member that the story has just called, or handed a message. */
     Optional<String> memberIn(Story story) {
-        if (member.isPresent() || moment.events() == 0) {
+        if (member.isPresent() || moment.events() == 0 || call.equals(CHECK)) {
             return member;
         }
         Event last = story.events().get(moment.events() - 1);

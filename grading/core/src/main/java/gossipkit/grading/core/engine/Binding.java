@@ -78,6 +78,9 @@ public final class Binding implements Subject.Maker {
         Instances instances = subject.instancesOf(part);
         String name = CallName.nameOf(arguments);
         InvocationHandler object;
+        if (recorder != null) {
+            recorder.takePrintedByCheck();
+        }
         try {
             object = GuardedObject.guarded(
                     () -> makeNotingFaults(part, recorder == null ? instances : instances.callByCall(), arguments),

@@ -1,5 +1,6 @@
 package gossipkit.grading.core.engine;
 
+import gossipkit.grading.core.base.Legible;
 import gossipkit.grading.core.diagram.Diagram;
 import gossipkit.grading.remote.host.EndlessCall;
 import gossipkit.tests.Run;
@@ -47,7 +48,7 @@ final class CallStory implements Run {
             String object, String method, List<Object> arguments, Object result, Optional<Given> given, boolean first) {
 
         String text() {
-            String values = arguments.stream().map(String::valueOf).collect(Collectors.joining(", "));
+            String values = arguments.stream().map(Legible::value).collect(Collectors.joining(", "));
             return method + "(" + values + ")" + outcome();
         }
 
@@ -68,7 +69,7 @@ final class CallStory implements Run {
             if (result instanceof Throwable thrown) {
                 return " threw " + Thrown.of(thrown).text();
             }
-            return result == null ? "" : " -> " + result;
+            return result == null ? "" : " -> " + Legible.value(result);
         }
     }
 
@@ -102,7 +103,7 @@ final class CallStory implements Run {
 
         @Override
         public String toString() {
-            return elements.stream().map(String::valueOf).sorted().toList().toString();
+            return elements.stream().map(Legible::value).sorted().toList().toString();
         }
     }
 
@@ -151,7 +152,7 @@ final class CallStory implements Run {
             events.add(new Event.Noted(number, Optional.of(call.object()), "a new object takes its place", true));
         }
         call.given().ifPresent(given -> {
-            String told = given.value() + (call.isArrow() ? call.outcome() : "");
+            String told = Legible.value(given.value()) + (call.isArrow() ? call.outcome() : "");
             Optional<String> to = Optional.of(call.object());
             events.add(new Event.Sent(number, number, given.from(), to, message(call.method(), told), call.isArrow()));
             events.add(new Event.Arrived(number, number));

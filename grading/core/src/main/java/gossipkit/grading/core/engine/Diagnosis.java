@@ -17,7 +17,6 @@ import gossipkit.tests.GuaranteeBroken;
 import gossipkit.tests.RuleAssertionError;
 import gossipkit.tests.RuleBroken;
 import gossipkit.tests.RunState;
-import java.util.Objects;
 import java.util.Optional;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.MultipleFailuresError;
@@ -102,7 +101,7 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
         Throwable first = thrown instanceof MultipleFailuresError all && all.hasFailures()
                 ? all.getFailures().get(0)
                 : thrown;
-        String message = Objects.requireNonNullElse(first.getMessage(), "an assertion failed");
+        String message = FailedAssertion.messageOf(first);
         return blamed.map(clause ->
                         ofRule(FailedAssertion.of(clause, check.method().getName(), message)))
                 .orElse(found);
@@ -110,7 +109,8 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
 
     /** A symptom is a kind of its own, so that shrinking neither loses nor finds a classic mistake. */
     private static Diagnosis ofRule(RuleBroken broken) {
-        Mismatch texts = Mismatch.of(broken.expected(), broken.found()).within(CHARS_MAX, CHARS_MAX);
+        Mismatch texts = Mismatch.of(Legible.value(broken.expected()), Legible.value(broken.found()))
+                .within(CHARS_MAX, CHARS_MAX);
         Failure failure = Failure.ofRule(broken.clause(), texts.expected(), texts.found(), broken.about());
 
         return broken.isSymptom()

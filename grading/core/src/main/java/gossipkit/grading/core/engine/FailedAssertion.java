@@ -1,11 +1,15 @@
 package gossipkit.grading.core.engine;
 
+import gossipkit.grading.core.base.Legible;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.tests.RuleBroken;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.opentest4j.AssertionFailedError;
 
 /** Reads the message of a failed assertion as what a rule expects and what the check found. */
 final class FailedAssertion {
@@ -37,7 +41,29 @@ final class FailedAssertion {
     /** AssertJ writes a long as Java does. Reports and diagrams have no such suffix. */
     private static final Pattern LONG = Pattern.compile("(?<=^| )(-?\\d+)L$");
 
+    /** JUnit puts the class of each value before it if both values read the same. */
+    private static final Pattern TWO_VALUES = Pattern.compile("expected: \\S*<.*> but was: \\S*<.*>$", Pattern.DOTALL);
+
     private FailedAssertion() {}
+
+    /** The message of an assertion. JUnit's is written anew if it hides an empty value. */
+    static String messageOf(Throwable assertion) {
+        String message = Objects.requireNonNullElse(assertion.getMessage(), "an assertion failed");
+        Matcher ofJunit = TWO_VALUES.matcher(message);
+        if (assertion instanceof AssertionFailedError failed
+                && failed.isExpectedDefined()
+                && failed.isActualDefined()
+                && ofJunit.find()) {
+            List<Object> values = Arrays.asList(
+                    failed.getExpected().getEphemeralValue(), failed.getActual().getEphemeralValue());
+            if (values.stream().anyMatch(value -> !Legible.value(value).equals(String.valueOf(value)))) {
+                return message.substring(0, ofJunit.start())
+                        + "expected: <%s> but was: <%s>"
+                                .formatted(values.stream().map(Legible::value).toArray());
+            }
+        }
+        return message;
+    }
 
     /** A message in any other form stays whole, and the name of the check says what was expected. */
     static RuleBroken of(String clause, String method, String message) {

@@ -23,6 +23,7 @@ public final class GuardedObject implements InvocationHandler {
 
     private static long calls;
     private static long earlyStops;
+    private static volatile boolean inCall;
     private static KnownStop knownStop = KnownStop.NONE;
 
     private final InvocationHandler object;
@@ -77,6 +78,11 @@ public final class GuardedObject implements InvocationHandler {
         return calls;
     }
 
+    /** Whether the subject is running now, and not the check that calls it. */
+    static boolean isInCall() {
+        return inCall;
+    }
+
     /** How many calls were stopped so far before they had used up their own steps. */
     static long earlyStops() {
         return earlyStops;
@@ -103,6 +109,7 @@ public final class GuardedObject implements InvocationHandler {
         if (recorder == null) {
             return call(proxy, method, arguments);
         }
+        recorder.takePrintedByCheck();
         try {
             Object result = call(proxy, method, arguments);
             recorder.called(object, name, method, arguments, result);
@@ -157,12 +164,14 @@ public final class GuardedObject implements InvocationHandler {
         }
         Steps.cutShort(budget.cutsShort());
         Steps.begin();
+        inCall = true;
         try {
             result = call.make();
         } catch (Throwable e) {
             thrown = e;
         }
         WorkerThread.requireNotAbandoned();
+        inCall = false;
         budget.spendSteps(Steps.end());
         budget.chargeTo(null);
         if (isKnown) {

@@ -2,6 +2,7 @@ package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.Legible;
 import gossipkit.grading.core.base.ShortHashes;
 import gossipkit.grading.core.lab.Part;
 import gossipkit.grading.core.submission.Budget;
@@ -173,6 +174,6 @@ final class MemberProbe {
                     .mapToObj(index -> Array.get(value, index))
                     .toList());
         }
-        return isPlainRecord(value) ? "(" + joined(fields(value)) + ")" : String.valueOf(value);
+        return isPlainRecord(value) ? "(" + joined(fields(value)) + ")" : Legible.value(value);
     }
 }

@@ -201,9 +201,12 @@ public final class PlainRun implements TestExecutionListener {
             return TryExecutionResult.satisfied();
         }
         TryExecutionResult result;
+        Counterexample given = new Counterexample(check, List.of());
         try {
-            result = executor.execute(
-                    onlySample.map(json -> SampleJson.read(json, property)).orElse(sample));
+            List<Object> arguments =
+                    onlySample.map(json -> SampleJson.read(json, property)).orElse(sample);
+            given = recorder == null ? given : new Counterexample(check, arguments);
+            result = executor.execute(arguments);
 
         } catch (Throwable thrown) {
             result = TryExecutionResult.falsified(thrown);
@@ -223,6 +226,7 @@ public final class PlainRun implements TestExecutionListener {
             // Shrinking must not drift to another mistake.
             return TryExecutionResult.satisfied();
         }
+        failure = given.addTo(failure);
         // A hook may ask what was thrown.
         return stopped ? DiagnosedTry.falsified(failure) : result;
     }

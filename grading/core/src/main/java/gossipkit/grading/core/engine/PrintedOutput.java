@@ -1,11 +1,13 @@
 package gossipkit.grading.core.engine;
 
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.remote.host.Printed;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Takes what the subject prints, up to a limit, while it is open: standard output belongs to the report. */
@@ -14,17 +16,34 @@ public final class PrintedOutput implements AutoCloseable {
     private static final int BYTES_MAX = 10_000;
 
     /** Keeps one byte too many, which shows that there was more. */
-    private final Printed printed = new Printed(BYTES_MAX + 1, OutputStream.nullOutputStream());
+    private final Printed printed;
+
+    private final BooleanSupplier isOfSubject;
 
     private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
     private final ByteArrayOutputStream visible = new ByteArrayOutputStream();
+
+    /** Takes all that is printed. */
+    public PrintedOutput() {
+        this(() -> true);
+    }
+
+    /** Drops what the checks print. The tests of an imported lab print in the subject's process, so all of that stays. */
+    public PrintedOutput(Lab lab) {
+        this(() -> lab.isImported() || GuardedObject.isInCall());
+    }
+
+    private PrintedOutput(BooleanSupplier isOfSubject) {
+        this.isOfSubject = isOfSubject;
+        this.printed = new Printed(BYTES_MAX + 1, OutputStream.nullOutputStream(), isOfSubject);
+    }
 
     /** Runs checks. The output of visible ones has a limit of its own, so that not even its length depends on hidden ones. */
     <T> T during(List<CheckInfo> checks, Supplier<T> run) {
         if (checks.stream().anyMatch(CheckInfo::hidden)) {
             return run.get();
         }
-        Printed copy = new Printed(BYTES_MAX + 1 - visible.size(), printed);
+        Printed copy = new Printed(BYTES_MAX + 1 - visible.size(), printed, isOfSubject);
         try {
             return run.get();
         } finally {

@@ -123,7 +123,8 @@ public final class Replay {
             subject.prepareFor(check.hidden());
             subject.budget().cutShort(false);
             Binding.bind(subject, token.seed(), recorder);
-            Ran ran = killSwitch.call(() -> Ran.of(invoke(check, arguments), recorder));
+            Counterexample given = new Counterexample(check, arguments);
+            Ran ran = killSwitch.call(() -> Ran.of(invoke(check, arguments).map(given::addTo), recorder));
             subject.endRun();
             return result(check, ran).withToken(token);
         } catch (TimedOut e) {

@@ -106,6 +106,11 @@ public final class RunRecorder implements AutoCloseable {
         calls = new CallStory();
     }
 
+    /** What was printed since the last call has ended comes from the check. */
+    void takePrintedByCheck() {
+        takePrinted(CallName.NAMELESS, Print.CHECK);
+    }
+
     private void takePrinted(String object, String call) {
         String all = new String(printed.takeRecent(), StandardCharsets.UTF_8);
         String text = all.length() <= CHARS_MAX ? all : all.substring(0, Harmless.endAt(all, CHARS_MAX)) + "...";
@@ -162,6 +167,7 @@ public final class RunRecorder implements AutoCloseable {
 
     /** What the last calls of that run have printed. */
     List<Print> prints() {
+        takePrintedByCheck();
         return prints.stream()
                 .filter(taken -> taken.run() == run())
                 .map(taken -> new Print(

@@ -8,7 +8,6 @@ import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.remote.testrunner.TextDifference;
 import gossipkit.tests.RunState;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
@@ -159,9 +158,7 @@ public final class TestFailure {
                 && (found.outcome() != Outcome.FAILED || found.failure().rule().isPresent())) {
             return found;
         }
-        String what = crashed
-                ? TEST_THREW + Thrown.of(meant).text()
-                : Objects.requireNonNullElse(meant.getMessage(), "an assertion failed");
+        String what = crashed ? TEST_THREW + Thrown.of(meant).text() : FailedAssertion.messageOf(meant);
 
         Optional<String> line = Stream.of(meant.getStackTrace())
                 .filter(frame -> isOfTest.test(frame.getClassName()))

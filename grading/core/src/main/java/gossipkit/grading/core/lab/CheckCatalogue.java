@@ -1,12 +1,9 @@
 package gossipkit.grading.core.lab;
 
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.remote.testrunner.TestMethods;
 import gossipkit.grading.remote.testrunner.TestName;
-import gossipkit.tests.Check;
 import gossipkit.tests.Checks;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.apache.commons.lang3.ClassUtils;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
@@ -49,11 +46,11 @@ public final class CheckCatalogue {
         List<CheckInfo> ofLab =
                 counted(shown.stream().flatMap(type -> checksIn(type, false))).toList();
         Set<String> taken = ofLab.stream().map(CheckInfo::id).collect(Collectors.toSet());
-        all = Stream.concat(
+        all = withUsesApart(Stream.concat(
                         ofLab.stream(),
                         hidden.stream()
                                 .flatMap(type -> counted(checksIn(type, true)))
-                                .map(check -> taken.contains(check.id()) ? check.renamed("-hidden") : check))
+                                .map(check -> taken.contains(check.id()) ? check.renamed("-hidden") : check)))
                 .sorted(ORDER)
                 .toList();
         Set<String> ids = new HashSet<>();
@@ -69,6 +66,17 @@ public final class CheckCatalogue {
         checks = graded.stream().filter(check -> !check.isGuarantee()).toList();
         guarantees =
                 inOrderOfCard(graded.stream().filter(CheckInfo::isGuarantee).toList());
+    }
+
+    /** If several classes use one contract for a task, the id of each use ends with its class. */
+    private static Stream<CheckInfo> withUsesApart(Stream<CheckInfo> found) {
+        return found.collect(Collectors.groupingBy(CheckInfo::id)).values().stream()
+                .flatMap(same -> same.stream()
+                        .map(check -> same.size() > 1 && check.source().isInherited()
+                                ? check.renamed("-in-"
+                                        + CheckInfo.kebab(ClassUtils.getShortClassName(check.type())
+                                                .replace('.', '_')))
+                                : check));
     }
 
     private List<CheckInfo> inOrderOfCard(List<CheckInfo> found) {
@@ -158,38 +166,23 @@ public final class CheckCatalogue {
         if (!type.isAnnotationPresent(Checks.class)) {
             throw new GraderFault(type.getName() + " is not marked @Checks");
         }
-        return checksIn(hidden, type, List.of());
+        return CheckMethod.in(type).stream()
+                .filter(check -> !lab.terms().drops(check.task()))
+                .map(check -> CheckInfo.of(
+                        lab, itemOf(check), hidden || isCutFromHandout(check.owner(), check.method()), check, ""));
     }
 
-    /** The ids of the tasks that the checks of a marked class count for. An empty id stands for a check without a task. */
-    public static List<String> tasksOf(Class<?> type) {
-        Stream<String> ofChecks =
-                ReflectionSupport.findMethods(type, CheckCatalogue::isCheck, HierarchyTraversalMode.TOP_DOWN).stream()
-                        .map(check -> taskOf(type, check));
-        return Stream.concat(
-                        Stream.of(type.getAnnotation(Checks.class).value()).filter(task -> !task.isEmpty()), ofChecks)
-                .distinct()
-                .sorted()
-                .toList();
-    }
-
-    private static String taskOf(Class<?> type, Method check) {
-        return Optional.ofNullable(check.getAnnotation(Check.class))
-                .map(Check::task)
-                .filter(task -> !task.isEmpty())
-                .orElse(type.getAnnotation(Checks.class).value());
-    }
-
-    private Item itemOf(Class<?> type, Method check) {
-        String task = taskOf(type, check);
+    private Item itemOf(CheckMethod check) {
+        String task = check.task();
+        String type = check.type().getName();
         if (task.isEmpty()) {
-            throw new GraderFault("the check " + check.getName() + " of " + type.getName()
+            throw new GraderFault("the check " + check.method().getName() + " of " + type
                     + " names no task: write @Checks(\"TASK\") or @Check(task = \"TASK\", ...)");
         }
         return lab.item(task)
                 .or(() -> Optional.of(Item.GUARANTEES).filter(none -> none.id().equals(task)))
-                .orElseThrow(() -> new GraderFault(type.getName() + " is about the task " + task
-                        + ", which the lab.yaml of " + lab + " does not have"));
+                .orElseThrow(() -> new GraderFault(
+                        type + " is about the task " + task + ", which the lab.yaml of " + lab + " does not have"));
     }
 
     private Stream<CheckInfo> counted(Stream<CheckInfo> found) {
@@ -212,39 +205,6 @@ public final class CheckCatalogue {
                     int number = seen.merge(check.id(), 1, Integer::sum);
                     return number == 1 ? check : check.renamed("-no" + number);
                 });
-    }
-
-    private Stream<CheckInfo> checksIn(boolean hidden, Class<?> type, List<Class<?>> nested) {
-        Class<?> inner = nested.isEmpty() ? type : nested.get(nested.size() - 1);
-        Stream<CheckInfo> own =
-                ReflectionSupport.findMethods(inner, CheckCatalogue::isCheck, HierarchyTraversalMode.TOP_DOWN).stream()
-                        .filter(method -> !lab.terms().drops(taskOf(type, method)))
-                        .map(method -> CheckInfo.of(
-                                lab,
-                                itemOf(type, method),
-                                hidden || isCutFromHandout(inner, method),
-                                type,
-                                nested,
-                                method,
-                                ""));
-        Stream<CheckInfo> deeper = ReflectionSupport.findNestedClasses(inner, CheckCatalogue::mayHoldChecks).stream()
-                .filter(one -> one != type && !nested.contains(one))
-                .flatMap(one -> checksIn(
-                        hidden,
-                        type,
-                        Stream.concat(nested.stream(), Stream.of(one)).toList()));
-        return Stream.concat(own, deeper);
-    }
-
-    /** Whether a method is a check, if its class is marked {@link Checks}. */
-    public static boolean isCheck(Method method) {
-        return method.isAnnotationPresent(Check.class) || TestMethods.isTest(method);
-    }
-
-    private static boolean mayHoldChecks(Class<?> nested) {
-        return !Modifier.isAbstract(nested.getModifiers())
-                && !nested.isAnnotationPresent(Checks.class)
-                && nested.getClassLoader() != null;
     }
 
     /** Whose checks they are. */

@@ -51,16 +51,17 @@ public record CheckInfo(
 
     /** This check under another id, because its own is taken. */
     CheckInfo renamed(String suffix) {
-        return of(lab, item, hidden, type, nested, method, suffix);
+        return of(lab, item, hidden, source(), suffix);
+    }
+
+    CheckMethod source() {
+        return new CheckMethod(type, nested, method);
     }
 
     /** @param suffix what the id ends with, after the method's name */
-    static CheckInfo of(
-            Lab lab, Item item, boolean hidden, Class<?> type, List<Class<?>> nested, Method method, String suffix) {
-        String id = Stream.concat(nested.stream().map(Class::getSimpleName), Stream.of(method.getName()))
-                .map(CheckInfo::kebab)
-                .collect(Collectors.joining("-", item.id() + ".", suffix));
-        Optional<Check> check = Optional.ofNullable(method.getAnnotation(Check.class));
+    static CheckInfo of(Lab lab, Item item, boolean hidden, CheckMethod source, String suffix) {
+        String id = source.id() + suffix;
+        Optional<Check> check = Optional.ofNullable(source.method().getAnnotation(Check.class));
         List<Rule> rules = check.stream()
                 .flatMap(one -> Stream.of(one.rules()))
                 .map(RuleBroken::ruleOf)
@@ -78,9 +79,9 @@ public record CheckInfo(
                 hidden,
                 lab.hints()
                         .getOrDefault(id, check.map(one -> List.of(one.hints())).orElse(List.of())),
-                type,
-                method,
-                nested);
+                source.type(),
+                source.method(),
+                source.nested());
     }
 
     /** The rule or clause that a failed assertion blames; empty unless the check names exactly one. */
@@ -95,7 +96,7 @@ public record CheckInfo(
     public TestName testName() {
         List<String> classes = new ArrayList<>(List.of(type.getName()));
         for (Class<?> inner : nested) {
-            if (Modifier.isStatic(inner.getModifiers()) || isOfJqwik()) {
+            if (Modifier.isStatic(inner.getModifiers()) || isOfJqwik() && !source().isInherited()) {
                 classes.clear();
             }
             classes.add(inner.getName());

@@ -29,6 +29,7 @@ import java.util.function.UnaryOperator;
  * @param compileError why the test does not compile with the submission, without its place
  * @param statement the source of the statement at which a visible test of an imported lab has failed
  * @param display what reports show in place of {@code found}, which identifies the answer for saved comments
+ * @param arguments the counterexample of a property, as in {@code fanout = 1, members = 3}
  */
 // Cached grades of 1.6.0 have this field.
 @JsonIgnoreProperties("omission")
@@ -48,7 +49,8 @@ public record Failure(
         int rows,
         Optional<String> compileError,
         Optional<String> statement,
-        Optional<Display> display) {
+        Optional<Display> display,
+        Optional<String> arguments) {
 
     /** What was found: in short, and in lines that keep their white space. */
     public record Display(String summary, String lines) {
@@ -90,6 +92,7 @@ public record Failure(
         compileError = compileError == null ? Optional.empty() : compileError.map(Harmless::block);
         statement = statement == null ? Optional.empty() : statement.map(Harmless::block);
         display = display == null ? Optional.empty() : display;
+        arguments = arguments == null ? Optional.empty() : arguments.map(Harmless::block);
         awkward = awkward == null
                 ? List.of()
                 : awkward.stream().map(Legible::line).map(Harmless::block).toList();
@@ -127,6 +130,7 @@ public record Failure(
                 List.of(),
                 Optional.empty(),
                 0,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
@@ -192,6 +196,11 @@ public record Failure(
         return with(copy -> copy.statement = source);
     }
 
+    /** This, in a try of a property with those arguments. */
+    public Failure given(String sample) {
+        return with(copy -> copy.arguments = Optional.of(sample));
+    }
+
     private Failure with(Consumer<Copy> change) {
         Copy copy = new Copy();
         change.accept(copy);
@@ -211,7 +220,8 @@ public record Failure(
                 copy.rows,
                 copy.compileError,
                 copy.statement,
-                copy.display);
+                copy.display,
+                copy.arguments);
     }
 
     /** The parts of a failure that are added after it was found. */
@@ -226,5 +236,6 @@ public record Failure(
         private Optional<String> compileError = compileError();
         private Optional<String> statement = statement();
         private Optional<Display> display = display();
+        private Optional<String> arguments = arguments();
     }
 }

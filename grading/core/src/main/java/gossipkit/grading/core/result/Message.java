@@ -60,7 +60,7 @@ public record Message(
     /**
      * One part.
      *
-     * @param label {@code guarantee}, {@code mistake}, {@code rule S1}, {@code expected}, {@code found}, {@code note} or {@code test}
+     * @param label {@code guarantee}, {@code mistake}, {@code rule S1}, {@code expected}, {@code found}, {@code note}, {@code given} or {@code test}
      * @param text what it says, in one line or several
      */
     public record Part(String label, String text) {}
@@ -68,8 +68,14 @@ public record Message(
     /** The parts that there are; what was found is always one. */
     public List<Part> parts() {
         List<Part> parts = findings();
+        counterexample().ifPresent(arguments -> parts.add(new Part("given", arguments)));
         failure.statement().ifPresent(source -> parts.add(new Part("test", source)));
         return parts;
+    }
+
+    /** The arguments with which a property has failed. They do not matter if the class stopped at a TODO. */
+    public Optional<String> counterexample() {
+        return failure.arguments().filter(any -> failure.todo().isEmpty());
     }
 
     private List<Part> findings() {
@@ -110,7 +116,7 @@ public record Message(
                 .orElse(failure.found());
     }
 
-    /** The parts but the test's statement, a line each with its label; or what was found alone, without a label. */
+    /** The parts but the test's statement and arguments, a line each with its label; or what was found alone, without a label. */
     public String text() {
         List<Part> parts = findings();
         return parts.size() == 1

@@ -3,8 +3,10 @@ package gossipkit.grading.core.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.WireText;
+import gossipkit.grading.core.engine.jqwik.ContractSpecimens;
 import gossipkit.grading.core.engine.jqwik.StateSpecimens;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.CheckReport;
@@ -17,6 +19,7 @@ import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
+import gossipkit.grading.remote.testrunner.TestName;
 import gossipkit.tests.Checks;
 import gossipkit.tests.Subject;
 import java.util.List;
@@ -89,7 +92,8 @@ class JqwikFeaturesTest {
             for (CheckResult result :
                     suite.run(subject, SEED, catalogue.checks(), Progress.NONE).checks()) {
                 if (result.outcome() != Outcome.NOT_RUN) {
-                    found.put(result.check().method().getName(), result.passed());
+                    TestName name = result.check().testName();
+                    found.put(name.classes().get(name.classes().size() - 1) + "." + name.method(), result.passed());
                 }
                 if (result.outcome() != Outcome.NOT_RUN && !result.passed()) {
                     CheckResult again = replay.run(
@@ -106,6 +110,20 @@ class JqwikFeaturesTest {
 
         assertThat(found).hasSizeGreaterThan(150).containsExactlyInAnyOrderEntriesOf(expected);
         assertThat(found.containsValue(false)).isEqualTo(code != Code.CORRECT);
+    }
+
+    @Test
+    void eachUseOfAContractHasAnIdOfItsOwnAndASingleUseKeepsItsId() {
+        assertThat(catalogue.checks())
+                .map(CheckInfo::id)
+                .contains(
+                        "overwrite.contract-in-contract-specimens",
+                        "overwrite.outer-deeper-contract",
+                        "overwrite.inherited-inherited-group-in-layout-specimens-with-one",
+                        "overwrite.of-abstract-class-in-layout-specimens-with-two");
+        assertThat(new CheckCatalogue(LAB, List.of(ContractSpecimens.class), List.of()).checks())
+                .map(CheckInfo::id)
+                .containsExactly("overwrite.contract");
     }
 
     @Test
@@ -140,7 +158,7 @@ class JqwikFeaturesTest {
         }
     }
 
-    /** Whether each property that is not skipped passes, by the name of its method. */
+    /** Whether each property that is not skipped passes, by the names of its class and method. */
     private Map<String, Boolean> passedUnderPlainJqwik(Code code) throws Exception {
         Map<String, byte[]> classes =
                 subjects.compileWithoutGate(code.sources()).classes();
@@ -158,7 +176,9 @@ class JqwikFeaturesTest {
             @Override
             public void executionFinished(TestIdentifier test, TestExecutionResult result) {
                 if (test.getSource().orElse(null) instanceof MethodSource method) {
-                    passed.put(method.getMethodName(), result.getStatus() == TestExecutionResult.Status.SUCCESSFUL);
+                    passed.put(
+                            method.getClassName() + "." + method.getMethodName(),
+                            result.getStatus() == TestExecutionResult.Status.SUCCESSFUL);
                 }
             }
         };

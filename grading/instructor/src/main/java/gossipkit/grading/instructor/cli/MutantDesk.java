@@ -114,16 +114,16 @@ final class MutantDesk {
         boolean ready = diffs.rewritten().isEmpty() && diffs.stuck().isEmpty();
         // The table of kills is the kit's own.
         boolean kept = ActiveCourse.folder().isPresent()
-                || (ready ? refreshKills(mutants, run, progress) : tellLater(mutants));
+                || (ready ? refreshKills(mutants, run, progress) : tellLater(mutants, diffs));
         out.flush();
         return kept && diffs.stuck().isEmpty() ? ExitStatus.OK : ExitStatus.BELOW;
     }
 
     /** The catalogue that is running is that of before: a new mutant cannot be run now. */
-    private boolean tellLater(List<KnownMutant> mutants) {
+    private boolean tellLater(List<KnownMutant> mutants, Refreshed diffs) {
+        String remedy = diffs.stuck().isEmpty() ? "run this again to add it" : "once all diffs fit, run this again";
         KillsRefresh.without(KillsTable.read(kit.kills()), mutants)
-                .forEach(mutant -> out.println("mutants/kills.txt has no line for " + mutant.id()
-                        + " yet: once all diffs fit, run this again"));
+                .forEach(mutant -> out.println("mutants/kills.txt has no line for " + mutant.id() + " yet: " + remedy));
         return true;
     }
 

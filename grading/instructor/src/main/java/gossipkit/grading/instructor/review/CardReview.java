@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.review;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.CheckMethod;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Clause;
 import gossipkit.grading.core.lab.Guarantee;
@@ -212,10 +213,9 @@ final class CardReview {
     private void reviewGuarantees() {
         if (lab.item(Checks.GUARANTEES).isEmpty()) {
             CheckCatalogue.shownClasses(lab).stream()
-                    .filter(type -> type.getAnnotation(Checks.class).value().equals(Checks.GUARANTEES))
-                    .flatMap(type -> Stream.of(type.getDeclaredMethods()))
-                    .filter(CheckCatalogue::isCheck)
-                    .map(method -> Checks.GUARANTEES + "." + CheckInfo.kebab(method.getName()))
+                    .flatMap(type -> CheckMethod.in(type).stream())
+                    .filter(check -> check.task().equals(Checks.GUARANTEES))
+                    .map(CheckMethod::id)
                     .filter(id -> lab.guarantee(id).isEmpty())
                     .sorted()
                     .forEach(id -> flaws.add(

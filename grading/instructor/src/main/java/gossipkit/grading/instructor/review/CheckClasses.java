@@ -3,6 +3,7 @@ package gossipkit.grading.instructor.review;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckMethod;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KitFolder;
@@ -18,8 +19,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.platform.commons.support.HierarchyTraversalMode;
-import org.junit.platform.commons.support.ReflectionSupport;
 
 /** The classes of a lab's checks fit the items and rules of its card. Nothing can be graded until they do. */
 final class CheckClasses {
@@ -74,7 +73,9 @@ final class CheckClasses {
     private long count(Item item, List<Class<?>> classes) {
         return classes.stream()
                 .filter(type -> !ActiveCourse.adds(lab.id(), type))
-                .filter(type -> type.getAnnotation(Checks.class).value().equals(item.id()))
+                .filter(type -> type.getAnnotation(Checks.class).value().equals(item.id())
+                        || CheckMethod.in(type).stream()
+                                .anyMatch(check -> check.task().equals(item.id())))
                 .count();
     }
 
@@ -84,20 +85,20 @@ final class CheckClasses {
         if (!item.isEmpty() && lab.item(item).isEmpty() && !ofGuarantees) {
             flaws.add(source(kit, type).flaw("lab.yaml has no task " + item, "@Checks("));
         }
-        List<Method> methods =
-                ReflectionSupport.findMethods(type, CheckCatalogue::isCheck, HierarchyTraversalMode.TOP_DOWN);
-        if (methods.isEmpty() && type.getDeclaredClasses().length == 0) {
+        List<CheckMethod> checks = CheckMethod.in(type);
+        if (checks.isEmpty() && type.getDeclaredClasses().length == 0) {
             flaws.add(source(kit, type).flaw("this class has no check", "@Checks("));
         }
-        methods.stream()
+        checks.stream()
+                .map(CheckMethod::method)
                 .sorted(Comparator.comparing(Method::getName))
                 .forEach(method ->
-                        problemOf(method, ofGuarantees).ifPresent(what -> flaws.add(flawIn(kit, method, what))));
+                        problemOf(type, method, ofGuarantees).ifPresent(what -> flaws.add(flawIn(kit, method, what))));
     }
 
-    private Optional<String> problemOf(Method method, boolean ofGuarantee) {
+    private Optional<String> problemOf(Class<?> type, Method method, boolean ofGuarantee) {
         Check check = method.getAnnotation(Check.class);
-        boolean isHidden = method.getDeclaringClass().getPackageName().endsWith(".hidden");
+        boolean isHidden = type.getPackageName().endsWith(".hidden");
         Optional<String> noRules = isHidden
                 ? Optional.empty()
                 : LabStandard.of(lab).unlessOptional("name the rules that it checks: @Check(rules = ...)");

@@ -7,6 +7,7 @@ import gossipkit.grading.core.base.UsageError;
 import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.course.CourseFolder;
 import gossipkit.grading.core.lab.CheckCatalogue;
+import gossipkit.grading.core.lab.CheckMethod;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;
@@ -89,7 +90,7 @@ public final class CourseReview {
         LabFile source = LabFile.read(kit.sourceOf(type));
         String declaration = "class " + type.getSimpleName();
         if (marked.contains(type)) {
-            for (String item : CheckCatalogue.tasksOf(type)) {
+            for (String item : tasksOf(type)) {
                 if (item.equals(Checks.GUARANTEES)) {
                     String problem = kit.sourceOf(type).startsWith(course.visibleChecks())
                             ? "a course cannot add a guarantee"
@@ -102,15 +103,34 @@ public final class CourseReview {
                 requireAmong(items, "task", item, source, "@Checks");
             }
             if (Modifier.isAbstract(type.getModifiers())) {
-                throw refusal(source.flaw("the checks of an abstract class cannot run", declaration));
+                throw refusal(source.flaw(
+                        "the checks of an abstract class cannot run. Write @Checks above each class that extends it instead",
+                        declaration));
             }
-        } else if (marked.stream().noneMatch(type::isAssignableFrom)
-                && Stream.of(type.getDeclaredMethods()).anyMatch(CheckCatalogue::isCheck)) {
-            throw refusal(source.flaw(
-                    "these checks would not run. Write @Checks(\"TASK\") above the class; the tasks are "
-                            + String.join(", ", items),
-                    declaration));
+        } else if (hasChecksThatDoNotRun(type, marked)) {
+            String remedy = type.isAnnotationPresent(Checks.class)
+                    ? "Move the class from its subpackage into the folder above"
+                    : "Write @Checks(\"TASK\") above the class; the tasks are " + String.join(", ", items);
+            throw refusal(source.flaw("these checks would not run. " + remedy, declaration));
         }
+    }
+
+    private static List<String> tasksOf(Class<?> type) {
+        Stream<String> ofClass =
+                Stream.of(type.getAnnotation(Checks.class).value()).filter(task -> !task.isEmpty());
+        return Stream.concat(ofClass, CheckMethod.in(type).stream().map(CheckMethod::task))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** The checks of an unmarked class run if it is a group of a marked class, or a contract that one uses. */
+    private static boolean hasChecksThatDoNotRun(Class<?> type, List<Class<?>> marked) {
+        return Stream.of(type.getDeclaredMethods()).anyMatch(CheckMethod::isCheck)
+                && marked.stream().noneMatch(type::isAssignableFrom)
+                && marked.stream()
+                        .flatMap(one -> CheckMethod.in(one).stream())
+                        .noneMatch(check -> type.isAssignableFrom(check.owner()));
     }
 
     /** The catalogue refuses two checks with one id, but does not know their files. This blames the later class. */

@@ -22,8 +22,8 @@ record WrittenStandard(Lab lab) implements LabStandard {
 
     @Override
     public Optional<String> problemOfTask(Item task, long shown, long hidden) {
-        String what = "the task %s needs one class with @Checks(\"%1$s\") in gossipkit.tests.%s, and has %d";
-        return shown == 1 ? Optional.empty() : Optional.of(what.formatted(task.id(), lab, shown));
+        String what = "the task %s needs a class with @Checks(\"%1$s\") in gossipkit.tests.%s";
+        return shown > 0 ? Optional.empty() : Optional.of(what.formatted(task.id(), lab));
     }
 
     @Override

@@ -154,7 +154,7 @@ class MutantDeskTest {
         assertThat(refresh()).isEqualTo(ExitStatus.OK);
         assertThat(out.toString())
                 .startsWith("updated  ")
-                .endsWith("mutants/kills.txt has no line for brand-new yet: once all diffs fit, run this again\n");
+                .endsWith("mutants/kills.txt has no line for brand-new yet: run this again to add it\n");
         assertThat(kit.kills()).hasSameTextualContentAs(KitFolder.find().kills());
     }
 }

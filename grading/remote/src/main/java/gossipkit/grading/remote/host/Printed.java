@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.function.BooleanSupplier;
 
 /** Takes the place of both standard streams, and keeps what is printed up to a limit. */
 public final class Printed extends OutputStream {
@@ -14,6 +15,7 @@ public final class Printed extends OutputStream {
     private final ByteArrayOutputStream recent = new ByteArrayOutputStream();
     private final int bytesMax;
     private final OutputStream echo;
+    private final BooleanSupplier isWanted;
     private long taken;
 
     /**
@@ -23,6 +25,12 @@ public final class Printed extends OutputStream {
      * @param echo also gets all that is printed
      */
     public Printed(int bytesMax, OutputStream echo) {
+        this(bytesMax, echo, () -> true);
+    }
+
+    /** @param isWanted whether to keep what is being printed now */
+    public Printed(int bytesMax, OutputStream echo, BooleanSupplier isWanted) {
+        this.isWanted = isWanted;
         this.bytesMax = bytesMax;
         this.echo = echo;
         PrintStream stream = new PrintStream(this, true, StandardCharsets.UTF_8);
@@ -43,7 +51,7 @@ public final class Printed extends OutputStream {
     @Override
     public synchronized void write(byte[] bytes, int from, int length) throws IOException {
         int room = Math.min(length, room());
-        if (room > 0) {
+        if (room > 0 && isWanted.getAsBoolean()) {
             taken += room;
             recent.write(bytes, from, room);
         }

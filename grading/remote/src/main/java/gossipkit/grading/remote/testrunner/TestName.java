@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.ClassSource;
@@ -21,6 +22,11 @@ public record TestName(String engine, List<String> classes, String method, Strin
     /** Runs it, with the classes of the thread's context class loader. */
     public void execute(TestExecutionListener listener) {
         int last = classes.size() - 1;
+        if (last > 0 && engine.equals("jqwik")) {
+            // jqwik finds an inherited group only through the class that inherits it.
+            executeClass(test -> FilterResult.includedIf(names(test)), listener);
+            return;
+        }
         DiscoverySelector selector = last == 0
                 ? DiscoverySelectors.selectMethod(classes.get(0), method, parameters)
                 : DiscoverySelectors.selectNestedMethod(

@@ -153,6 +153,7 @@ public final class JsonReport {
             report.broken().forEach(rule -> broken.add(rule.id()));
         }
         putIfPresent(check, "message", report.message().map(Message::text));
+        putIfPresent(check, "counterexample", report.message().flatMap(Message::counterexample));
         putIfPresent(check, "hint", report.hints().stream().findFirst());
         putIfPresent(check, "replay", report.replay());
         putIfPresent(

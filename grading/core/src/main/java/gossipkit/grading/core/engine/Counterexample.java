@@ -1,0 +1,70 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.base.Harmless;
+import gossipkit.grading.core.base.Legible;
+import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.tests.Minimiser;
+import java.lang.reflect.Parameter;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import net.jqwik.api.state.ActionChain;
+import net.jqwik.api.state.Chain;
+import net.jqwik.api.stateful.ActionSequence;
+
+/** The arguments of one try of a property, by name. Make it before the try, since a check may change its arguments. */
+final class Counterexample {
+
+    private static final int VALUE_CHARS_MAX = 100;
+    private static final int STEPS_MAX = 10;
+
+    private final Parameter[] parameters;
+    private final List<Object> sample;
+    private final List<String> before;
+
+    /** A hidden check shows nothing, and the diagram shows a history. */
+    Counterexample(CheckInfo check, List<Object> sample) {
+        this.parameters = check.method().getParameters();
+        this.sample = check.hidden() || sample.stream().anyMatch(Minimiser::isHistory) ? List.of() : sample;
+        this.before = this.sample.stream().map(Counterexample::text).toList();
+    }
+
+    /** Adds the arguments to the failure of the try, which is over. */
+    Diagnosis addTo(Diagnosis found) {
+        String arguments = IntStream.range(0, sample.size())
+                .mapToObj(index -> parameters[index].getName() + " = "
+                        + steps(sample.get(index)).map(Counterexample::lastOf).orElse(before.get(index)))
+                .collect(Collectors.joining(", "));
+        return arguments.isEmpty()
+                ? found
+                : new Diagnosis(found.outcome(), found.failure().given(arguments), found.kind(), found.fault());
+    }
+
+    /** A stateful argument knows its steps only once they have run. */
+    private static Optional<List<?>> steps(Object argument) {
+        if (argument instanceof ActionChain<?> chain) {
+            return Optional.of(chain.transformations());
+        } else if (argument instanceof Chain<?> chain) {
+            return Optional.of(chain.transformations());
+        }
+        return argument instanceof ActionSequence<?> sequence ? Optional.of(sequence.runActions()) : Optional.empty();
+    }
+
+    private static String lastOf(List<?> steps) {
+        int earlier = Math.max(0, steps.size() - STEPS_MAX);
+        return steps.stream()
+                .skip(earlier)
+                .map(Counterexample::text)
+                .collect(Collectors.joining("; ", earlier == 0 ? "[" : "[" + earlier + " earlier steps; ", "]"));
+    }
+
+    private static String text(Object value) {
+        try {
+            return Harmless.line(TestFailure.text(Legible.line(Legible.value(value)), ""), VALUE_CHARS_MAX);
+        } catch (RuntimeException unprintable) {
+            // A faulty toString of the author's must not change the outcome of the check.
+            return "(its toString threw " + unprintable.getClass().getSimpleName() + ")";
+        }
+    }
+}

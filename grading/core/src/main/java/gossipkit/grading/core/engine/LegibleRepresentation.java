@@ -1,0 +1,13 @@
+package gossipkit.grading.core.engine;
+
+import gossipkit.grading.core.base.Legible;
+import org.assertj.core.presentation.StandardRepresentation;
+
+/** Makes empty values visible in AssertJ's messages. AssertJ loads it as a service, since not every package has AssertJ. */
+public final class LegibleRepresentation extends StandardRepresentation {
+
+    @Override
+    protected String fallbackToStringOf(Object object) {
+        return Legible.value(object);
+    }
+}

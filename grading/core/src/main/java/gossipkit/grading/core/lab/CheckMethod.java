@@ -1,0 +1,87 @@
+package gossipkit.grading.core.lab;
+
+import gossipkit.grading.remote.testrunner.TestMethods;
+import gossipkit.tests.Check;
+import gossipkit.tests.Checks;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.commons.lang3.ClassUtils.Interfaces;
+import org.apache.commons.lang3.reflect.MethodUtils;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/**
+ * A check as its class declares or inherits it. The grade, the handout, {@code verify} and {@code course check} all find
+ * checks here, so they accept the same layouts.
+ *
+ * @param type the class that is marked {@link Checks}
+ * @param nested the groups or nested classes that lead from {@code type} to the method, the outermost first
+ */
+public record CheckMethod(Class<?> type, List<Class<?>> nested, Method method) {
+
+    /** All checks of a class that is marked {@link Checks}. A nested class with its own mark is a class of its own. */
+    public static List<CheckMethod> in(Class<?> type) {
+        return in(type, type, List.of()).toList();
+    }
+
+    private static Stream<CheckMethod> in(Class<?> type, Class<?> inner, List<Class<?>> nested) {
+        Stream<CheckMethod> own =
+                ReflectionSupport.findMethods(inner, CheckMethod::isCheck, HierarchyTraversalMode.TOP_DOWN).stream()
+                        .map(method -> new CheckMethod(type, nested, method));
+        Stream<CheckMethod> deeper = ReflectionSupport.findNestedClasses(inner, CheckMethod::mayHoldChecks).stream()
+                .filter(one -> one != type && !nested.contains(one))
+                .flatMap(one -> in(
+                        type,
+                        one,
+                        Stream.concat(nested.stream(), Stream.of(one)).toList()));
+        return Stream.concat(own, deeper);
+    }
+
+    /** Whether a method is a check, if a class that is marked {@link Checks} has it. */
+    public static boolean isCheck(Method method) {
+        return method.isAnnotationPresent(Check.class) || TestMethods.isTest(method);
+    }
+
+    private static boolean mayHoldChecks(Class<?> nested) {
+        return !Modifier.isAbstract(nested.getModifiers())
+                && !nested.isAnnotationPresent(Checks.class)
+                && nested.getClassLoader() != null;
+    }
+
+    /** The id of its task; empty if neither the method nor its class names one. */
+    public String task() {
+        return Optional.ofNullable(method.getAnnotation(Check.class))
+                .map(Check::task)
+                .filter(task -> !task.isEmpty())
+                .orElse(type.getAnnotation(Checks.class).value());
+    }
+
+    /** The class on whose instance the method runs. */
+    public Class<?> owner() {
+        return nested.isEmpty() ? type : nested.get(nested.size() - 1);
+    }
+
+    /** Its id, unless another check has the same. */
+    public String id() {
+        return Stream.concat(nested.stream().map(Class::getSimpleName), Stream.of(method.getName()))
+                .map(CheckInfo::kebab)
+                .collect(Collectors.joining("-", task() + ".", ""));
+    }
+
+    /** Whether it comes from a contract: an abstract class or an interface that other classes may use too. */
+    boolean isInherited() {
+        Class<?> around = type;
+        for (Class<?> inner : nested) {
+            if (inner.getEnclosingClass() != around) {
+                return true;
+            }
+            around = inner;
+        }
+        return method.getDeclaringClass() != around
+                || MethodUtils.getOverrideHierarchy(method, Interfaces.INCLUDE).size() > 1;
+    }
+}

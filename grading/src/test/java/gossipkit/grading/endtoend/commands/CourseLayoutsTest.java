@@ -1,0 +1,107 @@
+package gossipkit.grading.endtoend.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gossipkit.grading.cli.KitRun;
+import gossipkit.grading.core.base.OutputFolder;
+import gossipkit.grading.endtoend.releases.WorkingFolder;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A course whose checks and mutants are laid out as their authors like. */
+@Tag("exhaustive")
+@Tag("weekly")
+class CourseLayoutsTest {
+
+    private static final String CHECKS = """
+            package gossipkit.tests.swim;
+
+            import gossipkit.tests.Check;
+            import gossipkit.tests.Checks;
+            import gossipkit.tests.swim.history.Scene;
+            import net.jqwik.api.Example;
+            import net.jqwik.api.Group;
+
+            interface Contract {
+                @Example
+                @Check(rules = "V1")
+                default void starts() { Scene.start(); }
+            }
+
+            @Checks("bootstrap")
+            class OtherChecks implements Contract {}
+
+            @Checks("bootstrap")
+            public class OwnChecks implements Contract {
+                @Group
+                class Alone {
+                    @Example
+                    @Check(rules = "V1")
+                    void starts() { Scene.start(); }
+                }
+            }
+            """;
+
+    private static final String LOOP = """
+            id: compare-never-ends
+            title: compare loops on concurrent contexts
+            rule: C1
+            origin: kit
+            declared: compare
+            belief: One of the two is always ahead in the end.
+            wrong: The call never returns.
+            --- a/VersionedRegister.java
+            +++ b/VersionedRegister.java
+            @@ -36,1 +36,2 @@
+            -        return rightHasAll ? Order.BEFORE : Order.CONCURRENT;
+            +        while (!rightHasAll) { rightHasAll = Events.coversAll(right, left); }
+            +        return Order.BEFORE;
+
+            """;
+
+    @TempDir
+    private Path folder;
+
+    @BeforeEach
+    void writeCourse() {
+        KitRun.of("course", "new", folder.resolve("course")).ending(0);
+    }
+
+    @Test
+    void groupsAndEachUseOfAContractCountForTheTask() throws Exception {
+        OutputFolder.writeFile(folder.resolve("course/visible-checks/swim/OwnChecks.java"), CHECKS);
+
+        assertThat(kit("course check"))
+                .contains(
+                        "bootstrap.alone-starts", "bootstrap.starts-in-own-checks", "bootstrap.starts-in-other-checks")
+                .doesNotContain("warning");
+        kit("handout out --lab swim");
+        assertThat(folder.resolve("out/grading/src/test/java/gossipkit/exercise/swim/BootstrapTest.java"))
+                .content()
+                .contains("aloneStarts", "startsInOwnChecks", "startsInOtherChecks");
+    }
+
+    @Test
+    void aMutantThatOnlyLoopsDoesNotCountForLearnersTests() throws Exception {
+        OutputFolder.writeFile(folder.resolve("course/mutants/versions/compare-never-ends.diff"), LOOP);
+        OutputFolder.writeFile(
+                folder.resolve("course/mutants/versions/compare-is-wrong.diff"),
+                LOOP.replace("never-ends", "is-wrong").replaceFirst("while .*", "rightHasAll = true;"));
+        OutputFolder.writeFile(
+                folder.resolve("class/ada/OwnTest.java"), "class OwnTest { @org.junit.jupiter.api.Test void t() {} }");
+
+        kit("batch class --tests --lab versions --jobs 1 --out out");
+
+        assertThat(folder.resolve("out/found.csv"))
+                .content()
+                .contains("compare-is-wrong")
+                .doesNotContain("never-ends");
+    }
+
+    private String kit(String line) throws Exception {
+        return new WorkingFolder(folder).kit(0, line + " --course course");
+    }
+}
