@@ -19,9 +19,10 @@ import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
-import gossipkit.grading.remote.testrunner.TestName;
 import gossipkit.tests.Checks;
 import gossipkit.tests.Subject;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -83,8 +84,8 @@ class JqwikFeaturesTest {
     @ParameterizedTest
     @EnumSource
     void theKitAgreesWithPlainJqwikAndEachFailureReplays(Code code) throws Exception {
-        Map<String, Boolean> expected = passedUnderPlainJqwik(code);
-        Map<String, Boolean> found = new TreeMap<>();
+        List<String> expected = passedUnderPlainJqwik(code);
+        List<String> found = new ArrayList<>();
         Replay replay = new Replay(catalogue, new KillSwitch(KillSwitch.limit()));
 
         try (LoadedSubject subject = subjects.load(code.sources())) {
@@ -92,8 +93,7 @@ class JqwikFeaturesTest {
             for (CheckResult result :
                     suite.run(subject, SEED, catalogue.checks(), Progress.NONE).checks()) {
                 if (result.outcome() != Outcome.NOT_RUN) {
-                    TestName name = result.check().testName();
-                    found.put(name.classes().get(name.classes().size() - 1) + "." + name.method(), result.passed());
+                    found.add(outcome(result.check().method(), result.passed()));
                 }
                 if (result.outcome() != Outcome.NOT_RUN && !result.passed()) {
                     CheckResult again = replay.run(
@@ -108,8 +108,8 @@ class JqwikFeaturesTest {
             }
         }
 
-        assertThat(found).hasSizeGreaterThan(150).containsExactlyInAnyOrderEntriesOf(expected);
-        assertThat(found.containsValue(false)).isEqualTo(code != Code.CORRECT);
+        assertThat(found).hasSizeGreaterThan(150).containsExactlyInAnyOrderElementsOf(expected);
+        assertThat(found.stream().anyMatch(line -> line.endsWith(" fails"))).isEqualTo(code != Code.CORRECT);
     }
 
     @Test
@@ -158,8 +158,12 @@ class JqwikFeaturesTest {
         }
     }
 
-    /** Whether each property that is not skipped passes, by the names of its class and method. */
-    private Map<String, Boolean> passedUnderPlainJqwik(Code code) throws Exception {
+    private static String outcome(Method check, boolean passed) {
+        return check.getDeclaringClass().getName() + "." + check.getName() + (passed ? " passes" : " fails");
+    }
+
+    /** The outcome of each property that is not skipped. A contract has one for each use. */
+    private List<String> passedUnderPlainJqwik(Code code) throws Exception {
         Map<String, byte[]> classes =
                 subjects.compileWithoutGate(code.sources()).classes();
         ClassLoader loader = new ClassLoader(getClass().getClassLoader()) {
@@ -171,14 +175,13 @@ class JqwikFeaturesTest {
         Class<?> register = loader.loadClass("gossipkit.solution.versions.VersionedRegister");
         Subject.bind((type, arguments) -> ReflectionSupport.newInstance(register, arguments), SEED);
         StateSpecimens.forgetCalls();
-        Map<String, Boolean> passed = new TreeMap<>();
+        List<String> passed = new ArrayList<>();
         TestExecutionListener listener = new TestExecutionListener() {
             @Override
             public void executionFinished(TestIdentifier test, TestExecutionResult result) {
                 if (test.getSource().orElse(null) instanceof MethodSource method) {
-                    passed.put(
-                            method.getClassName() + "." + method.getMethodName(),
-                            result.getStatus() == TestExecutionResult.Status.SUCCESSFUL);
+                    passed.add(outcome(
+                            method.getJavaMethod(), result.getStatus() == TestExecutionResult.Status.SUCCESSFUL));
                 }
             }
         };
