@@ -1,6 +1,7 @@
 package gossipkit.grading.remote.testrunner;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.platform.engine.DiscoverySelector;
@@ -48,7 +49,7 @@ public record TestName(String engine, List<String> classes, String method, Strin
     boolean names(TestDescriptor test) {
         return test.getSource().orElse(null) instanceof MethodSource source
                 && source.getMethodName().equals(method)
-                && source.getClassName().equals(classes.get(classes.size() - 1))
+                && isOfOwnClass(test, source)
                 && parameters.equals(Stream.of(source.getJavaMethod().getParameterTypes())
                         .map(Class::getTypeName)
                         .collect(Collectors.joining(",")))
@@ -56,5 +57,13 @@ public record TestName(String engine, List<String> classes, String method, Strin
                         .flatMap(around -> around.getSource().stream())
                         .toList()
                         .containsAll(classes.stream().map(ClassSource::from).toList());
+    }
+
+    /** For an inherited method, jqwik names the class that declares it, so only the test's parent tells. */
+    private boolean isOfOwnClass(TestDescriptor test, MethodSource source) {
+        String own = classes.get(classes.size() - 1);
+        return engine.equals("jqwik")
+                ? test.getParent().flatMap(TestDescriptor::getSource).equals(Optional.of(ClassSource.from(own)))
+                : source.getClassName().equals(own);
     }
 }
