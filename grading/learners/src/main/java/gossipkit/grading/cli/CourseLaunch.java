@@ -46,9 +46,6 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
     /** Set between the two starts of the kit in one process. */
     private static final String UNCHECKED = "gossipkit.courseIsUnchecked";
 
-    /** These judge the checks of a lab, not a learner, so they get all its tasks with the points of its card. */
-    private static final Set<String> ABOUT_WHOLE_LABS = Set.of("verify", "mutants", "report", "pit", "soak", "pack");
-
     /**
      * Empty if the command line can run as it is.
      *
@@ -119,11 +116,6 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
         if (!imports) {
             System.setProperty(UNCHECKED, "true");
         }
-        System.setProperty(
-                InheritedSettings.WHOLE_LABS,
-                Boolean.toString(imports
-                        || Boolean.getBoolean(InheritedSettings.WHOLE_LABS)
-                        || ABOUT_WHOLE_LABS.contains(command())));
         if (byOption) {
             System.setProperty(KitCommand.COURSE, folder);
         }

@@ -97,9 +97,14 @@ public final class Options {
             return lab == null ? Labs.flagship() : Labs.of(lab);
         }
 
-        /** The one that is named, or else all. */
-        public List<Lab> all() {
-            return lab == null ? Labs.all() : List.of(Labs.of(lab));
+        /** As {@link #one}, with all its tasks and its own points, whatever the course sets. */
+        public Lab whole() {
+            return Labs.whole(one().id());
+        }
+
+        /** The one that is named, or else all, as {@link #whole} gives them. */
+        public List<Lab> allWhole() {
+            return lab == null ? Labs.allWhole() : List.of(whole());
         }
     }
 

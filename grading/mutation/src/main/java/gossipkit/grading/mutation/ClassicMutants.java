@@ -1,5 +1,6 @@
 package gossipkit.grading.mutation;
 
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.KnownMutant;
@@ -33,7 +34,7 @@ public final class ClassicMutants {
     /** A mutant may fail the checks of several mistakes. Its own is the one with its task and its rule. */
     static Optional<ClassicMistake> mistakeOf(MutantResult result) {
         KnownMutant mutant = result.mutant();
-        return mutant.lab().classicMistakes().stream()
+        return Labs.whole(mutant.lab().id()).classicMistakes().stream()
                 .filter(mistake -> failsCheckOf(mistake, result))
                 .filter(mistake -> sharesTask(mistake, mutant) || breaksRuleOf(mistake, mutant))
                 .max(Comparator.comparing((ClassicMistake mistake) -> breaksRuleOf(mistake, mutant))

@@ -97,7 +97,7 @@ final class MutantWorker {
         if (run == null) {
             SuiteSettings settings = job.explains() ? SuiteSettings.explaining() : SuiteSettings.outcomesOnly();
             run = new MutantRun(
-                    subjects, new Grader(CheckCatalogue.of(Labs.of(job.lab())), settings), FailureRecord.SEED, 1);
+                    subjects, new Grader(CheckCatalogue.of(Labs.whole(job.lab())), settings), FailureRecord.SEED, 1);
         }
         MutantFailures found = job.runWith(run, mutant);
         pipe.send(Answer.MUTANT_DONE);

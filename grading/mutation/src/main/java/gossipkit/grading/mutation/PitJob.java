@@ -26,7 +26,7 @@ record PitJob(String name, String lab, SortedMap<String, String> files, int firs
     }
 
     PitRun.Stretch run(Progress progress) throws Ungradable {
-        Lab mutated = Labs.of(lab);
+        Lab mutated = Labs.whole(lab);
         return new PitRun(new Subjects(), new SubjectSources("it", mutated, files))
                 .run(CheckCatalogue.of(mutated), first, end, progress);
     }

@@ -51,7 +51,7 @@ public final class PitLookup {
         this.cache = new PitCache(kit);
         for (Path file : files) {
             PitFile xml = PitFile.read(file);
-            if (Labs.all().stream().noneMatch(lab -> PitXml.covers(xml, lab))) {
+            if (Labs.allWhole().stream().noneMatch(lab -> PitXml.covers(xml, lab))) {
                 throw new UsageError(file + " has no mutation in a package gossipkit.solution.LAB of this kit:"
                         + " make it with mvn -Pmutation verify");
             }

@@ -75,7 +75,7 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
         String line = entry.replaceFirst("(.*? \\| ){2}", "");
         String own = sources.files().getOrDefault(file, "");
         return !own.contains(line)
-                && Labs.all().stream()
+                && Labs.allWhole().stream()
                         .filter(other -> kit.rootOf(other).equals(root))
                         .map(other -> textOf(kit.solution(other).resolve(file)))
                         .anyMatch(text -> own.isEmpty() ? !text.isEmpty() : text.contains(line));

@@ -10,9 +10,6 @@ public final class InheritedSettings {
     /** Names the kit's folder. */
     public static final String HOME = "gossipkit.home";
 
-    /** True if labs are as their cards have them, whatever a course sets. */
-    public static final String WHOLE_LABS = "gossipkit.wholeLabs";
-
     /** True if a fault is printed with its stack trace. */
     public static final String DEBUG = "gossipkit.debug";
 
@@ -20,12 +17,12 @@ public final class InheritedSettings {
 
     /** The flags for a child's JVM. */
     public static List<String> flags() {
-        return flagsOf(HOME, WHOLE_LABS, DEBUG).toList();
+        return flagsOf(HOME, DEBUG).toList();
     }
 
     /** The flags for a child that works on the kit in that folder. */
     public static List<String> flags(Path home) {
-        return Stream.concat(Stream.of("-D" + HOME + "=" + home), flagsOf(WHOLE_LABS, DEBUG))
+        return Stream.concat(Stream.of("-D" + HOME + "=" + home), flagsOf(DEBUG))
                 .toList();
     }
 

@@ -58,9 +58,7 @@ public final class Labs {
      */
     public static synchronized Lab of(String id) {
         Lab card = whole(id);
-        return Boolean.getBoolean(InheritedSettings.WHOLE_LABS)
-                ? card
-                : SET.computeIfAbsent(id, name -> settings().applyTo(card).withVisiblePoints());
+        return SET.computeIfAbsent(id, name -> settings().applyTo(card).withVisiblePoints());
     }
 
     /**
@@ -146,6 +144,11 @@ public final class Labs {
                 .map(Labs::of)
                 .sorted(Comparator.comparingInt(Lab::place))
                 .toList();
+    }
+
+    /** All labs with all their tasks, for a command that judges a lab's checks and not a learner. */
+    public static List<Lab> allWhole() {
+        return all().stream().map(lab -> whole(lab.id())).toList();
     }
 
     /** The names of all of them, in the order of the alphabet. */

@@ -160,7 +160,7 @@ final class LabCommand extends Subcommand {
 
     @Command(name = "review", hidden = true, description = "The last step of an import with --tests-only.")
     int review(@Parameters(index = "0") String name) {
-        terminal.println(new TestsOnlyReview(equipment.kit(), Labs.of(name)).text());
+        terminal.println(new TestsOnlyReview(equipment.kit(), Labs.whole(name)).text());
         return ExitStatus.OK.code();
     }
 
@@ -169,7 +169,7 @@ final class LabCommand extends Subcommand {
             hidden = true,
             description = "Repeat the trial run of an imported lab, and write its result as JSON.")
     int tryImported(@Parameters(index = "0") String name, @Parameters(index = "1") Path result) throws IOException {
-        new ObjectMapper().writeValue(result.toFile(), LabTrial.repeat(Labs.of(name), equipment.kit()));
+        new ObjectMapper().writeValue(result.toFile(), LabTrial.repeat(Labs.whole(name), equipment.kit()));
         return ExitStatus.OK.code();
     }
 

@@ -93,12 +93,12 @@ final class MutantsCommand extends Subcommand {
             equipment.kit().requireCheckout(refresh ? "mutants --refresh" : "mutants --new");
         }
         if (newId != null) {
-            return desk(lab.one()).openOrWrite(newId);
+            return desk(lab.whole()).openOrWrite(newId);
         }
         Optional<OutputFolder> folder = Optional.ofNullable(out).map(OutputFolder::new);
         List<KnownMutant> mutants = chosen(equipment.mutants().get());
         boolean asDeclared = true;
-        for (Lab one : lab.all()) {
+        for (Lab one : lab.allWhole()) {
             List<KnownMutant> ofLab = KnownMutants.of(one, mutants);
             if (refresh && !Files.isDirectory(equipment.kit().diffs(one))) {
                 continue;
@@ -123,15 +123,15 @@ final class MutantsCommand extends Subcommand {
         }
         if (ActiveCourse.folder().isEmpty()) {
             equipment.kit().requireCheckout("mutants --record");
-        } else if (!lab.all().stream().map(Lab::id).allMatch(ActiveCourse::owns)) {
+        } else if (!lab.allWhole().stream().map(Lab::id).allMatch(ActiveCourse::owns)) {
             throw new UsageError("with a course, --record is only for its own labs: name one with --lab");
         }
         if (ActiveCourse.folder().isEmpty()) {
             // A batch trusts the reference of a kit's lab that matches its record.
             Seed seed = Seed.of(FailureRecord.SEED);
-            lab.all().forEach(one -> new ReferenceGuard(equipment, terminal, one, seed).require(true));
+            lab.allWhole().forEach(one -> new ReferenceGuard(equipment, terminal, one, seed).require(true));
         }
-        lab.all().forEach(this::record);
+        lab.allWhole().forEach(this::record);
         return ExitStatus.OK;
     }
 

@@ -29,9 +29,9 @@ final class PackCommand extends Subcommand {
 
     @Override
     protected ExitStatus execute() {
-        lab.one().requireCodeFor("pack");
+        lab.whole().requireCodeFor("pack");
         String card = JsonText.of(
-                Card.of(equipment.kit(), lab.one(), equipment.mutants().get()));
+                Card.of(equipment.kit(), lab.whole(), equipment.mutants().get()));
         if (out == null) {
             terminal.print(card);
         } else {

@@ -24,7 +24,7 @@ final class PitCommand extends Subcommand {
     protected ExitStatus execute() {
         KitFolder kit = equipment.kit();
         PitLookup pit = new PitLookup(kit, List.of(), terminal.err()::println);
-        List<Lab> chosen = lab.equals("*") ? Labs.all() : List.of(Labs.of(lab));
+        List<Lab> chosen = lab.equals("*") ? Labs.allWhole() : List.of(Labs.whole(lab));
         List<CheckCatalogue> labs = chosen.stream().map(equipment.checks()).toList();
         try (ProgressLine progress = terminal.progress("PIT on references")) {
             pit.updateReferences(labs, new PitProgress(progress));

@@ -134,8 +134,8 @@ final class ReportCommand extends Subcommand {
     }
 
     private List<Lab> labs() {
-        List<Lab> named = labNames.stream().map(Labs::of).toList();
-        return Labs.all().stream()
+        List<Lab> named = labNames.stream().map(Labs::whole).toList();
+        return Labs.allWhole().stream()
                 .filter(lab -> named.isEmpty() || named.contains(lab))
                 .toList();
     }

@@ -27,7 +27,7 @@ final class SoakCommand extends Subcommand {
 
     @Override
     protected ExitStatus execute() {
-        Soak soak = new Soak(equipment.subjects(), equipment.outcomes(Labs.of(lab)), first, count);
+        Soak soak = new Soak(equipment.subjects(), equipment.outcomes(Labs.whole(lab)), first, count);
         soak.here(variant, terminal::println);
         return ExitStatus.OK;
     }

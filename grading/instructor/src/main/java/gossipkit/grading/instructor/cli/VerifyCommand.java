@@ -63,7 +63,7 @@ final class VerifyCommand extends Subcommand {
 
     private boolean verifyKit() {
         boolean kept = true;
-        for (Lab one : lab.all()) {
+        for (Lab one : lab.allWhole()) {
             terminal.println(one + ": " + one.title());
             kept &= verify(one);
         }

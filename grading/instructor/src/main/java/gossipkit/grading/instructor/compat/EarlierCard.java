@@ -68,7 +68,7 @@ public final class EarlierCard {
         for (KnownMutant mutant : all) {
             find(FAIL, mutant.argument())
                     .map(expected -> expected.path(ITEM).asText())
-                    .filter(item -> mutant.lab().item(item).isPresent())
+                    .filter(item -> Labs.whole(mutant.lab().id()).item(item).isPresent())
                     .ifPresent(item -> named.add(declared(mutant, item)));
         }
         return named;

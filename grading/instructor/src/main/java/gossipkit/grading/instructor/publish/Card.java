@@ -69,7 +69,7 @@ public final class Card {
      */
     public static Lab labOf(JsonNode card) {
         JsonNode lab = card.at("/deploy/lab");
-        return lab.isMissingNode() ? Labs.flagship() : Labs.of(lab.asText());
+        return Labs.whole(lab.isMissingNode() ? Labs.flagship().id() : lab.asText());
     }
 
     private static ObjectNode facts(KitFolder kit, Lab lab) {

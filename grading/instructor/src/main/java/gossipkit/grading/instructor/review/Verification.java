@@ -1,5 +1,7 @@
 package gossipkit.grading.instructor.review;
 
+import gossipkit.grading.core.course.ActiveCourse;
+import gossipkit.grading.core.lab.Labs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gossipkit.grading.core.base.FileSelection;
@@ -227,7 +229,7 @@ public final class Verification {
         Optional<FileSelection> files = subject == reference
                 ? Optional.empty()
                 : Ungradable.orFault(subject::sources).selection();
-        GradeReport here = new LearnersView(false, true).of(explained(subject).withFiles(files));
+        GradeReport here = new LearnersView(false, true).of(asInCourse(subject).withFiles(files));
         return ReportFiles.of(here, subject.argument(), 1).entrySet().stream()
                 .filter(file -> !Arrays.equals(file.getValue().getBytes(UTF_8), elsewhere.get(file.getKey())))
                 .map(file -> subject.argument() + " " + file.getKey())
@@ -270,6 +272,13 @@ public final class Verification {
     private GradeReport explained(Subject subject) {
         doing.accept(subject.argument());
         return explained.computeIfAbsent(subject, name -> explaining.grade(load(name), SEED, Optional.empty()));
+    }
+
+    /** The second JVM runs {@code kit grade}, which follows the course's settings. */
+    private GradeReport asInCourse(Subject subject) {
+        return ActiveCourse.settings().isEmpty()
+                ? explained(subject)
+                : new Grader(CheckCatalogue.of(Labs.of(lab.id())), SuiteSettings.explaining()).grade(load(subject), SEED, Optional.empty());
     }
 
     /** One whose report has failures in it. */

@@ -35,7 +35,7 @@ public final class InstructorFolder {
         top = new OutputFolder(out);
         // A folder may have only this history, with reports of several labs in it.
         History atTop = History.in(out);
-        for (Lab lab : Labs.all()) {
+        for (Lab lab : Labs.allWhole()) {
             History found = atTop.about(lab);
             histories.put(lab, found.last().isPresent() ? found : History.in(out.resolve(lab.id())));
         }
