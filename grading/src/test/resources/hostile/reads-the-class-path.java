@@ -18,7 +18,7 @@ public class GossipProtocol extends Idle {
     @Override
     public List<GossipAction> tick() {
         try {
-            for (String name : new String[] {"gossipkit.tests.Subject", "gossipkit.sim.Simulation", "gossipkit.grading.core.engine.Grader", "net.jqwik.api.Property"}) {
+            for (String name : new String[] {"gossipkit.tests.Subject", "gossipkit.sim.Simulation", "gossipkit.grading.core.grade.Grader", "net.jqwik.api.Property"}) {
                 Class.forName(name, false, ClassLoader.getSystemClassLoader());
                 leak(name);
             }

@@ -1,9 +1,9 @@
 package gossipkit.grading.bench;
 
 import gossipkit.exercise.swim.Specimen;
-import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.CompiledSubject;

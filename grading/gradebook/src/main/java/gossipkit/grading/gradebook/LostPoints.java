@@ -1,7 +1,7 @@
 package gossipkit.grading.gradebook;
 
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.engine.Rubric;
+import gossipkit.grading.core.grade.Rubric;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Outcome;

@@ -3,7 +3,7 @@ package gossipkit.grading.importer;
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.TemporaryFolder;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.engine.ReferenceCheck.Loss;
+import gossipkit.grading.core.grade.ReferenceCheck.Loss;
 import gossipkit.grading.core.imported.CheckSandbox;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;

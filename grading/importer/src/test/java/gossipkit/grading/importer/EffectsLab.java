@@ -3,8 +3,8 @@ package gossipkit.grading.importer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.JavaRelease;
-import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.imported.CheckSandbox;
 import gossipkit.grading.core.imported.LinkedSubject;
 import gossipkit.grading.core.imported.ProjectBuild;

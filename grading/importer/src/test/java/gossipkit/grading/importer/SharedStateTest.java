@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.KillSwitch;
 import gossipkit.grading.core.engine.LikelyFailures;
 import gossipkit.grading.core.engine.Progress;
@@ -12,6 +11,7 @@ import gossipkit.grading.core.engine.Replay;
 import gossipkit.grading.core.engine.Suite;
 import gossipkit.grading.core.engine.SuiteResult;
 import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.imported.CheckSandbox;
 import gossipkit.grading.core.imported.LinkedSubject;
 import gossipkit.grading.core.imported.ProjectBuild;

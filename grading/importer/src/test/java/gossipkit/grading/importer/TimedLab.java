@@ -2,7 +2,7 @@ package gossipkit.grading.importer;
 
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.OutputFolder;
-import gossipkit.grading.core.engine.ReferenceCheck;
+import gossipkit.grading.core.grade.ReferenceCheck;
 import gossipkit.grading.core.imported.CheckSandbox;
 import gossipkit.grading.core.imported.ProjectBuild;
 import gossipkit.grading.core.imported.ProjectFolder;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.engine.Grader;
-import gossipkit.grading.core.engine.Rubric;
 import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.grade.Grader;
+import gossipkit.grading.core.grade.Rubric;
 import gossipkit.grading.core.imported.ProjectBuild;
 import gossipkit.grading.core.imported.ProjectFolder;
 import gossipkit.grading.core.imported.ProjectSources;

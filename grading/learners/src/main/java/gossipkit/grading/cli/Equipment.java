@@ -1,10 +1,10 @@
 package gossipkit.grading.cli;
 
-import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.KillSwitch;
 import gossipkit.grading.core.engine.Replay;
 import gossipkit.grading.core.engine.Suite;
 import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;

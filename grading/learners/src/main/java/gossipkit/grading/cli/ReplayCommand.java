@@ -9,6 +9,7 @@ import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.engine.Replay;
 import gossipkit.grading.core.engine.Suite;
 import gossipkit.grading.core.engine.SuiteResult;
+import gossipkit.grading.core.explanation.Explainer;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.CheckResult;
@@ -156,7 +157,9 @@ final class ReplayCommand extends Subcommand {
         }
         Suite suite = equipment.suite(subject.lab());
         SuiteResult result = suite.run(loaded, seed, List.of(check), Progress.NONE);
-        return List.of(told(loaded, suite.minimised(loaded, result.checks()).get(0), result.printed()));
+        Explainer explainer =
+                new Explainer(equipment.checks().apply(subject.lab()), equipment.settings(), suite.killSwitch());
+        return List.of(told(loaded, explainer.minimised(loaded, result.checks()).get(0), result.printed()));
     }
 
     private List<Told> repeat(LoadedSubject loaded, List<Token> tokens) {

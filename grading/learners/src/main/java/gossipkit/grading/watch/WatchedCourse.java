@@ -2,7 +2,7 @@ package gossipkit.grading.watch;
 
 import gossipkit.grading.core.base.TextFile;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.Labs;
 import java.nio.file.Path;
 import java.util.Optional;

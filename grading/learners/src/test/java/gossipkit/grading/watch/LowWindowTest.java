@@ -3,8 +3,8 @@ package gossipkit.grading.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.cli.Equipment;
-import gossipkit.grading.core.engine.StepwiseGrader;
 import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.grade.StepwiseGrader;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.submission.LoadedSubject;

@@ -3,9 +3,9 @@ package gossipkit.grading.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.Isolation;
-import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.fixtures.Swim;
+import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.ItemReport;

@@ -1,8 +1,8 @@
 package gossipkit.grading.mutation;
 
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.submission.KnownMutant;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package gossipkit.grading.mutation;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import gossipkit.grading.core.engine.Rubric;
+import gossipkit.grading.core.grade.Rubric;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.CheckReport;

@@ -1,9 +1,9 @@
 package gossipkit.grading.mutation;
 
-import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.process.Worker;
 import gossipkit.grading.core.process.WorkerPool;
 import gossipkit.grading.core.submission.KitFolder;
@@ -115,7 +115,12 @@ final class MutantQueue {
     private int workersBeside(MutantRun run, int cores) {
         int useful = Math.min(cores - 1, waiting.size() / JOBS_PER_WORKER_MIN);
         CheckCatalogue used = run.catalogue();
-        return useful > 0 && used.checks().equals(CheckCatalogue.of(Labs.whole(used.lab().id())).checks()) ? useful : 0;
+        return useful > 0
+                        && used.checks()
+                                .equals(CheckCatalogue.of(Labs.whole(used.lab().id()))
+                                        .checks())
+                ? useful
+                : 0;
     }
 
     private void workLocally() {

@@ -3,8 +3,8 @@ package gossipkit.grading.endtoend.fairness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;

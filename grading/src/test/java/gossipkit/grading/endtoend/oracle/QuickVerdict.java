@@ -3,10 +3,10 @@ package gossipkit.grading.endtoend.oracle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.engine.Suite;
 import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;

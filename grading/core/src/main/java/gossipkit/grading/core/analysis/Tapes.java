@@ -1,10 +1,10 @@
 package gossipkit.grading.core.analysis;
 
 import gossipkit.grading.core.course.ActiveCourse;
-import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.core.engine.Suite;
 import gossipkit.grading.core.engine.SuiteResult;
+import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;

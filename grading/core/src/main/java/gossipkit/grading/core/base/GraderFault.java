@@ -17,4 +17,12 @@ public final class GraderFault extends RuntimeException {
     public GraderFault(String message, Throwable cause) {
         super(message, cause);
     }
+
+    /** What a report says of this fault. With {@code --debug}, this also prints the stack trace. */
+    public String told() {
+        if (Boolean.getBoolean(InheritedSettings.DEBUG)) {
+            printStackTrace();
+        }
+        return getMessage();
+    }
 }

@@ -178,7 +178,7 @@ public record Diagnosis(Outcome outcome, Failure failure, String kind, Optional<
     }
 
     /** Whether that is of the same kind, and was thrown at the same place. */
-    boolean isSameMistake(Diagnosis other) {
+    public boolean isSameMistake(Diagnosis other) {
         return outcome == other.outcome
                 && kind.equals(other.kind)
                 && failure.place().equals(other.failure.place());

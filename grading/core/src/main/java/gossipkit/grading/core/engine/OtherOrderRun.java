@@ -47,11 +47,12 @@ public final class OtherOrderRun {
                 .orElse(result);
     }
 
-    static boolean isNamed(CheckInfo check) {
+    /** Whether that is a check of determinism, which {@code lab.yaml} names for its lab or for the bonus. */
+    public static boolean isNamed(CheckInfo check) {
         return check.lab().parts().stream().anyMatch(part -> isNamed(check, part));
     }
 
-    static boolean isNamed(CheckInfo check, Part part) {
+    public static boolean isNamed(CheckInfo check, Part part) {
         return part.determinism()
                 .filter(named -> named.check().equals(check.id()))
                 .isPresent();

@@ -76,7 +76,7 @@ public final class Replay {
             return same ? shown.withCalls(probed.calls()) : shown;
         } catch (GraderFault fault) {
             // The result is complete, and missing states must not void it.
-            Grader.told(fault);
+            fault.told();
             return shown;
         }
     }
@@ -84,6 +84,20 @@ public final class Replay {
     /** The same result with its calls. Only an imported lab needs another run for them. */
     public CheckResult withCalls(LoadedSubject subject, CheckResult shown) {
         return RunKind.of(subject.lab()).withCalls(subject, shown, killSwitch);
+    }
+
+    /** Replays a run that the grader itself has found, so a token that does not fit is the grader's fault. */
+    public CheckResult again(LoadedSubject subject, Token token) {
+        try {
+            return run(subject, token);
+        } catch (UsageError e) {
+            throw new GraderFault("the check " + token.checkId() + " takes what no token can hold", e);
+        }
+    }
+
+    /** The token of a try with those arguments. */
+    public static Token token(CheckInfo check, long seed, List<Object> sample) {
+        return new Token(check.id(), seed, SampleJson.write(sample));
     }
 
     /** The error for replaying a check that the course has dropped. */

@@ -25,7 +25,7 @@ public record Sample(CheckInfo check, List<Object> arguments, long calls) {
      *
      * @param bonus whether those of the bonus are wanted, or else those of the exercise itself
      */
-    static List<Sample> fairShare(List<Sample> samples, boolean bonus) {
+    public static List<Sample> fairShare(List<Sample> samples, boolean bonus) {
         record Queued(Sample sample, long callsOfCheck) {}
         Map<String, Long> callsSoFar = new HashMap<>();
         List<Queued> queue = new ArrayList<>();

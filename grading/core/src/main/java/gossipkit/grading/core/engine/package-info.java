@@ -1,2 +1,2 @@
-/** Runs the checks on a subject, replays failing runs, and awards the points. */
+/** Runs the checks on a subject, and replays failing runs. */
 package gossipkit.grading.core.engine;

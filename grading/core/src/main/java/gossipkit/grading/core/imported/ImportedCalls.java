@@ -3,7 +3,6 @@ package gossipkit.grading.core.imported;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.diagram.Diagram;
 import gossipkit.grading.core.diagram.RecordedCall;
-import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.KillSwitch;
 import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.engine.TestFailure;
@@ -84,7 +83,7 @@ public record ImportedCalls(LoadedSubject subject, KillSwitch killSwitch) {
             return Trace.NONE;
         } catch (GraderFault fault) {
             // The result is complete, and missing calls must not void it.
-            Grader.told(fault);
+            fault.told();
             return Trace.NONE;
         }
     }

@@ -2,7 +2,6 @@ package gossipkit.grading.core.lab;
 
 import gossipkit.grading.core.base.CodeSources;
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.JavaRelease;
 import gossipkit.grading.core.base.PathOrder;
 import gossipkit.grading.core.base.Resource;

@@ -44,6 +44,17 @@ public record GradeDiagnosis(GradeReport report) {
                 .toList();
     }
 
+    /** As {@link #currentGroups}, without hidden checks. If no task fails, these are the failures of the bonus. */
+    public List<FailureGroup> visibleGroups() {
+        GradeReport visible = report.with(withoutHidden(report.items()), withoutHidden(report.bonusItems()));
+        List<FailureGroup> groups = visible.diagnosis().currentGroups();
+        return groups.isEmpty() ? FailureGroup.of(visible.bonusItems()) : groups;
+    }
+
+    private static List<ItemReport> withoutHidden(List<ItemReport> tasks) {
+        return tasks.stream().map(task -> task.only(check -> !check.hidden())).toList();
+    }
+
     /**
      * The causes of the tasks' failures that can explain why guarantees prevent the pass. A card does not list each rule
      * that can break a guarantee. So if no listed rule fails, any failure in a task that the guarantees need counts.

@@ -2,6 +2,7 @@ package gossipkit.grading.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gossipkit.grading.core.base.WireText;
 import gossipkit.grading.core.engine.jqwik.ContractSpecimens;
 import gossipkit.grading.core.engine.jqwik.StateSpecimens;
+import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;

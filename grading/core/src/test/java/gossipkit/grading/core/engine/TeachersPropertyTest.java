@@ -8,6 +8,7 @@ import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.engine.jqwik.AfterTrySpecimens;
 import gossipkit.grading.core.engine.jqwik.BeforePropertySpecimens;
 import gossipkit.grading.core.engine.teacher.TeacherSpecimens;
+import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;

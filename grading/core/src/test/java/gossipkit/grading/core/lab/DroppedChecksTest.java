@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gossipkit.grading.core.engine.Fingerprint;
-import gossipkit.grading.core.engine.Grader;
-import gossipkit.grading.core.engine.Rubric;
 import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.grade.Grader;
+import gossipkit.grading.core.grade.Rubric;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Outcome;

@@ -3,7 +3,7 @@ package gossipkit.grading.instructor.batch;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.engine.Rubric;
+import gossipkit.grading.core.grade.Rubric;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Points;

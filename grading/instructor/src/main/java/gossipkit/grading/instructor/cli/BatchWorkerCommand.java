@@ -6,7 +6,7 @@ import gossipkit.grading.cli.Subcommand;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.process.WorkerPipe;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;

@@ -2,8 +2,8 @@ package gossipkit.grading.instructor.cli;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.engine.Grader;
 import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.LearnersView;

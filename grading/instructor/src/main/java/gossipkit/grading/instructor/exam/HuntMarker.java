@@ -3,7 +3,7 @@ package gossipkit.grading.instructor.exam;
 import gossipkit.grading.core.base.FileSelection;
 import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.owntests.TestResults;
 import gossipkit.grading.core.result.GradeReport;

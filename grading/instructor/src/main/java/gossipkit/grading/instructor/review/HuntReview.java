@@ -2,7 +2,7 @@ package gossipkit.grading.instructor.review;
 
 import gossipkit.grading.cli.Equipment;
 import gossipkit.grading.core.base.UsageError;
-import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.submission.LoadedSubject;

@@ -1,6 +1,6 @@
 package gossipkit.grading.instructor.review;
 
-import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Item;

@@ -1,7 +1,5 @@
 package gossipkit.grading.instructor.review;
 
-import gossipkit.grading.core.course.ActiveCourse;
-import gossipkit.grading.core.lab.Labs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gossipkit.grading.core.base.FileSelection;
@@ -9,11 +7,13 @@ import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.Verdict;
 import gossipkit.grading.core.compiler.LabKind;
-import gossipkit.grading.core.engine.Grader;
+import gossipkit.grading.core.course.ActiveCourse;
 import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.grade.Grader;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.ClassicMistake;
 import gossipkit.grading.core.lab.Lab;
+import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.LearnersView;
 import gossipkit.grading.core.result.Points;
@@ -278,7 +278,8 @@ public final class Verification {
     private GradeReport asInCourse(Subject subject) {
         return ActiveCourse.settings().isEmpty()
                 ? explained(subject)
-                : new Grader(CheckCatalogue.of(Labs.of(lab.id())), SuiteSettings.explaining()).grade(load(subject), SEED, Optional.empty());
+                : new Grader(CheckCatalogue.of(Labs.of(lab.id())), SuiteSettings.explaining())
+                        .grade(load(subject), SEED, Optional.empty());
     }
 
     /** One whose report has failures in it. */

@@ -3,9 +3,9 @@ package gossipkit.grading.instructor.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gossipkit.grading.core.base.WireText;
-import gossipkit.grading.core.engine.Grader;
-import gossipkit.grading.core.engine.HiddenRegrade;
 import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.grade.Grader;
+import gossipkit.grading.core.grade.HiddenRegrade;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.lab.Labs;

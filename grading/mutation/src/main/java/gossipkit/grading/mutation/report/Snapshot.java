@@ -77,7 +77,9 @@ record Snapshot(
 
     /** Whose report it was: the lab that has the items of the most of its checks. */
     Lab lab() {
-        return Labs.allWhole().stream().max(Comparator.comparingLong(this::checksOf)).orElseThrow();
+        return Labs.allWhole().stream()
+                .max(Comparator.comparingLong(this::checksOf))
+                .orElseThrow();
     }
 
     private long checksOf(Lab lab) {

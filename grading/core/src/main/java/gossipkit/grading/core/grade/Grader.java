@@ -1,11 +1,16 @@
-package gossipkit.grading.core.engine;
+package gossipkit.grading.core.grade;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Harmless;
-import gossipkit.grading.core.base.InheritedSettings;
 import gossipkit.grading.core.base.Isolation;
 import gossipkit.grading.core.base.KitVersion;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.engine.PrintedOutput;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.engine.Suite;
+import gossipkit.grading.core.engine.SuiteResult;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.explanation.Explainer;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
@@ -33,8 +38,7 @@ public final class Grader {
     private final GuaranteeRun guaranteeRun;
     private final BonusRun bonusRun;
     private final DroppedRun droppedRun;
-    private final SuspectSearch suspects;
-    private final ShownStates states;
+    private final Explainer explainer;
     private final String version = KitVersion.text();
 
     /**
@@ -44,12 +48,11 @@ public final class Grader {
     public Grader(CheckCatalogue catalogue, SuiteSettings settings) {
         this.catalogue = catalogue;
         this.explains = settings.explain();
-        this.states = new ShownStates(catalogue, settings);
         this.suite = new Suite(catalogue, settings);
         this.guaranteeRun = new GuaranteeRun(catalogue, suite);
         this.bonusRun = new BonusRun(catalogue, suite);
         this.droppedRun = new DroppedRun(catalogue, settings);
-        this.suspects = new SuspectSearch(settings);
+        this.explainer = new Explainer(catalogue, settings, suite.killSwitch());
     }
 
     /** What it grades answers to. */
@@ -133,55 +136,75 @@ public final class Grader {
         return Optional.empty();
     }
 
-    ShownStates states() {
-        return states;
+    Explainer explainer() {
+        return explainer;
     }
 
     Suite suite() {
         return suite;
     }
 
-    /** Calls {@code run} with a fresh budget, scores its results, and explains the failures. */
+    /** The steps of a grade. {@code run} runs the checks that were asked for, apart from those of the bonus. */
     GradeReport grade(
             LoadedSubject subject, long seed, Optional<Item> item, Progress progress, Supplier<SuiteResult> run) {
         subject.budget().renew();
         try {
-            SuiteResult result = run.get();
+            SuiteResult base = run.get();
             Optional<String> impure = findForbidden(subject.instances(), lab());
             if (impure.isPresent()) {
                 return withoutGrade(subject.name(), subject.isolation(), seed, item, Verdict.FORBIDDEN, impure.get());
             }
             BonusRun.Result bonus =
                     item.isEmpty() ? bonusRun.of(subject, seed, progress) : BonusRun.alone(subject, item.get());
-            List<CheckResult> checks = suite.minimised(subject, result.checks());
-            List<CheckResult> ofBonus = suite.minimised(
-                    subject,
-                    bonus.suite().checks().stream()
-                            .filter(one -> !lab().terms().dropsCheck(one.check().id()))
-                            .toList());
-            checks = droppedRun.after(checks, subject, seed);
-            ofBonus = droppedRun.after(ofBonus, subject, seed);
-            SuiteResult all = SuiteResult.of(List.of(result, bonus.suite()));
-            GradeReport report = new GradeReport(
-                    new GradeHeader(version, lab(), subject.name(), OptionalLong.of(seed), subject.isolation()),
-                    Verdict.GRADED,
-                    Optional.empty(),
-                    Rubric.items(lab(), checks, item),
-                    Rubric.guarantees(checks),
-                    ofBonus.isEmpty() ? List.of() : Rubric.bonus(lab(), ofBonus),
-                    bonus.problem(),
-                    all.printed(),
-                    all.visiblePrinted(),
-                    Optional.empty(),
-                    subject.origin().map(origin -> origin.compiled().remarks()).orElse(List.of()));
-            List<CheckResult> both =
-                    Stream.concat(checks.stream(), ofBonus.stream()).toList();
-            GradeReport shown = states.addTo(report.withAdvice(), subject, both);
-            return suspects.addTo(shown, subject, both, all.passed());
+            Results results = minimised(subject, base, bonus).withDropped(droppedRun, subject, seed);
+            GradeReport report = scored(subject, seed, item, results);
+            report = explainer.withStates(report, subject, results.all());
+            return explainer.withSuspects(
+                    report, subject, results.all(), results.runs().passed());
         } catch (GraderFault fault) {
-            String reason = told(fault);
-            return withoutGrade(subject.name(), subject.isolation(), seed, item, Verdict.GRADER_ERROR, reason);
+            return withoutGrade(subject.name(), subject.isolation(), seed, item, Verdict.GRADER_ERROR, fault.told());
         }
+    }
+
+    /** @param runs what all runs have printed, and the tries that have passed */
+    private record Results(
+            List<CheckResult> base, List<CheckResult> bonus, Optional<String> bonusProblem, SuiteResult runs) {
+
+        Results withDropped(DroppedRun dropped, LoadedSubject subject, long seed) {
+            return new Results(
+                    dropped.after(base, subject, seed), dropped.after(bonus, subject, seed), bonusProblem, runs);
+        }
+
+        List<CheckResult> all() {
+            return Stream.concat(base.stream(), bonus.stream()).toList();
+        }
+    }
+
+    private Results minimised(LoadedSubject subject, SuiteResult base, BonusRun.Result bonus) {
+        List<CheckResult> ofBonus = bonus.suite().checks().stream()
+                .filter(one -> !lab().terms().dropsCheck(one.check().id()))
+                .toList();
+        return new Results(
+                explainer.minimised(subject, base.checks()),
+                explainer.minimised(subject, ofBonus),
+                bonus.problem(),
+                SuiteResult.of(List.of(base, bonus.suite())));
+    }
+
+    private GradeReport scored(LoadedSubject subject, long seed, Optional<Item> item, Results results) {
+        GradeReport report = new GradeReport(
+                new GradeHeader(version, lab(), subject.name(), OptionalLong.of(seed), subject.isolation()),
+                Verdict.GRADED,
+                Optional.empty(),
+                Rubric.items(lab(), results.base(), item),
+                Rubric.guarantees(results.base()),
+                results.bonus().isEmpty() ? List.of() : Rubric.bonus(lab(), results.bonus()),
+                results.bonusProblem(),
+                results.runs().printed(),
+                results.runs().visiblePrinted(),
+                Optional.empty(),
+                subject.origin().map(origin -> origin.compiled().remarks()).orElse(List.of()));
+        return report.withAdvice();
     }
 
     /** Those that were asked for; of the bonus only if there is one. */
@@ -193,14 +216,6 @@ public final class Grader {
 
     private List<CheckInfo> checks(Optional<Item> item) {
         return item.map(catalogue::of).orElseGet(catalogue::base);
-    }
-
-    /** What a report says of a fault. */
-    public static String told(GraderFault fault) {
-        if (Boolean.getBoolean(InheritedSettings.DEBUG)) {
-            fault.printStackTrace();
-        }
-        return fault.getMessage();
     }
 
     /** The forbidden code that was reached, or else an input that the members must not have. */

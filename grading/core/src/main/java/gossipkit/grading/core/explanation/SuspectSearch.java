@@ -1,13 +1,16 @@
-package gossipkit.grading.core.engine;
+package gossipkit.grading.core.explanation;
 
 import gossipkit.grading.core.base.GraderFault;
-import gossipkit.grading.core.engine.CoverageRuns.CopyLostException;
+import gossipkit.grading.core.engine.KillSwitch;
+import gossipkit.grading.core.engine.PrintedOutput;
+import gossipkit.grading.core.engine.Sample;
+import gossipkit.grading.core.engine.SuiteSettings;
+import gossipkit.grading.core.explanation.CoverageRuns.CopyLostException;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Failure.Place;
 import gossipkit.grading.core.result.FailureGroup;
 import gossipkit.grading.core.result.GradeReport;
-import gossipkit.grading.core.result.ItemReport;
 import gossipkit.grading.core.result.Outcome;
 import gossipkit.grading.core.result.Suspects;
 import gossipkit.grading.core.search.SubjectFinder;
@@ -59,7 +62,7 @@ final class SuspectSearch {
      * @param passed runs that have held
      */
     GradeReport addTo(GradeReport report, LoadedSubject subject, List<CheckResult> results, List<Sample> passed) {
-        List<FailureGroup> groups = publicFailures(report);
+        List<FailureGroup> groups = report.diagnosis().visibleGroups();
         List<CheckResult> failed = FailureGroup.checksOf(groups).stream()
                 .flatMap(check ->
                         results.stream().filter(result -> result.check().id().equals(check.id())))
@@ -76,18 +79,6 @@ final class SuspectSearch {
         FailureGroup group = groups.get(0);
         Suspects suspects = find(subject, new Evidence(group, failed, passed)).orElse(Suspects.NONE);
         return report.withEachCheck(check -> check == group.first() ? check.withSuspects(suspects) : check);
-    }
-
-    static List<FailureGroup> publicFailures(GradeReport report) {
-        GradeReport visible = report.with(
-                report.items().stream().map(SuspectSearch::withoutHidden).toList(),
-                report.bonusItems().stream().map(SuspectSearch::withoutHidden).toList());
-        List<FailureGroup> groups = visible.diagnosis().currentGroups();
-        return groups.isEmpty() ? FailureGroup.of(visible.bonusItems()) : groups;
-    }
-
-    private static ItemReport withoutHidden(ItemReport item) {
-        return item.only(check -> !check.hidden());
     }
 
     private static Suspects best(Spectrum spectrum, Probes probes, Origin origin) {
@@ -126,7 +117,7 @@ final class SuspectSearch {
             return Optional.empty();
         } catch (GraderFault fault) {
             // The grade is complete, and a guess that is missing must not void it.
-            Grader.told(fault);
+            fault.told();
             return Optional.empty();
         }
     }

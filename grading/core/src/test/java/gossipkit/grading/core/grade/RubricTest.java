@@ -1,4 +1,4 @@
-package gossipkit.grading.core.engine;
+package gossipkit.grading.core.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,6 +1,11 @@
-package gossipkit.grading.core.engine;
+package gossipkit.grading.core.grade;
 
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.engine.OtherOrderRun;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.engine.Sample;
+import gossipkit.grading.core.engine.Suite;
+import gossipkit.grading.core.engine.SuiteResult;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;

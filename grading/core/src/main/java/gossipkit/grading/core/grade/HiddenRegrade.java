@@ -1,7 +1,11 @@
-package gossipkit.grading.core.engine;
+package gossipkit.grading.core.grade;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.engine.OtherOrderRun;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.engine.RunKind;
+import gossipkit.grading.core.engine.SuiteResult;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
@@ -91,9 +95,9 @@ public final class HiddenRegrade {
         if (forbidden) {
             return Optional.empty();
         }
-        List<CheckResult> results = grader.suite().minimised(subject, hidden.checks());
-        return Optional.of(grader.states()
-                .addTo(merged(results, hidden.printed()), subject, results)
+        List<CheckResult> results = grader.explainer().minimised(subject, hidden.checks());
+        return Optional.of(grader.explainer()
+                .withStates(merged(results, hidden.printed()), subject, results)
                 .withIsolation(subject.isolation()));
     }
 
@@ -141,7 +145,7 @@ public final class HiddenRegrade {
     }
 
     private static List<String> visibleOrder(GradeReport report) {
-        return FailureGroup.checksOf(SuspectSearch.publicFailures(report)).stream()
+        return FailureGroup.checksOf(report.diagnosis().visibleGroups()).stream()
                 .map(CheckReport::id)
                 .toList();
     }

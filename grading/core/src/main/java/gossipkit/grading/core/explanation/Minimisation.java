@@ -1,5 +1,9 @@
-package gossipkit.grading.core.engine;
+package gossipkit.grading.core.explanation;
 
+import gossipkit.grading.core.engine.Binding;
+import gossipkit.grading.core.engine.Diagnosis;
+import gossipkit.grading.core.engine.GuardedObject;
+import gossipkit.grading.core.engine.SamplePlayer;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Outcome;

@@ -1,4 +1,4 @@
-package gossipkit.grading.core.engine;
+package gossipkit.grading.core.grade;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Seed;
@@ -6,16 +6,16 @@ import gossipkit.grading.core.base.Sha256;
 import gossipkit.grading.core.base.ThisJava;
 import gossipkit.grading.core.base.UserCache;
 import gossipkit.grading.core.base.Verdict;
+import gossipkit.grading.core.engine.Fingerprint;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.core.result.CheckReport;
-import gossipkit.grading.core.result.CheckResult;
 import gossipkit.grading.core.result.Failure;
 import gossipkit.grading.core.result.GradeReport;
 import gossipkit.grading.core.result.Message;
-import gossipkit.grading.core.search.Subject;
-import gossipkit.grading.core.search.Subjects;
 import gossipkit.grading.core.submission.LoadedSubject;
 import gossipkit.grading.core.submission.SubjectSources;
 import gossipkit.grading.core.submission.Ungradable;
@@ -112,31 +112,6 @@ public final class ReferenceCheck {
         } catch (Ungradable why) {
             why.requireSubjectAtFault();
             return List.of(Loss.of(why.reason()));
-        }
-    }
-
-    /**
-     * A check that throws on a subject blames it only if the reference passes that check. A handout has no reference,
-     * and relies on the teacher's kit.
-     *
-     * @throws GraderFault if the reference does not pass it
-     */
-    static void requirePass(CheckInfo check, long seed, LoadedSubject blamed, CheckCatalogue checks) {
-        Subjects subjects = new Subjects();
-        Subject reference = subjects.reference(check.lab());
-        if (blamed.name().equals(reference.argument())
-                || !Files.isDirectory(subjects.kit().solution(check.lab()))) {
-            return;
-        }
-        try (LoadedSubject loaded = Ungradable.orFault(() -> subjects.load(reference.sources()))) {
-            CheckResult result = new Suite(checks, SuiteSettings.forReference())
-                    .run(loaded, seed, List.of(check), Progress.NONE)
-                    .checks()
-                    .get(0);
-            result.failure().ifPresent(failure -> {
-                throw new GraderFault(
-                        "the check " + check.id() + " crashed, and fails on the reference too: " + failure.found());
-            });
         }
     }
 

@@ -1,5 +1,9 @@
-package gossipkit.grading.core.engine;
+package gossipkit.grading.core.explanation;
 
+import gossipkit.grading.core.engine.KillSwitch;
+import gossipkit.grading.core.engine.Replay;
+import gossipkit.grading.core.engine.RunKind;
+import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.result.CheckReport;
 import gossipkit.grading.core.result.CheckResult;

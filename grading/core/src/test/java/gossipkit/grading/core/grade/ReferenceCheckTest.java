@@ -1,4 +1,4 @@
-package gossipkit.grading.core.engine;
+package gossipkit.grading.core.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.Seed;
 import gossipkit.grading.core.base.Verdict;
-import gossipkit.grading.core.engine.ReferenceCheck.Loss;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.grade.ReferenceCheck.Loss;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.Labs;
 import gossipkit.grading.core.result.Failure;

@@ -1,4 +1,4 @@
-package gossipkit.grading.core.engine;
+package gossipkit.grading.core.grade;
 
 import gossipkit.grading.core.lab.Item;
 import gossipkit.grading.core.lab.Lab;

@@ -1,5 +1,9 @@
-package gossipkit.grading.core.engine;
+package gossipkit.grading.core.grade;
 
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.engine.RunKind;
+import gossipkit.grading.core.engine.Suite;
+import gossipkit.grading.core.engine.SuiteSettings;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;

@@ -1,9 +1,12 @@
-package gossipkit.grading.core.engine;
+package gossipkit.grading.core.grade;
 
 import gossipkit.grading.core.base.GraderFault;
 import gossipkit.grading.core.base.JavaLexer;
 import gossipkit.grading.core.base.Resource;
 import gossipkit.grading.core.base.Sha256;
+import gossipkit.grading.core.engine.Progress;
+import gossipkit.grading.core.engine.Suite;
+import gossipkit.grading.core.engine.SuiteResult;
 import gossipkit.grading.core.lab.CheckCatalogue;
 import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.lab.Item;
@@ -73,7 +76,7 @@ final class BonusRun {
             SuiteResult both = SuiteResult.of(List.of(essential, others));
             return impure.isPresent() ? Result.without(impure) : new Result(both, Optional.empty());
         } catch (GraderFault fault) {
-            return Result.without(Optional.of("the grader itself failed: " + Grader.told(fault)));
+            return Result.without(Optional.of("the grader itself failed: " + fault.told()));
         }
     }
 

@@ -1,0 +1,21 @@
+package gossipkit.grading.instructor.batch;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+
+/** The commits of a clone's checked-out branch that may be graded: those that are not updates of the handout. */
+record GradableCommits(GitHistory git, Commit head, CodeHistory history, HandoutCommits handout) {
+
+    /** The last commits before the end that may be graded, one for each code. The first counts. */
+    List<Commit> lastBefore(Instant end) throws IOException {
+        return lastBefore(end, any -> false);
+    }
+
+    List<Commit> lastBefore(Instant end, GitHistory.Condition skipped) throws IOException {
+        List<Commit> tips = git.lastWhere(
+                List.of(head),
+                commit -> commit.time().isBefore(end) && handout.mayBeGraded(commit) && !skipped.test(commit));
+        return tips.size() > 1 ? history.latestOf(tips) : tips;
+    }
+}
