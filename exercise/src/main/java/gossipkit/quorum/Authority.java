@@ -19,7 +19,7 @@ public record Authority(Bytes key) {
 
     private static final String ALGORITHM = "HmacSHA256";
 
-    /** Two lengths, the port and the nanoseconds; the serial and the seconds. */
+    /** The signed numbers: four ints (two lengths, port, nanoseconds) and two longs (serial, seconds). */
     private static final int NUMBERS_BYTES = 4 * Integer.BYTES + 2 * Long.BYTES;
 
     /**
@@ -49,7 +49,7 @@ public record Authority(Bytes key) {
      */
     public boolean verify(Certificate certificate) {
         byte[] right = sign(certificate.group(), certificate.holder(), certificate.serial(), certificate.expires());
-        // It takes equally long wherever the two differ: a forger must not learn how much of a guess is right.
+        // The comparison takes constant time, so a forger cannot learn how much of a guess is correct.
         return MessageDigest.isEqual(right, certificate.signature().toArray());
     }
 

@@ -6,16 +6,16 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * The timers and messages that lead to an event, starting at a tick or a call of the application. A chain shows an
- * endless loop long before a run has used up its events, and tells what loops. A timer that sets itself again after a
- * real delay may do so for ever.
+ * The timers and messages that lead to a simulated event, starting at a tick or a call of the application. The
+ * simulator uses the chain to detect an endless loop long before a run has used up its events, and to say what loops. A
+ * timer that sets itself again after a real delay may do so for ever.
  */
 public final class CausalChain {
 
     /** One large input may cause any number of events. Only branches that go on for longer than this are counted. */
     private static final int FREE_LENGTH = 4;
 
-    /** Shared by all chains that start at the same call. */
+    /** The number of pending timers and messages, shared by all chains that start at the same call. */
     private final AtomicLong waiting;
 
     private final long length;
@@ -25,7 +25,8 @@ public final class CausalChain {
     /**
      * What a correct member may need in a run.
      *
-     * @param members a message may pass through all of them, and each may have two on the way to each other one
+     * @param members the cluster size. A message may pass through all members, and each may have two messages in flight
+     *     to each other member
      * @param backlog how many things a member may have to work off, each with timers and a message of its own
      * @param realDelayMillis a timer with a shorter delay does not count as a wait
      */
@@ -88,7 +89,7 @@ public final class CausalChain {
         return new CausalChain(waiting, length + 1, newShortTimers, newMessages);
     }
 
-    /** The last timer or message of the chain waits no more. */
+    /** Stops counting the chain's last timer or message as pending. */
     void endWait() {
         if (length > FREE_LENGTH) {
             waiting.decrementAndGet();
@@ -96,7 +97,7 @@ public final class CausalChain {
     }
 
     /**
-     * The last timer or message of the chain is due.
+     * Checks the limits when the chain's last timer or message is due.
      *
      * @param call names the call that is to handle it
      * @throws BudgetExhausted if the chain is too long, or has too many branches

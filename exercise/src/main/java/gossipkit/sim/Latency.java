@@ -3,9 +3,9 @@ package gossipkit.sim;
 import java.time.Duration;
 
 /**
- * How long messages take.
+ * The range of message delays in the simulated network.
  *
- * @param span how many different times there are, from {@code minMillis} on
+ * @param span the number of possible delays in whole milliseconds, starting at {@code minMillis}
  */
 record Latency(long minMillis, long span) {
 
@@ -13,9 +13,7 @@ record Latency(long minMillis, long span) {
         return new Latency(Millis.roundedUp(min), Millis.roundedUp(max) - Millis.roundedUp(min) + 1);
     }
 
-    /**
-     * What {@code nextLong(bound)} makes of a random draw. Most messages have no copy, and need no division for one.
-     */
+    /** Maps a random number to a delay, as {@code nextLong(bound)} does. An unused draw then costs no division. */
     long millis(long draw) {
         return minMillis + (Long.bitCount(span) == 1 ? draw & span - 1 : (draw >>> 1) % span);
     }

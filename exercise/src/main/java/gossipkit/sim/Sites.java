@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The data centres of a cluster, and the network between them.
+ * The data centres (sites) of a simulated cluster, and the network between them.
  *
- * @param all in the order of their members: the first begins with member 1, and each of the others follows without a gap
+ * @param all in the order of their members: the first begins with member 1, and each of the others follows without a
+ *     gap
  * @param latencyMin the shortest time that a message takes from one site to another
  * @param latencyMax the longest time, at most a day
  * @param loss the probability that a message between sites is lost, in addition to the loss of all messages
@@ -78,12 +79,12 @@ public record Sites(List<Site> all, Duration latencyMin, Duration latencyMax, do
         return !of(one).has(other);
     }
 
-    /** This, with another {@link #latencyMin} and {@link #latencyMax}. */
+    /** A copy with another {@link #latencyMin} and {@link #latencyMax}. */
     public Sites withLatency(Duration min, Duration max) {
         return new Sites(all, min, max, loss);
     }
 
-    /** This, with another {@link #loss}. */
+    /** A copy with another {@link #loss}. */
     public Sites withLoss(double value) {
         return new Sites(all, latencyMin, latencyMax, value);
     }

@@ -6,7 +6,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Finds the old lines of a hunk in an edited file, at the places with the least edit distance. */
+/**
+ * Locates the original lines of a diff's hunk in a file that has been edited since, by least edit distance.
+ * {@link FileRefit} uses it to repair a mutant's diff after the reference has changed.
+ */
 final class Alignment {
 
     private final List<String> lines;
@@ -24,7 +27,7 @@ final class Alignment {
         leastCost = Arrays.stream(forward[lines.size()]).min().orElseThrow();
     }
 
-    /** The indexes in the file at which a best match has that range of the lines, unchanged and in one piece. */
+    /** The indexes in the file at which a best match has the hunk's lines {@code from} to {@code to} unchanged. */
     List<Integer> places(int from, int to) {
         int size = to - from;
         return IntStream.rangeClosed(0, file.size() - size)

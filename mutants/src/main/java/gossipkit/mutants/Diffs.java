@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Applies and refreshes the diffs that the kit's own tests make against a reference. They need no header. */
+/** Applies and refreshes the diffs by which the kit's own tests edit a reference. These diffs need no header. */
 public final class Diffs {
 
     /** The folders with diffs. Each has one subfolder per lab. */
@@ -24,7 +24,7 @@ public final class Diffs {
             "mutants/src/test/resources/corners",
             "mutants/src/test/resources/plausible");
 
-    /** Diffs that remove one task after another: {@code without-task-9} applies to the result of {@code without-task-10}. */
+    /** Diffs that remove one task each. {@code without-task-9} applies after {@code without-task-10}. */
     private static final String STAGES = "mutants/stages";
 
     private static final Comparator<Path> BY_NUMBER =
@@ -34,7 +34,7 @@ public final class Diffs {
     private final Lab lab;
     private final Refreshed result;
 
-    /** @param result gets the path of each diff */
+    /** @param result collects whether each diff was unchanged, was rewritten, or needs repair by hand */
     Diffs(KitFolder kit, Lab lab, Refreshed result) {
         this.kit = kit;
         this.lab = lab;

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-/** Well-formed values on which code breaks that was only tried with tame ones. All labs draw from them. */
+/** Valid edge-case values for the checks of all labs. They break code that was tested only with ordinary values. */
 public final class Awkward {
 
     /**
@@ -45,7 +45,7 @@ public final class Awkward {
      */
     public static final List<String> RUNNING_TOGETHER = List.of("a", "a1", "1a");
 
-    /** By how much the numbers of the first of {@link #RUNNING_TOGETHER} must be ahead of the others'. */
+    /** How much higher the numbers joined to "a" must be than those joined to the other names, for a collision. */
     public static final int RUNNING_TOGETHER_LEAD = 10;
 
     /** Around the limits of cached boxes, of short, of int, and of the whole numbers that a double holds. */
@@ -64,10 +64,10 @@ public final class Awkward {
             1L << 53,
             (1L << 53) + 1);
 
-    /** Just above the usual hidden caps. */
+    /** Collection sizes just above the limits that code often assumes: 32, 64, 128, 256 and 1024. */
     public static final List<Integer> SIZES = List.of(34, 66, 130, Awkward.MANY, 1030);
 
-    /** Above 256, and still cheap for a class that goes through all that it holds in each call. */
+    /** A size above 256 that is still cheap for a submission that scans all its data in each call. */
     public static final int MANY = 260;
 
     /** A length in bytes that neither a short nor a datagram holds. */

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * The annotations of the check that is running. They are read from the stack, because a replay calls a check without
- * any test engine, and so without hooks.
+ * The task and rules in the {@link Check} annotation of the running check. They are read from the stack, because a
+ * replay calls a check without a test engine, and so without hooks.
  *
  * @param task the id of its task; empty if neither the method nor a class around it names one
  */
@@ -18,7 +18,7 @@ public record CallingCheck(String task, List<String> rules) {
 
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
-    /** The class whose property jqwik is running. The stack shows only the contract that it may inherit it from. */
+    /** The class that jqwik is running. For an inherited property, the stack shows only the declaring type. */
     static volatile Class<?> container;
 
     /** The nearest caller that is marked {@link Check}. */

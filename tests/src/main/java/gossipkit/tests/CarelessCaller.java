@@ -16,21 +16,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Stands between a run and the objects that it makes, and does what must not change them (rules R1 and R2). */
+/**
+ * Tests robustness (rules R1 and R2) for a {@link Trial}. A proxy in front of the objects under test passes null to
+ * them, and empties the collections that they return. Neither may change their state.
+ */
 public final class CarelessCaller {
 
-    /** A run that never ends is abandoned with its thread, and so is its caller. */
+    /** Thread-local, because a run that hangs is abandoned with its thread and must not affect later runs. */
     private static final ThreadLocal<CarelessCaller> ACTING = new ThreadLocal<>();
 
     private final List<Call> recorded = new ArrayList<>();
     private Set<Habit> habits = Set.of();
     private int borrowed;
 
-    /** What it may do. */
     enum Habit {
-        /** Before each call with arguments, it makes calls in which some or all of them are null. */
+        /** Precedes each call that has arguments with calls in which some or all arguments are null. */
         PASSES_NULL("R1", "although calls with null came before each step"),
-        /** It keeps a returned collection to read it again, or it empties it. */
+        /** Keeps a returned collection to read it again later, or empties it. */
         MISUSES_RESULTS("R2", "although the caller has emptied the collections that it got");
 
         private final String rule;
@@ -41,7 +43,7 @@ public final class CarelessCaller {
             this.circumstance = circumstance;
         }
 
-        /** That failure as a consequence of this habit. */
+        /** Returns the failure with this habit named as its cause. */
         RuleBroken explaining(RuleBroken broken) {
             return broken.rule().equals(rule)
                     ? broken
@@ -56,7 +58,7 @@ public final class CarelessCaller {
 
     CarelessCaller() {}
 
-    /** Plays a run with those habits. The first run has none: it records the calls from which later ones borrow. */
+    /** Plays a run with the chosen habits. The first run has none, and records calls for later runs to reuse. */
     <T> T acting(Set<Habit> chosen, Supplier<T> run) {
         habits = chosen;
         borrowed = 0;
@@ -68,7 +70,7 @@ public final class CarelessCaller {
         }
     }
 
-    /** That object, behind the careless caller if one is acting. */
+    /** Wraps the object in the proxy if a careless caller is active on this thread. */
     static <T> T inFrontOf(T object, Class<T> type) {
         CarelessCaller caller = ACTING.get();
         return caller == null
@@ -114,7 +116,7 @@ public final class CarelessCaller {
             }
         }
 
-        /** Of two results of a method, it keeps the first until the second comes, and then empties both. */
+        /** Keeps a method's result until its next call, checks that it is unchanged, and empties both results. */
         private Object misuse(Method method, Object result) {
             if (!(result instanceof Collection<?> || result instanceof Map<?, ?>)) {
                 return result;
@@ -133,7 +135,6 @@ public final class CarelessCaller {
         }
     }
 
-    /** What a returned collection or map holds now. */
     public static Object copyOf(Object collection) {
         if (collection instanceof Map<?, ?> map) {
             return new LinkedHashMap<>(map);
@@ -152,7 +153,7 @@ public final class CarelessCaller {
                 ((Collection<?>) collection).clear();
             }
         } catch (UnsupportedOperationException unmodifiable) {
-            // Refusing is as right as returning a copy.
+            // Refusing is as correct as returning a copy.
         }
     }
 }

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Prints two values that differ so that a reader sees the difference. */
+/** Formats an expected and an actual value for a failure message, so that the difference is easy to see. */
 public final class Contrast {
 
     /** Of larger collections only the elements that differ are printed: a report would cut them off. */
@@ -19,7 +19,7 @@ public final class Contrast {
 
     private Contrast() {}
 
-    /** @param what what is compared, put before what is expected */
+    /** @param what names the compared value; the message begins with it */
     public static RuleBroken broken(String rule, String what, Object expected, Object found) {
         String demanded = text(expected, found);
         String shown = text(found, expected);
@@ -34,7 +34,7 @@ public final class Contrast {
         return value == null ? "no object" : value.getClass().getSimpleName();
     }
 
-    /** The first value. If either is a large collection: only what the first has and the second lacks. */
+    /** Formats {@code value}. If either is a large collection, lists only the elements that {@code other} lacks. */
     public static String text(Object value, Object other) {
         if (!(value instanceof Collection<?> || value instanceof Map<?, ?>)) {
             return String.valueOf(value);
@@ -70,7 +70,7 @@ public final class Contrast {
         return (value instanceof Set<?> ? texts.sorted() : texts).toList();
     }
 
-    /** A text gets quotes if it could be overlooked, or taken for two elements or for null. */
+    /** Quotes a string that could be overlooked, or mistaken for two elements or for null. */
     public static String element(Object element) {
         return element instanceof String text && (!PLAIN.matcher(text).matches() || text.equals("null"))
                 ? '"' + text + '"'

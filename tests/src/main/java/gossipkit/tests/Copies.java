@@ -21,8 +21,8 @@ import java.util.Set;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
- * Gives the implementation under test equal but distinct arguments, as a network does. So a class that compares values
- * with {@code ==} fails in the grader's process just as it does in a process of its own.
+ * Gives the implementation under test equal but distinct arguments, as a network does. So a submission that compares
+ * values with {@code ==} fails in the grader's process just as it does in a process of its own.
  */
 public final class Copies {
 
@@ -35,7 +35,7 @@ public final class Copies {
 
     private Copies() {}
 
-    /** That object, behind a proxy that copies the arguments of each call. */
+    /** Wraps the object in a proxy that copies the arguments of each call. */
     static <T> T passedTo(T object, Class<T> type) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(),
@@ -44,7 +44,7 @@ public final class Copies {
                         ReflectionSupport.invokeMethod(method, object, arguments == null ? null : ofAll(arguments))));
     }
 
-    /** A copy of each value. Null, and what is no value, such as a clock, stays as it is. */
+    /** Returns a deep copy of each value. Null, and stateful objects such as a clock, are not copied. */
     public static Object[] ofAll(Object... values) {
         Object[] copies = new Object[values.length];
         Arrays.setAll(copies, index -> of(values[index]));

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
-/** The random choices for one of a lab's {@link Scripts}. */
+/** The seeded random source from which a lab generates one test history (a script, see {@link Scripts}). */
 public final class Draw {
 
     private final int number;
@@ -18,27 +18,26 @@ public final class Draw {
         this.random = random;
     }
 
-    /** Which script it is for; the first has the number 0. */
+    /** The index of the script being generated, from 0. */
     public int number() {
         return number;
     }
 
-    /** A number from the first to the last, both included. */
+    /** A random number from {@code first} to {@code last}, both included. */
     public int between(int first, int last) {
         return random.nextInt(first, last + 1);
     }
 
-    /** A number from 0 on, below that one. */
+    /** A random number from 0 to {@code bound - 1}. */
     public int below(int bound) {
         return random.nextInt(bound);
     }
 
-    /** True in one of so many cases. */
+    /** Returns true with the probability {@code 1 / cases}. */
     public boolean oneIn(int cases) {
         return below(cases) == 0;
     }
 
-    /** Draws one of the numbers. */
     public int of(int... choices) {
         return choices[below(choices.length)];
     }
@@ -48,23 +47,20 @@ public final class Draw {
         return choices.get(below(choices.size()));
     }
 
-    /**
-     * All the choices, some of them several times: a script that draws from this repeats what is rare in an even mix.
-     */
+    /** Returns the choices, each repeated 1, 2 or 5 times, so that each script favours different ones. */
     public <T> List<T> mix(List<T> choices) {
         List<T> mix = new ArrayList<>();
         choices.forEach(choice -> mix.addAll(Collections.nCopies(of(1, 1, 2, 5), choice)));
         return mix;
     }
 
-    /** So many neighbours among the {@link Awkward#NAMES}. Scripts in a row go through all of them. */
+    /** Returns {@code count} adjacent {@link Awkward#NAMES}. Successive scripts cover all the names. */
     public List<String> names(int count) {
         return IntStream.range(number, number + count)
                 .mapToObj(index -> Awkward.NAMES.get(index % Awkward.NAMES.size()))
                 .toList();
     }
 
-    /** A list of {@code count} steps from that supplier. */
     public <T> List<T> steps(int count, Supplier<T> step) {
         List<T> steps = new ArrayList<>();
         while (steps.size() < count) {
@@ -73,7 +69,7 @@ public final class Draw {
         return steps;
     }
 
-    /** The numbers from 0 on, below that one, in random order. */
+    /** The numbers from 0 to {@code bound - 1}, in random order. */
     public List<Integer> shuffled(int bound) {
         List<Integer> numbers = new ArrayList<>();
         for (int next = 0; next < bound; next++) {

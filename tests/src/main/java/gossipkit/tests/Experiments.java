@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The programs that a lab's debrief runs on the learner's class, with {@code kit experiment}. The kit looks for them in
+ * The programs that a lab's debrief runs on the learner's code, with {@code kit experiment}. The kit looks for them in
  * the class {@code gossipkit.tests.LAB.debrief.LabExperiments}.
  */
 public interface Experiments {
@@ -13,7 +13,7 @@ public interface Experiments {
     List<Experiment> all();
 
     /**
-     * One experiment. It only reports what happens: no result is right or wrong.
+     * One experiment. It only reports what happens: no result is correct or wrong.
      *
      * @param title its heading in the debrief
      * @param program makes members with {@link Subject#make}, calls them, and returns the lines to print

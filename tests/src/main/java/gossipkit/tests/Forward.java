@@ -1,18 +1,17 @@
 package gossipkit.tests;
 
 /**
- * Labs that release 1.2.0 imported have a class that calls this one, and must still compile. The grader puts the
- * submission in the place of that class, so it never runs this code.
+ * Keeps labs that were imported with release 1.2.0 compiling. Their generated stand-in class forwards every call here.
+ * The grader replaces the stand-in with the submission, so it never runs this code.
  */
 public final class Forward {
 
     private Forward() {}
 
-    /** A {@link Subject.Maker} that serves a stand-in. */
+    /** A {@link Subject.Maker} that receives the calls that a stand-in forwards. */
     @FunctionalInterface
     public interface Receiver {
 
-        /** Makes the call, and throws what it throws. */
         Object call(Object target, String signature, Object[] arguments) throws Throwable;
     }
 

@@ -2,7 +2,7 @@ package gossipkit.tests;
 
 import java.util.Optional;
 
-/** A run shows that the class does not do what it is for. Unlike a {@link RuleBroken}, it costs no points. */
+/** Thrown when a run breaks a guarantee. Unlike {@link RuleBroken}, it costs no points, but can prevent a pass. */
 public final class GuaranteeBroken extends AssertionError {
 
     private static final long serialVersionUID = 1L;
@@ -11,14 +11,14 @@ public final class GuaranteeBroken extends AssertionError {
 
     /**
      * @param found what happened, in a plain sentence
-     * @param about the member whose part of the run a replay draws, or null
+     * @param about the member that a replay's diagram focuses on, or null
      */
     public GuaranteeBroken(String found, String about) {
         super(found);
         this.about = about;
     }
 
-    /** The member whose part of the run shows it, if it is one member's. */
+    /** The member that a replay's diagram focuses on, if there is one. */
     public Optional<String> about() {
         return Optional.ofNullable(about);
     }

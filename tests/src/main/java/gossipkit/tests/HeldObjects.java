@@ -5,7 +5,7 @@ import java.lang.reflect.Proxy;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.OptionalLong;
 
-/** Counts what an object of the class under test holds, for the rules that bound memory. */
+/** Counts the objects that are reachable from an object under test, for the rules that limit memory. */
 public final class HeldObjects {
 
     /** The grader answers this call itself, wherever the object runs. */
@@ -18,8 +18,8 @@ public final class HeldObjects {
     private HeldObjects() {}
 
     /**
-     * How many objects can be reached from it; empty without a grader. Compare two counts, such as those after a run
-     * and after one ten times as long: a single one depends on how the class stores things.
+     * Returns the number of objects reachable from {@code made}; empty outside the grader. Compare two counts, such as
+     * after a short and a long run: a single count depends on the submission's data structures.
      *
      * @param made what {@link Subject#make} has returned
      */
@@ -37,11 +37,11 @@ public final class HeldObjects {
     }
 
     /**
-     * Compares two counts of a member, if there are any.
+     * Demands that a member's object count has not grown too much. Does nothing if a count is missing.
      *
-     * @param growthLimit it must have grown by less
+     * @param growthLimit the smallest growth that fails
      * @param between what happened between the counts, as the end of a sentence that begins with "before"
-     * @throws RuleBroken if it has grown by that limit or more
+     * @throws RuleBroken if the count has grown by {@code growthLimit} or more
      */
     public static void demandBounded(
             String rule, String member, OptionalLong before, OptionalLong after, long growthLimit, String between) {

@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What one member holds, beside what the lab's model says that it should hold. A report shows it under a failure.
+ * A member's actual state and the state that the lab's model expects. A report shows both in a table under a failure.
  *
  * @param member the member's name
- * @param held a short text for each thing that it holds, by the thing's name; empty if it has no view
- * @param expected a short text for each thing that it should hold; empty if no model watches it
- * @param notes times that matter, such as {@code expires at 60000 ms}, by the name of a thing or of a timer
+ * @param held the actual entries as short texts, by name; empty if the member's state cannot be read
+ * @param expected the expected entries as short texts, by name; empty if the check uses no model
+ * @param notes times that matter, such as {@code expires at 60000 ms}, by the name of an entry or timer
  */
 public record Holdings(
         String member,
@@ -18,10 +18,7 @@ public record Holdings(
         Optional<Map<String, String>> expected,
         Map<String, String> notes) {
 
-    /**
-     * The holdings of a member that a model watches. Where the rules allow several states, pass the member's own as
-     * expected.
-     */
+    /** Actual and expected state. Where the rules allow several states, pass the actual one as expected. */
     public static Holdings of(String member, Map<String, String> held, Map<String, String> expected) {
         return new Holdings(member, Optional.of(held), Optional.of(expected), Map.of());
     }
@@ -41,7 +38,7 @@ public record Holdings(
     }
 
     /**
-     * Says what to show if the check fails now. The offer ends with the next one, and with the run.
+     * Registers the state to show if the check fails. The next offer, or the start of another run, cancels it.
      *
      * @param holdings is called only after a failure, and may call the member
      */
@@ -49,7 +46,7 @@ public record Holdings(
         RunState.current().offer(holdings);
     }
 
-    /** Ends the offer that stands, and returns it. */
+    /** Removes and returns the current offer. */
     public static Optional<Supplier<Holdings>> takeOffer() {
         return RunState.current().takeOffer();
     }

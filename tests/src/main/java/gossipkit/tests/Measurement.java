@@ -3,25 +3,24 @@ package gossipkit.tests;
 import java.util.Optional;
 
 /**
- * An outcome of a whole run, by which a guarantee is judged. A report shows it beside that of a correct class.
+ * A number counted over a whole run, by which a guarantee is judged. A report compares it with a correct solution's.
  *
  * @param what what was counted, and in which run: {@code false suspicions among 8 members in 40 s}
  * @param value how many there were
- * @param about the member whose part of the run a replay draws
+ * @param about the member that a replay's diagram focuses on
  */
 public record Measurement(String what, long value, Optional<String> about) {
 
-    /** A measurement that is about no member in particular. */
     public static Measurement of(String what, long value) {
         return new Measurement(what, value, Optional.empty());
     }
 
-    /** This measurement, with the member whose part of the run shows it. */
+    /** Returns a copy whose diagram focuses on the given member. */
     public Measurement about(String member) {
         return new Measurement(what, value, Optional.of(member));
     }
 
-    /** @throws GuaranteeBroken unless the value is 0, as it always is for a correct class */
+    /** @throws GuaranteeBroken unless the value is 0, as it always is for a correct solution */
     public void demandNone() {
         if (value != 0) {
             throw broken("0");

@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * Makes a failing history minimal, by delta debugging: in the end no step can go, and none has a tamer form that fails
- * in the same way.
+ * Shrinks a failing history by delta debugging, until no step can be removed or simplified without losing the failure.
+ * Reports show the result.
  *
  * @param <T> the type of the steps
  */
@@ -31,7 +31,7 @@ public final class Minimiser<T> {
     /**
      * The shortest history that was found.
      *
-     * @param awkward what is awkward in it, and is known to be needed
+     * @param awkward descriptions of the edge-case values that the failure is known to need
      */
     public record Result(List<?> steps, List<String> awkward) {}
 
@@ -52,9 +52,9 @@ public final class Minimiser<T> {
     }
 
     /**
-     * @param history one that fails, see {@link #isHistory}
-     * @param fails plays another one, and tells whether it fails in the same way
-     * @param exhausted whether no more may be played
+     * @param history a failing history, see {@link #isHistory}
+     * @param fails plays a candidate history, and tells whether it fails in the same way
+     * @param exhausted whether the budget for candidates is used up
      */
     @SuppressWarnings("unchecked") // A step offers forms of the type of its history.
     public static <T> Result minimise(List<T> history, Predicate<List<T>> fails, BooleanSupplier exhausted) {
@@ -82,7 +82,7 @@ public final class Minimiser<T> {
         return new Result(steps, exhausted.getAsBoolean() ? List.of() : awkward);
     }
 
-    /** From the end, since what follows the failure can always go. */
+    /** Removes blocks of steps, starting at the end, since the steps after the failure are never needed. */
     private void dropSteps() {
         for (int size = Integer.highestOneBit(steps.size()); size > 0; size /= 2) {
             for (int end = steps.size(); end > 0 && !exhausted.getAsBoolean(); end -= size) {
@@ -148,7 +148,7 @@ public final class Minimiser<T> {
         return List.copyOf(changed);
     }
 
-    /** No history is played twice, so forms that lead back to an earlier one do no harm. */
+    /** Adopts the candidate if it still fails. No history is played twice, so simplifications cannot loop. */
     private boolean accept(List<T> candidate) {
         if (candidate.equals(steps) || exhausted.getAsBoolean() || !tried.add(candidate) || !fails.test(candidate)) {
             return false;

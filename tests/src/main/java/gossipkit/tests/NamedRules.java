@@ -4,7 +4,7 @@ import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
 
-/** Tells the grader which rules and clauses a check asks a model to judge. Only the grader knows which ones exist. */
+/** Tells the grader which rule and clause ids a check uses, because only the grader knows which ids exist. */
 @API(status = API.Status.INTERNAL)
 public final class NamedRules {
 
@@ -18,7 +18,6 @@ public final class NamedRules {
         void named(String name, IntPredicate tasks);
     }
 
-    /** Runs checks with that listener. */
     public static <T> T reportingTo(Listener next, Supplier<T> checks) {
         Listener before = listener;
         listener = next;

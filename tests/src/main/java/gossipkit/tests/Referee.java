@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * Gets what a lab's model finds in one run, and decides whether the check fails. The model watches all rules, and says
- * to which task each finding belongs. Only the findings of the check's own task count, so one mistake fails one item.
+ * Receives the broken rules (findings) that a lab's model sees in one run, and decides whether the check fails. The
+ * model blames each finding on one task. Only findings of the check's own task count, so one bug fails one task.
  */
 public final class Referee {
 
@@ -39,8 +39,8 @@ public final class Referee {
     private boolean looks = true;
 
     /**
-     * @param tasks whose findings count
-     * @param gap the model looks at the views after every so many steps
+     * @param tasks selects the tasks whose findings fail the check
+     * @param gap the number of steps between two inspections of the members' state
      */
     Referee(IntPredicate tasks, int gap) {
         this(tasks, Set.of(), gap);
@@ -52,16 +52,16 @@ public final class Referee {
         this.gap = gap;
     }
 
-    /** A referee for which those rules or clauses count, whatever their tasks are. No other finding ends the run. */
+    /** A referee that fails the check only for the given rules or clauses, whatever their tasks are. */
     public static Referee ofRules(String... rules) {
         NamedRules.report(task -> true, rules);
         return new Referee(null, Set.of(rules), 1);
     }
 
     /**
-     * A referee for a scene of that task. Those rules count, unless a later task is blamed. So does each mistake of
-     * this or an earlier task that would end a run. After such a mistake of a later task, which the learner need not
-     * have begun, the scene goes on and the referee {@linkplain #isLost is lost}.
+     * A referee for a scene (a scripted example test) of the task. The given rules count, unless a later task is
+     * blamed, and so does each {@link #stop} of this or an earlier task. The learner need not have begun a later task,
+     * so after its {@code stop} the scene goes on, and the referee {@linkplain #isLost is lost}.
      */
     public static Referee ofScene(int task, String... rules) {
         NamedRules.report(other -> other <= task, rules);
@@ -73,7 +73,7 @@ public final class Referee {
     /** Gets the findings of a referee that decides nothing. */
     public interface Listener {
 
-        /** @param diverged whether the model has lost track of the class, so that no finding follows */
+        /** @param diverged whether the model has lost track of the submission, so that no finding follows */
         void found(int task, RuleBroken broken, boolean diverged);
     }
 
@@ -84,30 +84,30 @@ public final class Referee {
         return referee;
     }
 
-    /** Plays a run once, and returns the tasks that it blames. It throws instead if that task is among them. */
+    /** Plays a run once, and returns the other tasks that it blames. Throws if it blames {@code task}. */
     public static Set<Integer> watchTask(int task, Consumer<Referee> run) {
         return new Referee(other -> other == task, 1).watch(run);
     }
 
-    /** The number of the task that an exception of the starter waits for; empty if it is no TODO. */
+    /** The task number in a starter's TODO exception; empty for any other exception. */
     public static OptionalInt todoOf(Throwable thrown) {
         Matcher todo = TODO.matcher(
                 thrown instanceof UnsupportedOperationException ? String.valueOf(thrown.getMessage()) : "");
         return todo.find() ? OptionalInt.of(Integer.parseInt(todo.group(1))) : OptionalInt.empty();
     }
 
-    /** Whether the model of a scene no longer knows what the class holds, and can judge no more. */
+    /** Whether the model has lost track of the submission's state, and so can judge nothing more. */
     public boolean isLost() {
         return lost;
     }
 
-    /** Whether a scene may have gone wrong for a mistake that is left to another check. */
+    /** Whether a scene has seen a bug that another check reports, so its own assertions are unreliable. */
     @API(status = API.Status.INTERNAL)
     public boolean hasExcused() {
         return lost || blamed.stream().anyMatch(task -> task <= sceneTask);
     }
 
-    /** Whether it judges that clause, or any part of that rule. */
+    /** Whether this referee judges the given clause, or any clause of the given rule. */
     public boolean isFor(String rule) {
         return counts(rule) || rules.stream().map(RuleBroken::ruleOf).anyMatch(rule::equals);
     }
@@ -121,7 +121,6 @@ public final class Referee {
         return tasks != null;
     }
 
-    /** Plays the steps in order. */
     public <S> void play(List<S> steps, Consumer<S> player) {
         for (int done = 1; done <= steps.size(); done++) {
             looks = done % gap == 0 || done == steps.size();
@@ -129,17 +128,17 @@ public final class Referee {
         }
     }
 
-    /** Whether the model is to look at the views after this step. It always does after the last one. */
+    /** Whether the model should inspect the members' state after this step. Always true for the last step. */
     public boolean looks() {
         return looks;
     }
 
-    /** The next calls belong to that task: it is blamed if one of them throws. */
+    /** Sets the task that is blamed if one of the following calls throws. */
     public void begins(int task) {
         playing = task;
     }
 
-    /** Reports a mistake after which the model still knows what the class holds. The run goes on, unless it counts. */
+    /** Reports a bug after which the model still knows the submission's state. Throws if the finding counts. */
     public void note(int task, RuleBroken broken) {
         if (endsRuns() ? tasks.test(task) : counts(broken.clause()) && (sceneTask == NO_SCENE || task <= sceneTask)) {
             thrown = broken;
@@ -188,7 +187,7 @@ public final class Referee {
         }
     }
 
-    /** Ends a run that has become costly, if it has shown a mistake already. A correct class is never cut short. */
+    /** Ends a run that has become costly, if it has shown a mistake already. Correct code is never cut short. */
     public void endIfBlamed() {
         if (endsRuns() && !blamed.isEmpty()) {
             throw new Stopped();
@@ -224,7 +223,7 @@ public final class Referee {
         }
     }
 
-    /** Plays a run, and returns the tasks that it blames. It throws instead if one of them counts. */
+    /** Plays a run, and returns the tasks that it blames. Throws if a finding counts for this check. */
     Set<Integer> watch(Consumer<Referee> run) {
         try {
             run.accept(this);
@@ -245,7 +244,7 @@ public final class Referee {
         return blamed;
     }
 
-    /** A call may reach the TODO of a later task, which excuses the current one. An earlier task is never blamed. */
+    /** The task to blame for an exception: the current task, or a later one whose TODO was reached. */
     private int taskStoppedBy(Throwable failure) {
         OptionalInt todo = todoOf(failure instanceof ProtocolCrash ? failure.getCause() : failure);
         return Math.max(playing, todo.orElse(playing));

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
 
-/** All that the checks and the grader remember between two calls of {@link Subject#bind}. */
+/** The state that the checks and the grader share for one subject. {@link Subject#bind} replaces it. */
 @API(status = API.Status.INTERNAL)
 public final class RunState {
 
@@ -79,12 +79,12 @@ public final class RunState {
         }
     }
 
-    /** Empty where nobody says when the class changes, as under a mutation tester. */
+    /** Empty if the subject can change without a call of {@link Subject#bind}, as under a mutation tester. */
     Optional<SharedRuns> sharedRuns() {
         return sharedRuns;
     }
 
-    /** Writes each script once. */
+    /** Returns the generated history with this id, and generates it on first use. */
     List<?> script(String id, Function<String, List<?>> write) {
         return scripts.computeIfAbsent(id, write);
     }
@@ -112,19 +112,19 @@ public final class RunState {
         lastCrash = new Crash(thrown, call);
     }
 
-    /** The call that threw this, if it was one of the subject's, and the last that threw. */
+    /** Describes the subject's call that threw this exception. Only the latest exception is remembered. */
     public Optional<String> callThatThrew(Throwable thrown) {
         return Optional.ofNullable(lastCrash)
                 .filter(crash -> crash.thrown() == thrown)
                 .map(crash -> crash.call().get());
     }
 
-    /** A limit has stopped one call with this. */
+    /** Records the error with which a limit has stopped one call of the subject. */
     public void stoppedCall(Error limit) {
         lastLimit = limit;
     }
 
-    /** Throws that error again, unless it costs what an exception in that call would cost. */
+    /** Rethrows an {@link Error}, except a stack overflow or a call's limit: those count as plain exceptions. */
     public void requireLikeException(Throwable thrown) {
         if (thrown instanceof Error error && !(error instanceof StackOverflowError) && error != lastLimit) {
             throw error;
@@ -135,20 +135,20 @@ public final class RunState {
         lastNull = call;
     }
 
-    /** The last call that has returned null, since this was last asked. */
+    /** Returns and clears the latest call that returned null. */
     public Optional<String> takeNull() {
         Optional<String> call = Optional.ofNullable(lastNull);
         lastNull = null;
         return call;
     }
 
-    /** The run must fail with this, even if a test catches it, as {@code assertThrows} does. */
+    /** Records an exception that must fail the run even if a test catches it, as {@code assertThrows} does. */
     public <T extends Throwable> T stop(T thrown) {
         firstStop = firstStop == null ? thrown : firstStop;
         return thrown;
     }
 
-    /** The first {@link #stop} since this was last asked: an error, a lost process, or a TODO. */
+    /** Returns and clears the first exception given to {@link #stop}: an error, a lost process, or a TODO. */
     public Optional<Throwable> takeStop() {
         Optional<Throwable> stop = Optional.ofNullable(firstStop);
         firstStop = null;

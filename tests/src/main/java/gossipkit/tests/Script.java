@@ -4,7 +4,7 @@ import java.util.AbstractList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** A history that {@link Scripts} wrote. Its steps may be dropped even if they are not {@link Simplifiable}. */
+/** A history from {@link Scripts}. The {@link Minimiser} may drop its steps even if none is {@link Simplifiable}. */
 final class Script<T> extends AbstractList<T> {
 
     private final List<T> steps;
@@ -15,7 +15,7 @@ final class Script<T> extends AbstractList<T> {
         this.simpler = simpler;
     }
 
-    /** What the minimiser may try for a step that offers no forms of its own. */
+    /** Adapts a step that does not implement {@link Simplifiable}. */
     Simplifiable<T> forms(T step) {
         return new Simplifiable<>() {
             @Override

@@ -11,8 +11,8 @@ import net.jqwik.api.RandomDistribution;
 import net.jqwik.api.Shrinkable;
 
 /**
- * Lists of steps that a lab writes with plain code. jqwik leaves them as they are, and the {@link Minimiser} drops
- * steps anywhere, so a long run becomes the few steps that matter. Each step must make sense after any others.
+ * Turns histories that a lab generates with plain code (scripts) into jqwik inputs. The {@link Minimiser} shrinks them
+ * in place of jqwik, and may drop any step. So each step must be valid after any other steps.
  */
 public final class Scripts {
 
@@ -27,7 +27,7 @@ public final class Scripts {
     private Scripts() {}
 
     /**
-     * The scripts of one name are the same in all checks of a grade.
+     * Generates one script for each try. All checks of a grade get the same scripts for the same name.
      *
      * @param name tells them from other scripts
      * @param script writes the script for a try
@@ -47,8 +47,8 @@ public final class Scripts {
     }
 
     /**
-     * The lists for a check with {@link #TRIES} tries: first tame ones, in which a plain mistake is easy to read; then
-     * awkward ones; and last the large ones.
+     * The histories for a check with {@link #TRIES} tries: first ordinary ones, in which a simple bug is easy to read,
+     * then ones with edge-case values, and last the large ones.
      *
      * @param name tells them from other scripts
      * @param awkward writes a script with {@link Awkward} values

@@ -5,14 +5,14 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * A step of a history that the {@link Minimiser} may drop or replace. Each step, and each form that it offers, must make
- * sense after any other steps: a right class passes every such history.
+ * A step of a history that the {@link Minimiser} may drop or replace. Each step, and each replacement that it offers,
+ * must be valid after any other steps: a correct solution passes every such history.
  *
  * @param <T> the type of all steps of the history
  */
 public interface Simplifiable<T> {
 
-    /** Tamer forms of this step, the tamest first. Taking one after another must come to an end. */
+    /** Simpler replacements for this step, the simplest first. Repeated simplification must terminate. */
     default List<T> simpler() {
         return List.of();
     }
@@ -22,14 +22,14 @@ public interface Simplifiable<T> {
         return List.of();
     }
 
-    /** Changes to try on all steps at once, such as a tame name in place of an awkward name of this step. */
+    /** Simplifications to try on all steps at once, such as replacing an unusual name with an ordinary one. */
     default List<UnaryOperator<T>> tamings() {
         return List.of();
     }
 
     /**
-     * What is awkward in this step, and tame in one of the forms that it offers: {@code the name "a:1"}, {@code 260
-     * peers}. If the step stays in the shortest run, the report says that the failure needs this.
+     * Describes an edge-case value in this step that one of its replacements lacks: {@code the name "a:1"}, {@code 260
+     * peers}. If the step stays in the shortest run, the report says that the failure needs this value.
      */
     default Optional<String> awkward() {
         return Optional.empty();

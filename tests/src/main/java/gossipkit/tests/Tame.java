@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
-/** Tame names and numbers in place of {@link Awkward} ones, for steps that are {@link Simplifiable}. */
+/** Offers ordinary (tame) names and numbers in place of {@link Awkward} ones, to shrink a failing history. */
 public final class Tame {
 
     private static final int NAME_CHARS_MAX = 20;
 
     private Tame() {}
 
-    /** Numbers from the lowest up to just below that one, ever closer to it: a few tries find the lowest that fails. */
+    /** Candidates from {@code lowest} to {@code number - 1}, with gaps that halve as in a binary search. */
     public static List<Long> below(long number, long lowest) {
         List<Long> lower = new ArrayList<>();
         for (long gap = number - lowest; gap > 0; gap /= 2) {
@@ -22,15 +22,15 @@ public final class Tame {
         return lower;
     }
 
-    /** Counts from the least up to just below that one, spaced as by {@link #below}. */
+    /** As {@link #below}, for ints. */
     public static List<Integer> fewer(int count, int least) {
         return below(count, least).stream().map(Long::intValue).toList();
     }
 
     /**
-     * One change for each tame name that comes before that name; an awkward name comes after all.
+     * Returns one renaming for each entry of {@code tame} before {@code name}; for all, if it is not listed.
      *
-     * @param renamed returns a step in which that function was applied to each name
+     * @param renamed applies a function to each name in a step
      */
     public static <T> List<UnaryOperator<T>> renamings(
             String name, List<String> tame, BiFunction<T, UnaryOperator<String>, T> renamed) {

@@ -7,21 +7,21 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
 /**
- * A history that is ready to be played, as often as it takes to say whose fault a failure is.
+ * A history that a check can play repeatedly, to find out which task a failure belongs to.
  *
- * <p>Looking at the views after each step shows at once where the class goes wrong. But it costs calls, and it hides the
- * mistakes of a class that tidies up whenever somebody looks. So most runs look less often, and a run that finds
- * something is played again with a look after each step.
+ * <p>Inspecting the members' state after each step shows at once where a submission goes wrong. But it costs calls, and
+ * hides the bugs of code that tidies up on each query. So most runs inspect less often, and a run that finds a bug is
+ * repeated with an inspection after each step.
  *
  * @param key equal for trials that are the same, see {@link SharedRuns}
  * @param size the number of its steps, or more if they are costly
- * @param run plays it with new objects, and tells the referee what the model finds
- * @param basics throws if the class cannot do the simplest thing. Each run of such a class ends at a mistake of the
- *     first task, and without this it would pass the checks of all others
+ * @param run plays the history with new objects, and tells the referee what the model finds
+ * @param basics throws if the submission fails the simplest case. Every run of such a submission ends at a bug of the
+ *     first task, so it would otherwise pass the checks of all other tasks
  */
 public record Trial(Object key, int size, Consumer<Referee> run, Runnable basics) {
 
-    /** A trial of more than this size looks seldom, and is played once. */
+    /** Above this size, a trial inspects the state rarely, and is played only once if it passes. */
     public static final int LARGE = 100;
 
     /** How many histories a check needs that calls {@link #demandRobustness}. */
@@ -45,7 +45,7 @@ public record Trial(Object key, int size, Consumer<Referee> run, Runnable basics
         });
     }
 
-    /** A short history is played both ways, so that every failure can be shrunk. */
+    /** Plays a short history with and without inspections between steps, so that every failure can be shrunk. */
     private Set<Integer> blamedBesides(IntPredicate counts) {
         int gap = size <= SHORT ? AT_THE_END : size > LARGE ? SELDOM : GAPS.get(size % GAPS.size());
         if (size > SHORT && gap != ALWAYS && passes(gap)) {
@@ -60,8 +60,8 @@ public record Trial(Object key, int size, Consumer<Referee> run, Runnable basics
     }
 
     /**
-     * Rules R1 and R2 of most labs. Fails if the class passes with a careful caller, but not with one that also makes
-     * calls with null, and keeps or empties the collections that it gets.
+     * Rules R1 and R2 of most labs. Fails if the submission passes with a careful caller, but not with one that also
+     * makes calls with null, and keeps or empties the collections that it gets.
      */
     public void demandRobustness() {
         CarelessCaller caller = new CarelessCaller();

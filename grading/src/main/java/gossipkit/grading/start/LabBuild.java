@@ -19,13 +19,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Brings the built kit up to date after an edit of labs, without Maven. It compiles the packages that have changed and
- * those that use them, and updates the kit's jars. So all that reads these jars, such as the hash of kept grades, sees
- * the change as it would after a full build. {@code grading/kit} runs this first, and Maven if this declines.
+ * Rebuilds the kit after an edit of labs, without Maven. It compiles the changed packages and those that use them, and
+ * updates the kit's jars. So everything that reads the jars, such as the hash of cached grades, sees the change as
+ * after a full build. {@code grading/kit} tries this class first, and falls back on Maven.
  */
 public final class LabBuild {
 
-    /** The exit statuses. 1 is that of a JVM that fails, and the launcher takes it for {@link #NEEDS_MAVEN}. */
+    /** The exit codes. A JVM that fails exits with 1, which the launcher treats as {@link #NEEDS_MAVEN}. */
     enum Result {
         BUILT(0),
         DOES_NOT_COMPILE(2),
@@ -78,7 +78,7 @@ public final class LabBuild {
      * @param out gets the compiler's errors
      */
     static Result run(Path root, PrintWriter out) throws IOException {
-        // Beside the jars, so that each is replaced in one step.
+        // The folder is beside the jars, so that each jar can be replaced atomically.
         try (TemporaryFolder work =
                 new TemporaryFolder(Files.createTempDirectory(root.resolve("grading/target"), "lab-build"))) {
             return new LabBuild(root, work.path(), out).build();

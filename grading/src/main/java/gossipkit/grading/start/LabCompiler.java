@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 
-/** Compiles packages of labs into the staged jars. */
+/** Compiles the changed packages of labs into the {@link StagedJars}, for the quick build of {@link LabBuild}. */
 final class LabCompiler {
 
     /** The libraries of {@code tests/pom.xml}: a check that compiles here must compile with Maven too. */
@@ -42,7 +42,7 @@ final class LabCompiler {
     }
 
     /**
-     * Compiles those packages alone, which is enough after an edit of a check; or else with all that use them.
+     * Compiles only the changed packages. If that is not enough, also compiles the packages that use them.
      *
      * @param out gets the compiler's errors
      */
@@ -60,7 +60,7 @@ final class LabCompiler {
 
     private Result compileOnly(Set<String> packages) throws IOException {
         for (ModuleSources tree : List.of(vocabularies, checks)) {
-            // First, so that nothing compiles against a class whose source is gone.
+            // Removes the old classes first, so that nothing compiles against a class whose source is gone.
             Map<String, byte[]> before = jars.remove(tree.module(), tree.outdatedIn(packages));
             Path classes = jars.newFolder();
             if (!javac(tree, tree.sourcesIn(packages).values(), classes)) {

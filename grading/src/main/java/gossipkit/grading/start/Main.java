@@ -2,10 +2,10 @@ package gossipkit.grading.start;
 
 import gossipkit.grading.cli.Kit;
 
-/** The entry point of {@code gossipkit-grading.jar}. That jar only names the others, and may be copied without them. */
+/** The entry point of {@code gossipkit-grading.jar}. Explains the error if the jar was copied without its libraries. */
 public final class Main {
 
-    /** The kit's exit status for a fault of its own. Its class may be among those that are missing. */
+    /** The exit code for a fault of the kit. It is repeated here, since the enum of exit codes may be missing. */
     private static final int FAULT = 4;
 
     private Main() {}

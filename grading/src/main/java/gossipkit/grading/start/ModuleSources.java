@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** The Java sources or the resources of a module, beside what its jar has of them. Paths are written as in a jar. */
+/** Finds what differs between a module's sources or resources and its built jar, for {@link LabBuild}. */
 final class ModuleSources {
 
     /** The learner's classes are no part of the kit. */
@@ -88,10 +88,10 @@ final class ModuleSources {
         return Stream.concat(sources.keySet().stream(), entries.stream());
     }
 
-    /** The folders in which something was saved, renamed or removed after that time, or is not as in the jar. */
+    /** The folders with a file that was saved, renamed or removed after the build, or that differ from the jar. */
     Set<String> changedFolders(FileTime built, Predicate<String> isOfALab) {
         Set<String> unlike = foldersUnlikeTheJar();
-        // A lab that comes or goes changes the time of a folder that all labs share.
+        // Adding or removing a lab also changes the modification time of the parent folder that all labs share.
         Set<String> explained = unlike.stream()
                 .filter(isOfALab)
                 .map(ModuleSources::folderOf)
@@ -106,7 +106,7 @@ final class ModuleSources {
         return changed;
     }
 
-    /** Times do not show this: a folder that is moved keeps those of its files. */
+    /** Modification times miss these folders, since the files of a moved folder keep their times. */
     private Set<String> foldersUnlikeTheJar() {
         Set<String> inSources = stems(sources.keySet());
         Set<String> inJar = stems(entries);
@@ -134,7 +134,7 @@ final class ModuleSources {
         return chosen;
     }
 
-    /** What the jar has in those folders. Only Maven writes a class for a package's comment, so that one stays. */
+    /** The jar's entries in those folders, except current package-info classes, which only Maven writes. */
     List<String> outdatedIn(Set<String> folders) {
         return entries.stream()
                 .filter(name -> folders.contains(folderOf(name)))

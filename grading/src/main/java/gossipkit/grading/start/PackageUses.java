@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Which packages of the kit use which others, read from their sources. Packages are written as folders. */
+/** The kit's package dependencies, which tell {@link LabBuild} what to recompile. Packages are written as folders. */
 final class PackageUses {
 
     private static final Pattern SOURCE = Pattern.compile("(?:java|jte)/(.*)\\.(?:java|jte)");
@@ -51,7 +51,7 @@ final class PackageUses {
                         users.computeIfAbsent(used, first -> new HashSet<>()).add(ModuleSources.folderOf(source)));
     }
 
-    /** Those packages, the packages of labs that use them, those that use these, and so on. */
+    /** The given packages, and all packages of labs that use them directly or indirectly. */
     Set<String> withUsersInLabs(Set<String> packages) {
         Set<String> all = new TreeSet<>(packages);
         all.addAll(usersOf(packages).filter(isOfALab).toList());

@@ -19,10 +19,10 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.apache.commons.io.file.PathUtils;
 
-/** Changes copies of the kit's jars, and puts them in place once all went well. */
+/** Edits copies of the kit's jars for {@link LabBuild}, and replaces the originals only on {@link #commit}. */
 final class StagedJars {
 
-    /** Maven replaces a jar in {@code lib} only if it is older than the module's own. It must replace a changed one. */
+    /** Edited jars are backdated, because a later Maven build replaces a jar in {@code lib} only if it is older. */
     private static final Duration BACKDATED_BY = Duration.ofDays(3650);
 
     private final Path lib;
@@ -70,7 +70,6 @@ final class StagedJars {
         }
     }
 
-    /** Adds or replaces entries. */
     void add(String module, Map<String, byte[]> files) throws IOException {
         if (!files.isEmpty()) {
             try (FileSystem jar = open(module)) {

@@ -14,12 +14,12 @@ public final class UpToDate {
 
     private UpToDate() {}
 
-    /** Ends with status 0 if no source is newer than the last build. The argument is the root of the checkout. */
+    /** Exits with 0 if no source is newer than the last build. The argument is the root of the checkout. */
     public static void main(String[] arguments) throws IOException {
         System.exit(isBuilt(Path.of(arguments[0])) ? 0 : 1);
     }
 
-    /** The learner's class is not part of the kit: it may not even compile. Neither is the reference. */
+    /** Ignores the learner's classes and the reference, which are not part of the built kit. */
     static boolean isBuilt(Path root) throws IOException {
         Path stamp = root.resolve("grading/target/kit.stamp");
         Path starters = root.resolve("exercise/src/main/java/gossipkit/exercise");
@@ -27,7 +27,7 @@ public final class UpToDate {
                 && !hasChanged(root, Files.getLastModifiedTime(stamp), path -> !path.startsWith(starters));
     }
 
-    /** Whether one of those inputs is newer than that. Folders count too: theirs is the time when a file was removed. */
+    /** Whether an input is newer than the build. Folders count too, since removing a file changes their time. */
     static boolean hasChanged(Path root, FileTime built, Predicate<Path> counts) throws IOException {
         for (Path input : inputs(root)) {
             try (Stream<Path> newer = Files.find(

@@ -12,10 +12,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Runs of the guarantees in which members crash unnoticed while several messages are under way. */
+/** Cluster runs for the {@link Guarantees}, in which members crash unnoticed while messages are in transit. */
 final class CrashRuns {
 
-    /** Shows a class that allows only 64 or fewer ids in an IHave, or among its waits. */
+    /** Exposes a subject that allows at most 64 ids in an IHave, or waits for at most 64 messages. */
     static final int BURST = 70;
 
     /** node2 is linked with all. Without it, node5 is two links from node1, by two ways. Each link takes 125 ms. */
@@ -36,7 +36,7 @@ final class CrashRuns {
 
     private CrashRuns() {}
 
-    /** An IHave is sorted by origin. So in each one to node6, the two missing ids stand between two that it has. */
+    /** An IHave is sorted by origin, so each IHave to node6 has two missing ids between two known ids. */
     static ObservedCluster inABurst() {
         return ObservedCluster.after(FOUR_WAYS, cluster -> {
             cluster.broadcast(1, SOON);
@@ -48,7 +48,7 @@ final class CrashRuns {
         });
     }
 
-    /** Three holders announce two messages to node6. Two of them crash before they are asked. */
+    /** Three peers announce two messages to node6. Two of these peers crash before node6 asks them. */
     static ObservedCluster ofAllHoldersBut(int survivor) {
         return ObservedCluster.after(FOUR_WAYS, cluster -> {
             cluster.broadcast(1, SOON);

@@ -12,8 +12,8 @@ import java.util.List;
 import net.jqwik.api.Example;
 
 /**
- * What a broadcast tree is for. The limits follow from F1 to F4. The only luck is in the numbers of a member's messages:
- * two of 1,100 are equal with a probability below 1,100² / 2^65.
+ * Checks the guarantees of the lab "broadcast" on whole clusters. The limits follow from rules F1 to F4. Correct code
+ * fails only if two of 1,100 random message numbers are equal, which has a probability below 1,100² / 2^65.
  */
 @Checks(Checks.GUARANTEES)
 public class Guarantees {
@@ -26,13 +26,13 @@ public class Guarantees {
     /** More than twice what any repair in these runs takes. */
     static final Duration REPAIRED = Duration.ofSeconds(5);
 
-    /** Ids of several messages travel together, and one is waiting when the first Graft arrives, after 560 ms. */
+    /** The gap in a busy run. Ids are announced in batches, and one is queued when the first Graft comes (560 ms). */
     private static final Duration BUSY = Duration.ofMillis(45);
 
-    /** The speaker makes no pause for several times as long as a repair takes. */
+    /** Enough messages to keep the sender busy for several times as long as a repair takes. */
     private static final int BUSY_MESSAGES = 60;
 
-    /** If their numbers are drawn from 65,536 or fewer, two are almost surely equal. */
+    /** If a subject draws its message numbers from 65,536 values or fewer, two are almost surely equal. */
     private static final int MANY_MESSAGES = 1_000;
 
     private static final String SLOW_LINKS = "when node2 crashes, and links are slower than retryTimeout";
@@ -153,7 +153,7 @@ public class Guarantees {
                 .demandAtMost(10, "5");
     }
 
-    /** node4 learns of a crash while an id waits there, and node5 while it waits for the message. */
+    /** node4 learns of a crash while it has an id to announce, and node5 while it waits for the message. */
     @Example
     @Check(
             rules = {},

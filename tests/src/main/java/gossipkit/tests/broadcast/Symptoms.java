@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** How the classic mistakes show. No model is asked, so another bug does not hide one. */
+/** Tests one member for the classic mistakes of "broadcast". It uses no model, so other bugs cannot hide them. */
 final class Symptoms {
 
     /** A timer as short as this gives the tree no time. */
@@ -36,13 +36,13 @@ final class Symptoms {
 
     private static final Duration ALL_GRAFTS = Duration.ofSeconds(2);
 
-    /** Tells a class that asks the next holder late from one that never does. */
+    /** Distinguishes asking the next holder (a peer that announced the id) late from never asking it. */
     private static final Duration LONG_WAIT = Duration.ofMinutes(1);
 
     private static final Gossip NEWS = gossip(1);
     private static final Gossip EARLIER = gossip(9);
 
-    /** What a member with the peers node2 and node3 may have been through. */
+    /** The call sequences that prepare a member with the peers node2 and node3 before a mistake is tested. */
     private static final List<Consumer<Member>> PASTS = List.of(
             member -> {},
             member -> member.hear(3, PRUNE),
@@ -71,7 +71,7 @@ final class Symptoms {
         return member;
     }
 
-    /** Mistake A, for copies of a stranger's message, of a peer's, and of the member's own. */
+    /** Mistake A: a link is cut at one end only. Tests duplicates from a stranger, a peer and the member itself. */
     static void demandBothEndsAreCut() {
         SymptomSearch.inEach(PASTS, past -> {
             Member member = after(past);
@@ -101,7 +101,7 @@ final class Symptoms {
         return Guard.call("node1", "lazyPeers()", member.protocol()::lazyPeers).contains(Member.address(peer));
     }
 
-    /** Mistake B, for a first holder, a second one, and several ids. */
+    /** Mistake B: an announcement is answered at once. Tests a first holder, a second holder, and several ids. */
     static void demandPatience() {
         SymptomSearch.inEach(PASTS, past -> {
             Member member = after(past);
@@ -122,7 +122,7 @@ final class Symptoms {
         demandNoSymptom("G1.no-answer", asks, "no Graft yet", "a Graft at once");
     }
 
-    /** Mistake C. The second holder announces before the first Graft or after it, and the first may go down. */
+    /** Mistake C: only the first holder is asked. The second announces early or late, and the first may go down. */
     static void demandNextHolderIsAsked() {
         SymptomSearch.inEach(PASTS, past -> demandBothAreAsked(after(past), Duration.ZERO, NEWS));
         SymptomSearch.inEach(
@@ -171,13 +171,13 @@ final class Symptoms {
                 .count();
     }
 
-    /** Mistake D. Three processes must share an id, because two can do so by chance if they draw small numbers. */
+    /** Mistake D: numbers start again after a restart. Three processes must share an id, as two may do so by chance. */
     static void demandNumbersDoNotBeginAgain() {
         Consumer<Member> linked = member -> member.up(2);
         SymptomSearch.inEach(List.of(linked, member -> {}, linked.andThen(member -> member.hear(2, NEWS))), past -> {
             Member member = new Member();
             Set<MessageId> shared = idsOfOneProcess(member, past);
-            // A class that gives all these messages one id makes another mistake.
+            // A subject that gives all these messages the same id has a different bug.
             boolean counts = shared.size() > 1;
             for (int restarts = 0; restarts < 2 && !shared.isEmpty(); restarts++) {
                 member.restart();

@@ -6,13 +6,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Queries on what a member returned. They ask what is in the list, because the order of actions is free. */
+/** Lets a check query the actions that a member returned. The order of the actions is unspecified. */
 public interface ActionList {
 
-    /** The actions. */
+    /** The actions, as the member returned them. */
     List<?> all();
 
-    /** The actions of that type. */
     default <A> List<A> ofType(Class<A> type) {
         return all().stream().filter(type::isInstance).map(type::cast).toList();
     }

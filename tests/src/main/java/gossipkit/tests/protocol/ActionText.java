@@ -16,7 +16,7 @@ import java.util.function.Function;
 /** Compares the actions of a member with the expected ones, and describes both in the words of the diagram. */
 record ActionText(String member, TracedRun.Words words, Function<Address, String> names) {
 
-    /** Timers are not compared: how a member uses them is free. */
+    /** Fails unless the expected actions were found. Timers are ignored, since their use is unspecified. */
     void demand(String rule, List<?> expected, ActionList found) {
         Actions wanted = withoutTimers(expected);
         Actions done = withoutTimers(found.all());

@@ -2,14 +2,9 @@ package gossipkit.tests.protocol;
 
 import java.util.List;
 
-/**
- * What one call returned, or several calls in turn.
- *
- * @param all the actions
- */
+/** The actions that a member returned from one call, or from several calls in a row. */
 public record Actions(List<?> all) implements ActionList {
 
-    /** Copies the list. */
     public Actions {
         all = List.copyOf(all);
     }

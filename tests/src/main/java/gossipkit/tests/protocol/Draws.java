@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * Follows one member through many random choices, and tries to guess each of them. A fair choice is guessed no more
- * often than chance allows. Two other designs pass too: going through a list that is shuffled after each round, and
- * taking consecutive peers from a random index.
+ * A statistical test that a member chooses its peers at random. It records many choices, and tries to guess each one; a
+ * fair choice is guessed no more often than chance allows. Two other designs pass too: going through a list that is
+ * shuffled after each round, and taking consecutive peers from a random index.
  */
 @API(status = API.Status.INTERNAL)
 public final class Draws {
@@ -35,7 +35,7 @@ public final class Draws {
 
     private static final double TAIL = 1e-13;
     private static final int DRAWS = 160;
-    private static final int DRAWS_OF_TWIN = 50;
+    private static final int CONTROL_DRAWS = 50;
 
     /** Five peers are left out with a probability of at most (20 choose 5) x (15/19)^160, which is 6e-13. */
     private static final int LEFT_OUT_MAX = 4;
@@ -67,18 +67,18 @@ public final class Draws {
      * @param member starts a member with that stream of random numbers, and returns a supplier of its next choice
      */
     public static void assertRandom(String calls, int size, long stream, LongFunction<Supplier<Draw>> member) {
-        Draws twin = new Draws(member.apply(stream + 1), DRAWS_OF_TWIN);
+        Draws control = new Draws(member.apply(stream + 1), CONTROL_DRAWS);
         Draws own = new Draws(member.apply(stream), DRAWS);
-        if (own.allChoose(size) && twin.allChoose(size)) {
+        if (own.allChoose(size) && control.allChoose(size)) {
             // Correct code may exclude one peer and its previous choice, which makes a guess more likely to hit.
             double chance = (double) size / (PEERS - 1 - size);
             own.assertSpread(calls, limit(DRAWS, chance));
             own.assertNoPattern(calls, limit(DRAWS, chance));
-            assertThat(twin.count(draw -> own.hits(twin.guessFrom(draw), draw)))
+            assertThat(control.count(draw -> own.hits(control.guessFrom(draw), draw)))
                     .as(
                             "the number of %s, of %d, in which a member with other random numbers chooses alike",
-                            calls, DRAWS_OF_TWIN)
-                    .isLessThanOrEqualTo(limit(DRAWS_OF_TWIN, chance));
+                            calls, CONTROL_DRAWS)
+                    .isLessThanOrEqualTo(limit(CONTROL_DRAWS, chance));
         }
     }
 
@@ -120,15 +120,15 @@ public final class Draws {
      */
     private long guessedBy(IntFunction<Object> clueOfDraw) {
         Map<Object, Optional<?>> guesses = new HashMap<>();
-        long right = 0;
+        long hitCount = 0;
         for (int draw = 0; draw < draws.size(); draw++) {
             Object clue = clueOfDraw.apply(draw);
             if (hits(guesses.getOrDefault(clue, Optional.empty()), draw)) {
-                right++;
+                hitCount++;
             }
             guesses.put(clue, guessFrom(draw));
         }
-        return right;
+        return hitCount;
     }
 
     private Optional<?> guessFrom(int draw) {

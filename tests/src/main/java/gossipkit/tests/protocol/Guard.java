@@ -14,9 +14,8 @@ public final class Guard {
     private Guard() {}
 
     /**
-     * What the call returns.
+     * Makes the call, and returns its result.
      *
-     * @param member the name of the member
      * @param text the call, as a report shows it
      * @throws ProtocolCrash if it throws, or returns null
      */

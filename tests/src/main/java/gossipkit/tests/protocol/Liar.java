@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** Changes what a member sends. The member itself runs the protocol as usual, and does not know. */
+/** Makes a member Byzantine in a check, by changing what it sends. The member itself runs the protocol as usual. */
 @FunctionalInterface
 public interface Liar {
 
-    /** What is sent instead of that: any number of the lab's own send actions. */
+    /** Returns the send actions that replace the honest one: any number, of the lab's own types. */
     List<? extends Outgoing> instead(Outgoing honest);
 
-    /** Tells those members another story than the rest. */
+    /** Sends the {@code deceived} members an altered message, and all others the honest one. */
     static Liar twoFaced(Set<Address> deceived, UnaryOperator<Outgoing> otherStory) {
         return honest -> List.of(deceived.contains(honest.to()) ? otherStory.apply(honest) : honest);
     }
@@ -28,7 +28,7 @@ public interface Liar {
         return honest -> List.of(honest, honest);
     }
 
-    /** The next liar changes what this one sends. */
+    /** Returns a liar that applies this liar first, and then {@code next}. */
     default Liar andThen(Liar next) {
         return honest -> instead(honest).stream()
                 .flatMap(send -> next.instead(send).stream())

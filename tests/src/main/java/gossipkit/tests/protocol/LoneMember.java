@@ -4,7 +4,6 @@ import gossipkit.net.Address;
 import gossipkit.sim.BudgetExhausted;
 import gossipkit.sim.ProtocolCrash;
 import gossipkit.tests.Demands;
-import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Subject;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,8 +17,9 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
- * One member under test, among peers that the check plays. Its clock starts at the epoch, and time passes only when the
- * check says so. Every method that calls the member throws {@link ProtocolCrash} if the member throws or returns null.
+ * One member under test, whose peers are scripted by the check. Its clock starts at the epoch, and time passes only
+ * when the check says so. Every method that calls the member throws {@link ProtocolCrash} if the member throws or
+ * returns null.
  *
  * @param <P> the interface of a member
  */
@@ -56,7 +56,7 @@ public final class LoneMember<P> {
     }
 
     /**
-     * Its application calls it.
+     * Calls the member as its application would, and returns the actions.
      *
      * @param text the call as a diagram shows it, such as {@code publish(cake)}
      */
@@ -73,7 +73,6 @@ public final class LoneMember<P> {
         });
     }
 
-    /** A message arrives. */
     public Actions receive(Address from, Object message) {
         trace.arrives(now, from, message);
         return carryOut("handleMessage(" + message + ")", called -> protocol.handleMessage(called, from, message));
@@ -107,13 +106,13 @@ public final class LoneMember<P> {
         return call(lastTimerCall, called -> protocol.handleTimer(called, timer.name()));
     }
 
-    /** The next call comes so long after the start of the run. Timers that are due wait for {@link #pass}. */
+    /** Sets the time of the run, without firing timers. Timers that are due wait for {@link #pass}. */
     public void skipTo(Duration sinceStart) {
         now = sinceStart;
     }
 
     /**
-     * Sets its clock forward, to any instant. The time of the run and the timers stay as they are.
+     * Sets the member's clock forward, to any instant. The time of the run and the timers stay as they are.
      *
      * @throws IllegalArgumentException if the clock shows a later time
      */
@@ -121,7 +120,6 @@ public final class LoneMember<P> {
         trace.note(now, clock.set(time));
     }
 
-    /** The clock that it reads. */
     public InstantSource clock() {
         return clock;
     }
@@ -131,30 +129,22 @@ public final class LoneMember<P> {
         return Guard.call(name, text, () -> query.apply(member));
     }
 
-    /** The object that the protocol's maker returned. */
+    /** The member under test, as {@link Protocol#maker} returned it. */
     public P member() {
         return member;
     }
 
-    /** Those actions in a few words: {@code Echo x to node1..node4}. */
+    /** Describes the actions briefly: {@code Echo x to node1..node4}. */
     public String text(ActionList actions) {
         return actionText.of(actions);
     }
 
-    /**
-     * A call should have returned those actions, in any order, and besides them only timers.
-     *
-     * @throws RuleBroken if it did not
-     */
+    /** Demands that a call returned the expected actions, in any order. Timers are ignored. */
     public void demandActions(String rule, List<?> expected, ActionList found) {
         actionText.demand(rule, expected, found);
     }
 
-    /**
-     * Rule R1 of most labs, for a call with null.
-     *
-     * @throws RuleBroken if it throws no {@link NullPointerException}
-     */
+    /** Demands that a call with a null argument throws {@link NullPointerException} (rule R1 of most labs). */
     public void demandRefused(String text, Consumer<P> call) {
         if (!ask(text, called -> Demands.refuses(() -> call.accept(called)))) {
             throw Demands.notRefused(text);

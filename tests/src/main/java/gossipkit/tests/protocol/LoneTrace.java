@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Records the run of one member among played peers. Messages take no time. Times count from the start of the run. */
+/**
+ * Records the run of one member with scripted peers, for the report's diagram. Messages take no time, and times count
+ * from the start of the run.
+ */
 public final class LoneTrace {
 
     private final String member;
@@ -44,13 +47,12 @@ public final class LoneTrace {
         trace.add(new TraceEvent.Called(now.toMillis(), member, call));
     }
 
-    /** A message arrives at the member. */
     public void arrives(Duration now, Address from, Object message) {
         String sender = peers.apply(from).orElseGet(from::toString);
         sent(now, sender, Optional.of(member), sender.equals(member) ? new TracedRun.FromItself(message) : message);
     }
 
-    /** A call has returned those actions. */
+    /** Records the actions that a call has returned. */
     public void returned(Duration now, List<?> actions) {
         long before = trace.count();
         for (Object action : actions) {
@@ -66,7 +68,7 @@ public final class LoneTrace {
         }
     }
 
-    /** The run has lasted until then. */
+    /** Extends the recorded run to the given time. */
     public void lasts(Duration until) {
         trace.lasts(until.toMillis());
     }

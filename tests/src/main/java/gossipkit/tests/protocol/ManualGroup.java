@@ -23,9 +23,10 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
- * Members whose messages wait until the check delivers, repeats or loses them, in any order. They are numbered from 1.
- * No time passes, so no timer runs; each member's clock starts at the epoch, and moves when the check sets it. Every
- * method that calls a member throws {@link ProtocolCrash} if the member throws or returns null.
+ * A group of members under test, whose messages wait until the check delivers, repeats or loses them, in any order.
+ * They are numbered from 1. No time passes, so no timer runs; each member's clock starts at the epoch, and moves when
+ * the check sets it. Every method that calls a member throws {@link ProtocolCrash} if the member throws or returns
+ * null.
  *
  * @param <P> the interface of a member
  */
@@ -48,7 +49,7 @@ public final class ManualGroup<P> {
 
     private record Node<P>(P member, OwnClock clock, List<Object> told) {}
 
-    /** @param size how many members there are, the played ones included */
+    /** @param size how many members there are, including those that the check scripts (see {@link Roles#played}) */
     public ManualGroup(Protocol<P> protocol, int size, Roles roles) {
         this.protocol = protocol;
         this.roles = roles;
@@ -68,7 +69,7 @@ public final class ManualGroup<P> {
     }
 
     /**
-     * The application of a member calls it.
+     * Calls a member as its application would, and returns the actions.
      *
      * @param text the call as a diagram shows it, such as {@code broadcast(x)}
      */
@@ -97,7 +98,7 @@ public final class ManualGroup<P> {
         return arrives(sent(from, to, message));
     }
 
-    /** The messages on their way, oldest first. The list is a view. What is sent to a played member arrives at once. */
+    /** The messages on their way, oldest first. The list is a view. Messages to scripted members never wait. */
     public List<Envelope> waiting() {
         return Collections.unmodifiableList(waiting);
     }
@@ -143,7 +144,6 @@ public final class ManualGroup<P> {
         log.add(new Event.Noted(log.now(), Optional.of(Nodes.name(node)), note, false));
     }
 
-    /** The clock that a member reads. */
     public InstantSource clock(int node) {
         return node(node).clock();
     }
@@ -159,16 +159,12 @@ public final class ManualGroup<P> {
         return new Actions(node(node).told());
     }
 
-    /** Those actions of a member in a few words: {@code Echo x to node1..node4}. */
+    /** Describes a member's actions briefly: {@code Echo x to node1..node4}. */
     public String text(int node, ActionList actions) {
         return actionText(node).of(actions);
     }
 
-    /**
-     * A call of that member should have returned those actions, in any order, and besides them only timers.
-     *
-     * @throws RuleBroken if it did not
-     */
+    /** Demands that a call of the member returned the expected actions, in any order. Timers are ignored. */
     public void demandActions(String rule, int node, List<?> expected, ActionList found) {
         actionText(node).demand(rule, expected, found);
     }

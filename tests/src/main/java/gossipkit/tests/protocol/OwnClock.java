@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** A member's clock. It runs with the time of the run, and a check can set it forward. It stops at the last instant. */
+/** A member's clock in a check. It follows virtual time, can be set forward, and stops at {@link Instant#MAX}. */
 final class OwnClock implements InstantSource {
 
     private final InstantSource run;

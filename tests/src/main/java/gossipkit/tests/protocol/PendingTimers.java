@@ -19,7 +19,7 @@ public final class PendingTimers {
     /** Longer than any check waits. */
     public static final Duration FOR_EVER = Duration.ofDays(100_000);
 
-    /** For one call of {@link #runUntil}. */
+    /** The most timers that one call of {@link #runUntil} may fire. */
     private static final int TIMERS_MAX = 50_000;
 
     /** @param number orders timers that are due at the same instant */
@@ -32,7 +32,6 @@ public final class PendingTimers {
     private Optional<CausalChain> running = Optional.empty();
     private long numbers;
 
-    /** Timers with the usual limits. */
     public PendingTimers() {
         this(() -> CausalChain.Limits.of(1));
     }
@@ -54,22 +53,22 @@ public final class PendingTimers {
         }
     }
 
-    /** Without a bound, the sum may be more than a Duration holds. */
+    /** Caps a delay, so that adding it to the current time cannot overflow. */
     private static Duration bounded(Duration delay) {
         return delay.compareTo(FOR_EVER) > 0 ? FOR_EVER : delay;
     }
 
-    /** Whether one of them has that name. */
+    /** Whether a pending timer has this name. */
     public boolean has(String name) {
         return pending.stream().anyMatch(timer -> timer.name().equals(name));
     }
 
-    /** When the first one is due. */
+    /** When the earliest timer is due. */
     public Optional<Duration> nextDue() {
         return Optional.ofNullable(pending.peek()).map(Timer::due);
     }
 
-    /** The name of the one that is due first. */
+    /** The name of the earliest timer. */
     public Optional<String> nextName() {
         return Optional.ofNullable(pending.peek()).map(Timer::name);
     }

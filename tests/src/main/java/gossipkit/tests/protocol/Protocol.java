@@ -10,7 +10,8 @@ import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 
 /**
- * How to make the members of a lab, call them, and describe their messages. Start with {@link #of}.
+ * Tells the harness how to create and call a lab's members, and how to describe their messages. Start with {@link #of};
+ * each {@code with} method returns a copy with one component replaced.
  *
  * @param <P> the interface of a member
  * @param actionType the type of all actions
@@ -30,7 +31,6 @@ public record Protocol<P>(
         TracedRun.Words words)
         implements ProtocolAdapter<P> {
 
-    /** Makes a member. */
     @FunctionalInterface
     public interface Maker<P> {
 
@@ -65,27 +65,22 @@ public record Protocol<P>(
                 new TracedRun.Words() {});
     }
 
-    /** This, with another {@link #maker}. */
     public Protocol<P> withMaker(Maker<P> value) {
         return new Protocol<>(type, actionType, value, receiver, timers, ticks, settings, words);
     }
 
-    /** This, with other {@link #timers}. */
     public Protocol<P> withTimers(BiFunction<P, String, List<?>> value) {
         return new Protocol<>(type, actionType, maker, receiver, value, ticks, settings, words);
     }
 
-    /** This, with other {@link #ticks}. */
     public Protocol<P> withTicks(BiFunction<P, Integer, List<Turn>> value) {
         return new Protocol<>(type, actionType, maker, receiver, timers, value, settings, words);
     }
 
-    /** This, with other {@link #settings}. */
     public Protocol<P> withSettings(String value) {
         return new Protocol<>(type, actionType, maker, receiver, timers, ticks, value, words);
     }
 
-    /** This, with other {@link #words}. */
     public Protocol<P> withWords(TracedRun.Words value) {
         return new Protocol<>(type, actionType, maker, receiver, timers, ticks, settings, value);
     }

@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Which members of a group are played by the check, lie, or have a clock that is off. Members are numbered from 1. */
+/** Which members of a test group are scripted by the check (played), lie, or have a wrong clock. Numbered from 1. */
 public final class Roles {
 
     private final Set<Address> played = new HashSet<>();
@@ -30,7 +30,7 @@ public final class Roles {
         return new Roles();
     }
 
-    /** No code runs at these members: they send only what the check has them send. Use them as peers, liars or strangers. */
+    /** Marks members as scripted: they run no code, and send only what the check sends in their name. */
     public Roles played(int... nodes) {
         for (int node : nodes) {
             played.add(Cluster.addressOf(node));
@@ -44,7 +44,7 @@ public final class Roles {
         return this;
     }
 
-    /** The clock of that member is ahead by so much; behind, if it is negative. */
+    /** Sets the member's clock ahead by {@code offset}; behind, if it is negative. */
     public Roles clockAhead(int node, Duration offset) {
         offsets.put(Cluster.addressOf(node), offset);
         return this;
@@ -59,7 +59,7 @@ public final class Roles {
         return played.contains(Cluster.addressOf(node));
     }
 
-    /** That protocol with members in these roles. A simulation can run it, too. */
+    /** Returns a copy of the protocol whose members have these roles. A simulation can run it too. */
     public <P> Protocol<P> applyTo(Protocol<P> protocol) {
         return protocol.withMaker((self, random, clock) -> make(protocol, self, random, clockAt(self, clock)));
     }

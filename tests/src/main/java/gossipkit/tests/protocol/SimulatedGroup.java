@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
- * Members in a simulated {@link Cluster}, with virtual time, ticks, timers, and a network with faults.
+ * Runs members under test in a simulated {@link Cluster}, with virtual time, ticks, timers, and a network with faults.
  *
  * @param <P> the interface of a member
  */
@@ -53,8 +53,8 @@ public final class SimulatedGroup<P> {
     }
 
     /**
-     * A random stream for a member. From the simulation's own stream, it could compute which messages will be lost, and
-     * what the others will choose.
+     * Derives a separate random stream for a member. With the simulation's own stream, the member could predict which
+     * messages will be lost, and what the others will choose.
      */
     public static RandomGenerator ownStream(String streams, RandomGenerator random) {
         return new SplittableRandom(Subject.seedFor("member of a " + streams + " " + random.nextLong()));
@@ -87,7 +87,7 @@ public final class SimulatedGroup<P> {
         return cluster;
     }
 
-    /** Does anything to the cluster. */
+    /** Applies an action to the cluster. See {@link #blameEndlessRunOn} for a run that exceeds its budget. */
     public SimulatedGroup<P> act(Consumer<Cluster<P>> action) {
         try {
             action.accept(cluster);
@@ -110,7 +110,6 @@ public final class SimulatedGroup<P> {
         return steps;
     }
 
-    /** Virtual time passes. */
     public SimulatedGroup<P> runFor(Duration howLong) {
         return act(running -> running.runFor(howLong));
     }
@@ -135,11 +134,7 @@ public final class SimulatedGroup<P> {
         return messages;
     }
 
-    /**
-     * Rule R1 of most labs, for a call with null.
-     *
-     * @throws RuleBroken if it throws no {@link NullPointerException}
-     */
+    /** Demands that a call with a null argument throws {@link NullPointerException} (rule R1 of most labs). */
     public void demandRefused(int node, String text, Consumer<P> call) {
         List<Boolean> refused = new ArrayList<>();
         cluster.call(node, text, member -> {

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 public final class StepLog implements Run {
 
     private final String header;
-    /** Most runs pass, and nobody reads their messages. */
+    /** The events are built lazily, because most runs pass and need no diagram. */
     private final List<Supplier<Event>> events = new ArrayList<>();
 
     private long now;
@@ -54,12 +54,10 @@ public final class StepLog implements Run {
         now++;
     }
 
-    /** The network drops the message with that number. */
     public void lost(long number) {
         add(new Event.Lost(now, number, "the network drops it"));
     }
 
-    /** Adds any other event. */
     public void add(Event event) {
         events.add(() -> event);
     }

@@ -4,7 +4,10 @@ import java.util.Set;
 import org.objectweb.asm.ConstantDynamic;
 import org.objectweb.asm.Handle;
 
-/** The constants that javac writes for lambdas, texts, records and switches. They name types that a source must not. */
+/**
+ * Tells the gate which bootstrap constants javac emits for lambdas, string concatenation, records and switches. These
+ * constants are allowed, although they name types that source code may not use.
+ */
 final class Bootstraps {
     private static final Set<String> METHODS = Set.of(
             "java/lang/invoke/LambdaMetafactory.metafactory",
@@ -30,7 +33,7 @@ final class Bootstraps {
                 && calls(type, "java/lang/constant/ClassDesc.of", 1);
     }
 
-    /** Whether the constant calls that method with so many arguments, the last of which is a plain text. */
+    /** Whether the constant calls that method with the given number of arguments, the last being a string. */
     private static boolean calls(ConstantDynamic constant, String method, int arguments) {
         return methodOf(constant.getBootstrapMethod()).equals("java/lang/invoke/ConstantBootstraps.invoke")
                 && constant.getBootstrapMethodArgumentCount() == 1 + arguments

@@ -11,7 +11,7 @@ import org.objectweb.asm.commons.Method;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 
-/** Writes the code that calls a bulk operation of {@code ConcurrentHashMap} through {@link SequentialMaps}. */
+/** Part of the gate: redirects parallel bulk operations of {@code ConcurrentHashMap} to {@link SequentialMaps}. */
 final class BulkOperations {
 
     static final Handle BOOTSTRAP = new Handle(
@@ -26,7 +26,7 @@ final class BulkOperations {
 
     private BulkOperations() {}
 
-    /** Whether that method is a bulk operation. {@code super.method()} is none: a substitute would call the override. */
+    /** Whether the target is a bulk operation. A {@code super} call is not: a substitute would call the override. */
     static boolean include(Handle target, OwnClasses own) {
         return target.getTag() == Opcodes.H_INVOKEVIRTUAL
                 && target.getDesc().startsWith("(J")

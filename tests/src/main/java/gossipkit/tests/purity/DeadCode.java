@@ -11,7 +11,7 @@ import org.objectweb.asm.tree.analysis.BasicInterpreter;
 import org.objectweb.asm.tree.analysis.BasicValue;
 import org.objectweb.asm.tree.analysis.Frame;
 
-/** Removes the instructions that no path reaches, such as those behind a trap. The JVM would refuse to verify them. */
+/** Removes the unreachable bytecode after a throw that the gate has inserted. The JVM would refuse to verify it. */
 final class DeadCode {
 
     private DeadCode() {}

@@ -14,10 +14,10 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.ClassNode;
 
 /**
- * Refuses what an implementation does, not what it mentions. {@link #rewrite} replaces each forbidden instruction with
- * one of the {@link Substitutes}, or else with a trap, so that code which never runs costs nothing. {@link #violations}
- * then reads the result like any other class: a mistake in the rewriting leads to a refusal, never to a forbidden
- * effect.
+ * Keeps forbidden code in a submission from running. {@link #rewrite} replaces each forbidden instruction with one of
+ * the {@link Substitutes}, or else with a trap (code that throws), so forbidden code that never runs costs no points.
+ * {@link #violations} then checks the result like any other class: a bug in the rewriting leads to a refusal, never to
+ * a forbidden effect.
  */
 public final class Gate {
 
@@ -29,8 +29,8 @@ public final class Gate {
     /**
      * Makes the gate of one lab.
      *
-     * @param vocabulary the package of what the implementation may speak of, apart from the JDK
-     * @param constructor the parameters of its constructor, which decide what a refusal recommends
+     * @param vocabulary the package of the lab's API types, which a submission may use besides the JDK
+     * @param constructor the parameter types of the submission's constructor, which decide what a refusal recommends
      * @param trap an error with a method {@code public static Error reached(String reason)}; a trap throws the result
      */
     public Gate(String vocabulary, List<Class<?>> constructor, Class<? extends Error> trap) {
@@ -104,17 +104,17 @@ public final class Gate {
     }
 
     /**
-     * What is forbidden in those classes and not behind a trap, in the order of files and lines. Nothing of them may run
-     * unless this is empty. What cannot be read, or is not understood, is forbidden too.
+     * Returns the forbidden uses that no trap guards, by file and line. The classes may run only if the list is empty.
+     * A class that cannot be read or understood counts as forbidden.
      *
      * @param classes class files by binary name; all of them, for they may use each other
      */
     public List<Violation> violations(Map<String, byte[]> classes) {
         Set<Violation> found = new TreeSet<>();
         OwnClasses own = new OwnClasses();
-        new TreeMap<>(classes).forEach((name, bytes) -> understand(name, found, () -> own.add(bytes)));
+        new TreeMap<>(classes).forEach((name, bytes) -> readOrRefuse(name, found, () -> own.add(bytes)));
         for (ClassNode type : own.all()) {
-            understand(
+            readOrRefuse(
                     type.name.replace('/', '.'),
                     found,
                     () -> new ForbiddenUses(own, type, allowed, denied).addTo(found));
@@ -122,8 +122,8 @@ public final class Gate {
         return List.copyOf(found);
     }
 
-    /** No compiler makes what fails here, and the JVM might read it in another way. */
-    private static void understand(String name, Set<Violation> found, Runnable reading) {
+    /** Counts a class that cannot be read as a violation: no compiler emits one, and the JVM might accept it. */
+    private static void readOrRefuse(String name, Set<Violation> found, Runnable reading) {
         try {
             reading.run();
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {

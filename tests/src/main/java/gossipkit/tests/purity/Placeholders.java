@@ -11,8 +11,8 @@ import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.Remapper;
 
 /**
- * Replaces each forbidden type with an empty class that has the same superclasses. Fields, parameters, casts and
- * {@code catch} clauses can then keep their types, and no code of the forbidden type can run.
+ * Part of the gate: replaces each forbidden type with an empty class that has the same superclasses. Fields,
+ * parameters, casts and {@code catch} clauses can then keep their types, and no code of the forbidden type can run.
  */
 final class Placeholders extends Remapper {
 

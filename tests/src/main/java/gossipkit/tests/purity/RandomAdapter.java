@@ -10,8 +10,9 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
 /**
- * A subclass of {@code Random} that overrides {@code next(int)} to draw from another source. It has no use for a seed,
- * so it may call {@code super()}. But that constructor passes the real time to {@code setSeed}, which can be overridden.
+ * Lets the gate accept an adapter: a subclass of {@code Random} whose {@code next(int)} draws from another source. Its
+ * call of {@code super()} would pass a seed from the real time to the overridable {@code setSeed}, so it gets a fixed
+ * seed.
  */
 final class RandomAdapter {
 

@@ -25,8 +25,8 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Replaces forbidden code with allowed code that gives the same result: a parallel stream with a sequential one, for
- * example. The originals stay forbidden, so whatever is missed here becomes a trap.
+ * Part of the gate: replaces forbidden code with allowed code that gives the same result, such as a parallel stream
+ * with a sequential one. The originals stay forbidden, so {@link Traps} makes anything that is missed here throw.
  */
 final class Substitutes {
 
@@ -35,7 +35,7 @@ final class Substitutes {
     /** The JVM calls no method of this name, and no source can declare one. */
     private static final String NOT_FINALIZE = "finalize-";
 
-    /** The JDK has a sequential method with the same parameters. */
+    /** Parallel JDK methods, each with the name of the sequential method that has the same parameters. */
     private static final Map<String, String> NAMES = Map.of(
             "java/util/Collection.parallelStream",
             "stream",
@@ -48,7 +48,7 @@ final class Substitutes {
             "java/math/BigInteger.parallelMultiply",
             "multiply");
 
-    /** These classes have static methods with the JDK's names and parameters. A receiver is the first parameter. */
+    /** For each JDK class, the class with its static substitutes. A receiver becomes the first parameter. */
     private static final Map<String, Class<?>> METHODS = Map.of(
             "java/util/stream/StreamSupport", SequentialStreams.class,
             "java/util/stream/Stream", SequentialStreams.class,
@@ -156,7 +156,7 @@ final class Substitutes {
                 .orElse(target);
     }
 
-    /** There is none for {@code super.method()}: a static method would call the override again. */
+    /** Finds a static substitute. A {@code super} call gets none, since the substitute would call the override. */
     private static Optional<Handle> staticMethod(String owner, Handle target) {
         if (!METHODS.containsKey(owner) || target.getTag() == Opcodes.H_INVOKESPECIAL) {
             return Optional.empty();

@@ -18,8 +18,8 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Replaces what one class must not do with code that throws. An instruction that only names a forbidden type, such as a
- * cast, has no effect and stays: see {@link Placeholders}.
+ * Part of the gate: replaces each forbidden operation in a class with a trap, which is code that throws. An instruction
+ * that only names a forbidden type, such as a cast, has no effect and stays: see {@link Placeholders}.
  */
 final class Traps {
 
@@ -89,7 +89,7 @@ final class Traps {
                 : uses.in(new LdcInsnNode(target));
     }
 
-    /** An own interface can be implemented by a forbidden method that the class inherits from outside. */
+    /** Adds a trap if the class implements a submission's interface with an inherited, forbidden method. */
     private void overrideIfForbidden(ClassNode type, MethodNode method) {
         boolean declared =
                 type.methods.stream().anyMatch(one -> one.name.equals(method.name) && one.desc.equals(method.desc));

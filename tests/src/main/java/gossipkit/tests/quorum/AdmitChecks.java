@@ -19,7 +19,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** Task 5: only members with genuine certificates have a voice. */
+/** Checks task 5 of "quorum": only group members with genuine certificates may propose and vote. */
 @Checks("admit")
 public class AdmitChecks {
 

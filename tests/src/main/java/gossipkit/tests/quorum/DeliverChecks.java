@@ -19,7 +19,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** Task 4: a member counts Readies. */
+/** Checks task 4 of "quorum": a member sends its Ready after f + 1 Readies, and delivers after 2f + 1. */
 @Checks("deliver")
 public class DeliverChecks {
 

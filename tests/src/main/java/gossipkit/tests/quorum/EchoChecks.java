@@ -22,7 +22,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** Task 2: a member confirms one story of the origin. */
+/** Checks task 2 of "quorum": a member echoes only the first payload that the origin proposes in a slot. */
 @Checks("echo")
 public class EchoChecks {
 

@@ -24,7 +24,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** Task 7: the limits of the group are the only ones. */
+/** Checks task 7 of "quorum": a member enforces maxBroadcasts and maxPayload, and has no other limit. */
 @Checks("flood")
 public class FloodChecks {
 

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.Example;
 
-/** What a reliable broadcast is for. Deliveries are judged in {@link Attacks}, and nothing depends on luck. */
+/** Checks the guarantees of "quorum" by what honest members deliver in the {@link Attacks}. None fails by chance. */
 @Checks(Checks.GUARANTEES)
 public class Guarantees {
 

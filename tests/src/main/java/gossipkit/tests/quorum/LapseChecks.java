@@ -24,7 +24,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** Task 6: certificates expire and are revoked. */
+/** Checks task 6 of "quorum": a member ignores new messages whose certificate has expired or is revoked. */
 @Checks("lapse")
 public class LapseChecks {
 

@@ -19,7 +19,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** Task 8: whole groups, with liars among them. */
+/** Checks task 8 of "quorum": whole groups stay correct in a {@link Storm}, a run in which up to f members lie. */
 @Checks("liars")
 public class LiarsChecks {
 

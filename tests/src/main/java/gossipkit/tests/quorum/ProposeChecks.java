@@ -21,7 +21,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** Task 1: a member begins a broadcast. */
+/** Checks task 1 of "quorum": {@code broadcast} sends a Propose to all members, or refuses the payload. */
 @Checks("propose")
 public class ProposeChecks {
 

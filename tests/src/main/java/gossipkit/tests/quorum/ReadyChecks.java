@@ -18,7 +18,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** Task 3: a member counts Echoes. */
+/** Checks task 3 of "quorum": a member counts Echoes, and sends its Ready when they form a quorum. */
 @Checks("ready")
 public class ReadyChecks {
 

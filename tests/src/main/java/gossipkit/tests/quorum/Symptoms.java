@@ -28,17 +28,13 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** How the classic mistakes show. No model is asked, so another bug, such as a wrong threshold, does not hide one. */
+/** Tests one member for the classic mistakes of "quorum". It uses no model, so other bugs cannot hide them. */
 final class Symptoms {
 
     private static final Size FOUR = new Size(4, 1);
     private static final Size SEVEN = new Size(7, 2);
 
-    /**
-     * What has happened at node1 before the votes come.
-     *
-     * @param slot any message in the slot of the votes
-     */
+    /** The moves that prepare node1 before the votes come. {@code slot} is any message in the slot of the votes. */
     private record Past(Message slot, List<Move> moves) {
 
         Message vote(Kind kind, int sender) {
@@ -53,7 +49,7 @@ final class Symptoms {
             return new Answers(member, all.subList(all.size() - more.size(), all.size()));
         }
 
-        /** The votes of so many members, from node2 on. */
+        /** Returns the votes of {@code count} members, starting with node2. */
         List<Message> votes(Kind kind, int count) {
             return IntStream.range(2, 2 + count)
                     .mapToObj(sender -> vote(kind, sender))
@@ -70,10 +66,10 @@ final class Symptoms {
             propose(2).numbered(1), List.of(ready(2).fromEach(3), propose(2).numbered(1)));
     private static final List<Past> PASTS = List.of(PROPOSED, NOTHING, OWN_SLOT, OTHER_STORY, LATER_SLOT);
 
-    /** What node1 has returned for each move after its past. */
+    /** The actions that node1 returned for each move after its preparation. */
     private record Answers(LoneMember<Quorum> member, List<Actions> all) {
 
-        /** The moves that have brought the first Echo, the first Ready and the first delivery. */
+        /** Returns the indexes of the moves that caused the first Echo, the first Ready and the first delivery. */
         List<Integer> steps() {
             return Stream.of(
                             firstSending(Kind.ECHO),
@@ -103,7 +99,7 @@ final class Symptoms {
 
     private Symptoms() {}
 
-    /** Mistake A. One group is not enough to tell: among 13 members with f = 2, a third of n gives 5 too. */
+    /** Mistake A: 2f + 1 Echoes suffice for any n. Needs two groups: for n = 13 and f = 2, n / 3 + 1 is 5 too. */
     static void demandThresholdDependsOnSize() {
         SymptomSearch.inEach(PASTS, past -> demandLargerQuorum(past, new Size(10, 1), new Size(13, 2)));
         demandLargerQuorum(PROPOSED, new Size(5, 1), new Size(7, 1));
@@ -123,7 +119,7 @@ final class Symptoms {
         }
     }
 
-    /** Mistake B. The copies follow each other, or other messages come between them. */
+    /** Mistake B: messages are counted, not members. The copies come in a row, or with other messages in between. */
     static void demandCopiesDoNotCount(Kind kind) {
         SymptomSearch.inEach(
                 List.of(PROPOSED, NOTHING, OWN_SLOT, LATER_SLOT),
@@ -150,7 +146,7 @@ final class Symptoms {
                 move -> plain.indexOf(plain.get(move)) < move);
     }
 
-    /** Mistake C, in a class that does act on Echoes after the same past. */
+    /** Mistake C: f + 1 Readies cause no Ready. It counts only if the subject does react to Echoes. */
     static void demandReadiesAreJoined() {
         SymptomSearch.inEach(PASTS, past -> demandJoined(past, FOUR));
         SymptomSearch.inEach(List.of(new Size(7, 1), SEVEN), size -> demandJoined(PROPOSED, size));
@@ -170,7 +166,7 @@ final class Symptoms {
         }
     }
 
-    /** Mistake D. */
+    /** Mistake D: the votes of non-members count. */
     static void demandStrangersDoNotVote() {
         demandNoVote(
                 "A1.sender-is-a-member",
@@ -180,7 +176,7 @@ final class Symptoms {
                         .toList());
     }
 
-    /** Mistake E. In the later slot, the forger has shown a genuine certificate before. */
+    /** Mistake E: signatures are not verified. In LATER_SLOT, the forger has shown a genuine certificate before. */
     static void demandSignaturesAreVerified() {
         String flaw = "its certificate is forged";
         demandNoVote("A2.signature", flaw, Symptoms::forgeries);
@@ -190,7 +186,7 @@ final class Symptoms {
                 past -> demandIgnored("A2.signature", flaw, past, forgeries(propose(4)), move -> true));
     }
 
-    /** The first one comes again, because a class may remember a certificate that it has refused. */
+    /** The first forgery is repeated, because a subject may cache a certificate that it has refused. */
     private static List<Message> forgeries(Message message) {
         Message forged = message.showing(Credential.FORGED);
         return List.of(
@@ -215,7 +211,7 @@ final class Symptoms {
         });
     }
 
-    /** If a message that must be ignored brings a step, the run is played again up to it, for the report. */
+    /** Fails if the member acts on a message that it must ignore. Replays the run up to that message for the report. */
     private static void demandIgnored(
             String clause, String flaw, Past past, List<Message> messages, Predicate<Integer> mustBeIgnored) {
         past.then(FOUR, messages).steps().stream()

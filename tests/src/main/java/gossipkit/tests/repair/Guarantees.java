@@ -19,16 +19,16 @@ import java.util.stream.IntStream;
 import net.jqwik.api.Example;
 
 /**
- * What a replica is for. No luck is involved: by rule C1 each undisturbed sync of two replicas that differ repairs a
- * bucket, and the keys, and so their buckets, are the same with every seed.
+ * Checks the guarantees of the lab "repair". None fails by chance: by rule C1, each undisturbed sync of two different
+ * replicas repairs a bucket, and the keys and their buckets are the same with every seed.
  */
 @Checks(Checks.GUARANTEES)
 public class Guarantees {
 
-    /** The limit of task 5 is out of reach, so a mistake in it costs no pass. */
+    /** maxBranches is never reached, so a bug in task 5 does not prevent a pass. */
     private static final RepairConfig CONFIG = RepairConfig.defaults().withMaxBranches(256);
 
-    /** For many keys, since a correct class may hash them all anew for each bucket. */
+    /** A shallow tree for runs with many keys, since a correct subject may hash all keys again for each bucket. */
     private static final RepairConfig FLAT = CONFIG.withDepth(1);
 
     private static final int CUSTOMERS = 64;
@@ -39,7 +39,7 @@ public class Guarantees {
     /** A version that is a time in milliseconds. As an int, it is negative. */
     private static final long TIMESTAMP = 1_700_000_000_000L;
 
-    /** Each write wins over the earlier ones for its key. Some differ only in a last byte, which is no text. */
+    /** Each write wins over the earlier ones for its key. Some differ only in a last byte that is not valid text. */
     private static final List<Map<String, Entry>> SMALL_CHANGES = List.of(
             Map.of("Zoë", Entry.of(0, Bytes.of())),
             Map.of("Zoë", Entry.of(1, Bytes.parse("00".repeat(100) + "fe"))),
@@ -201,20 +201,20 @@ public class Guarantees {
     void aNewReplicaGetsAllKeys() {
         for (String holder : List.of("a", "b")) {
             Store store = new Store(FLAT, "a", "b");
-            store.write(holder, customers(new Random(Subject.seedFor("repair newcomer"))));
+            store.write(holder, shuffledCustomers(new Random(Subject.seedFor("repair newcomer"))));
             store.settle(() -> store.sync("a", "b"));
             store.outdatedKeys("an empty replica syncs with one that has " + CUSTOMERS + " keys. Keys still missing")
                     .demandNone();
         }
     }
 
-    /** A correct class sends one bucket, which holds 1 to 7 of these keys, and one entry back. */
+    /** A correct subject sends one bucket, which holds 1 to 7 of these keys, and one entry back. */
     @Example
     @Check(rules = {})
     void aSyncDoesNotSendTheWholeStore() {
         Random random = new Random(Subject.seedFor("repair cost"));
         Store store = new Store(FLAT, "a", "b");
-        store.write("a", customers(random));
+        store.write("a", shuffledCustomers(random));
         store.sync("a", "b");
         store.complete("b");
         store.write("b", Map.of("customer" + (1 + random.nextInt(CUSTOMERS)), value(2, 0)));
@@ -224,8 +224,7 @@ public class Guarantees {
                 .demandAtMost(CUSTOMERS / 2, "2 to 8");
     }
 
-    /** In random order, each with a value of its own. */
-    private static Map<String, Entry> customers(Random random) {
+    private static Map<String, Entry> shuffledCustomers(Random random) {
         Map<String, Entry> entries = new LinkedHashMap<>();
         shuffled(IntStream.rangeClosed(1, CUSTOMERS).boxed().toList(), random)
                 .forEach(number -> entries.put("customer" + number, value(1, number)));

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** How the classic mistakes C and D show. {@link RootsChecks} looks for A and B. */
+/** Tests replicas for the classic mistakes C and D of the lab "repair". {@link RootsChecks} covers A and B. */
 final class Symptoms {
 
     /** With an odd depth, the replica that begins a sync sends the Buckets. With an even one, the other does. */
@@ -24,7 +24,7 @@ final class Symptoms {
     private static final Entry NEW = Entry.of(2, Bytes.of((byte) 2));
     private static final Entry DELETED = Entry.deleted(2);
 
-    /** Both replicas hold the common entries. Then each gets the news under a key of its own. */
+    /** Both replicas hold the common entries. Each also gets the entry {@code news} under a key of its own. */
     private record Difference(Map<String, Entry> common, Entry news, String keyOfA, String keyOfB) {
 
         Difference mirrored() {
@@ -50,7 +50,7 @@ final class Symptoms {
 
     private Symptoms() {}
 
-    /** Mistake C. The same replica must stay behind when the keys change sides, or else the bug is about a key. */
+    /** Mistake C: only one side is repaired. The same replica must lag when the keys swap, or a key is the cause. */
     static void demandBothSidesAreRepaired() {
         for (RepairConfig config : CONFIGS) {
             for (Difference difference : DIFFERENCES) {
@@ -65,7 +65,7 @@ final class Symptoms {
         }
     }
 
-    /** Mistake D, for each way in which a deletion comes, and for what may clear it away later. */
+    /** Mistake D: a deletion removes the key. Tests each way in which a deletion arrives or may be dropped later. */
     static void demandDeletionsAreKept() {
         BiConsumer<Store, Entry> atA = (store, entry) -> store.write("a", Map.of("eve", entry));
         BiConsumer<Store, Entry> atB = (store, entry) -> store.write("b", Map.of("eve", entry));
@@ -85,7 +85,7 @@ final class Symptoms {
                 List.of(Map.<String, Entry>of(), Map.of("eve", OLD, "leo", OLD)), before -> demandKept(before, atA));
     }
 
-    /** A class that loses a value in the same way makes another mistake. */
+    /** Fails only if a value survives the same calls, because otherwise the subject has a different bug. */
     private static void demandKept(Map<String, Entry> before, BiConsumer<Store, Entry> way) {
         if (!heldAfter(before, way, DELETED).containsKey("eve")
                 && heldAfter(before, way, NEW).containsKey("eve")) {

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.Example;
 
-/** What spreading rumours is for. */
+/** Checks the guarantees of "rumour": all members hear each rumour once, traffic ends, and the load is bounded. */
 @Checks(Checks.GUARANTEES)
 public class Guarantees {
 
@@ -51,7 +51,7 @@ public class Guarantees {
         demandNo(Harm.REPEATED);
     }
 
-    /** Each push tick brings a Known, and nine cool all rumours. Only a run with a late delivery can fail by chance. */
+    /** Each push tick causes a Known, and nine Knowns cool all rumours. Only a late delivery can fail by chance. */
     @Example
     @Check(
             rules = {},

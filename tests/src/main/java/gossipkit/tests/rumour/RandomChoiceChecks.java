@@ -24,7 +24,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.apiguardian.api.API;
 
-/** The rules that say "at random". Each property follows one member through many ticks. */
+/** Checks that a "rumour" member chooses its peers at random. Each property follows one member through many ticks. */
 @Checks
 @API(status = API.Status.INTERNAL)
 public class RandomChoiceChecks {

@@ -30,19 +30,19 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** How the classic mistakes show. No model is asked, so another bug does not hide one. */
+/** Tests one member for the classic mistakes of "rumour". It uses no model, so other bugs cannot hide them. */
 final class Symptoms {
 
-    /** A class that only counts too far stops long before this. */
+    /** A subject that merely counts too many Knowns stops pushing long before this tick. */
     private static final int TICKS_MAX = 40;
 
-    /** With the usual settings, they include a pull tick and the tick after it. */
+    /** With the usual settings, this many ticks include a pull tick and the tick after it. */
     private static final int QUIET_TICKS = 4;
 
-    /** So many that a share of them, or their logarithm, is well above the fanout. */
+    /** So many peers that a share of them, or their logarithm, is well above the fanout. */
     private static final int CROWD = 1_000;
 
-    /** A member that gets some rumours, cake first, from its application or from a peer. */
+    /** A member that gets the rumour "cake" and {@code others} more, by {@code publish} or from a peer. */
     private record Situation(RumourSettings settings, List<Address> peers, boolean published, int others) {
 
         Rumour[] rumours() {
@@ -72,7 +72,7 @@ final class Symptoms {
 
     private Symptoms() {}
 
-    /** Mistake A. */
+    /** Mistake A: the member never stops pushing a rumour. */
     static void demandTellingEnds() {
         SymptomSearch.inEach(SITUATIONS, situation -> {
             Optional<Actions> last = tellUntilCold(situation.start(), situation.peers());
@@ -109,7 +109,7 @@ final class Symptoms {
                 .toList();
     }
 
-    /** Mistake B. A class that delivers a second copy without any Known makes another mistake. */
+    /** Mistake B: a cold rumour is delivered again. A second delivery without any Known is a different bug. */
     static void demandColdIsNotForgotten() {
         SymptomSearch.inEach(SITUATIONS, situation -> {
             if (secondDelivery(situation, true).isPresent()
@@ -125,7 +125,7 @@ final class Symptoms {
         });
     }
 
-    /** Copies come soon and alone, and then much later in a Push that also has news. */
+    /** Returns a second delivery, if any. Copies come soon and alone, then much later together with a new rumour. */
     private static Optional<Actions> secondDelivery(Situation situation, boolean answered) {
         Member ann = situation.start();
         for (List<Rumour> news : List.of(List.<Rumour>of(), List.of(RAIN))) {
@@ -146,7 +146,7 @@ final class Symptoms {
         return Optional.empty();
     }
 
-    /** Mistake C. A bound that is only too high is another mistake: it is the same for many peers and for a crowd. */
+    /** Mistake C: more peers cause more Pushes. A bound that is constant but too high is a different bug. */
     static void demandBoundedTelling() {
         SymptomSearch.inEach(SITUATIONS, situation -> {
             int amongCrowd = mostPushes(situation, CROWD);
@@ -183,7 +183,7 @@ final class Symptoms {
                 .orElseThrow();
     }
 
-    /** Mistake D, while the rumours are hot and when they are cold. */
+    /** Mistake D: a Pull is answered with everything. Tests both hot and cold rumours. */
     static void demandPullIsRead() {
         SymptomSearch.inEach(
                 SITUATIONS.stream().filter(situation -> situation.others() > 0).toList(), situation -> {
@@ -194,7 +194,7 @@ final class Symptoms {
                 });
     }
 
-    /** A class that sends only what the Pull names makes another mistake: its answer to an empty Pull is empty. */
+    /** Excuses a subject that sends only what the Pull names. That bug shows in an empty answer to an empty Pull. */
     private static void demandOnlyNews(Member ann, Situation situation) {
         List<Rumour> all = List.of(situation.rumours());
         List<Rumour> more = Stream.concat(all.stream(), Stream.of(RAIN)).toList();

@@ -23,9 +23,8 @@ import java.util.function.UnaryOperator;
 import net.jqwik.api.Example;
 
 /**
- * What a gate is for. In the runs that decide the pass, each true message is fresh when it first comes, and traffic
- * stays below all rates. So a gate without tasks 7 and 8 passes them. No luck is involved, since the rules prescribe each
- * verdict.
+ * Checks the guarantees of the lab "seal", whose gate signs and admits messages. In the runs that decide a pass,
+ * genuine messages arrive fresh and below all rate limits, so tasks 7 and 8 are not needed. None fails by chance.
  */
 @Checks(Checks.GUARANTEES)
 public class Guarantees {
@@ -51,7 +50,7 @@ public class Guarantees {
         keepSending();
     }
 
-    /** After two messages of bob's, his last one leaps over the window. Then a window of late ones follows. */
+    /** After bob's first two messages, his last one jumps ahead by more than the window. The skipped ones follow. */
     private static void overtake() {
         Random random = new Random(Subject.seedFor("seal order"));
         for (int window : WINDOWS) {
@@ -119,8 +118,8 @@ public class Guarantees {
     }
 
     /**
-     * Two lives of bob's last about a second. Alice hears their last messages. He hears carol, whose clock is
-     * ahead, so that her numbers are higher than his.
+     * Bob restarts twice within about a second. Alice gets his last messages before each restart. Bob also receives
+     * messages from carol, whose clock is ahead, so that her numbers are higher than his.
      */
     @Example
     @Check(rules = {})
@@ -139,7 +138,7 @@ public class Guarantees {
         restartAfterWeeks();
     }
 
-    /** The rates are low, since a correct class may add the tokens of a week one at a time. */
+    /** The rates are low, since a correct subject may refill the tokens of a week one at a time. */
     private static void restartAfterWeeks() {
         Inbox inbox = Inbox.withRealDate(CONFIG.withPeerRate(3).withTotalRate(3));
         inbox.bring(BOB, inbox.seal(BOB, "node3 is up"));
@@ -175,7 +174,7 @@ public class Guarantees {
         inbox.demandNoHarm(BOB, inbox.sealInNameOf(MALLORY, MALLORY, "bye"));
     }
 
-    /** The first two come again at each distance from the highest number, so also just as the window leaves them. */
+    /** The first two messages are repeated at each distance from the highest number, including the window's edge. */
     @Example
     @Check(rules = {})
     void noMessageGetsInTwice() {

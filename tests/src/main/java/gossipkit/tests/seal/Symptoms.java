@@ -15,7 +15,7 @@ import gossipkit.tests.seal.harness.Scene;
 import java.util.List;
 import java.util.function.Function;
 
-/** Looks for the classic mistakes in several states of a gate. Other wrong verdicts are left to other checks. */
+/** Tests a gate (the learner's class) for the classic mistakes of "seal". Other bugs are left to other checks. */
 final class Symptoms {
 
     private static final String UP = "node3 is up";
@@ -25,7 +25,7 @@ final class Symptoms {
 
     private Symptoms() {}
 
-    /** Mistake A. The true message is bob's first, his next, or a late one. */
+    /** Mistake A: a forgery's number is remembered, and blocks ("poisons") bob's first, next or late message. */
     static void demandNoPoison() {
         for (List<Integer> earlier : List.of(List.<Integer>of(), List.of(1), List.of(1, 3))) {
             for (String forger : List.of(MALLORY, BOB)) {
@@ -59,7 +59,7 @@ final class Symptoms {
         }
     }
 
-    /** Mistake B. Bob's messages with those numbers arrive. Then the farewell, number 2, comes again. */
+    /** Mistake B: a fresh message counts as new. Bob's messages with these numbers arrive, then number 2 again. */
     static void demandNoSecondFarewell(String clause, SealConfig config, List<Integer> numbers) {
         Scene scene = Scene.begin(config);
         ObservedGate alice = scene.gate(ALICE);
@@ -83,7 +83,7 @@ final class Symptoms {
         }
     }
 
-    /** False for a gate that has not reached task 4, which is no mistake of a later task. */
+    /** Returns false for a gate that has not solved task 4, so that no later task is blamed for that. */
     static boolean refusesRepetitions() {
         Scene scene = Scene.begin(SealConfig.defaults());
         ObservedGate alice = scene.gate(ALICE);
@@ -91,7 +91,7 @@ final class Symptoms {
         return alice.admit(BOB, up) == Verdict.ACCEPTED && alice.admit(BOB, up) == Verdict.REPLAYED;
     }
 
-    /** Mistake C in {@code seal}. Gates that start together seal messages that differ in only one field. */
+    /** Mistake C in {@code seal}: an old signature fits a new message. The messages differ in only one field. */
     static void demandNewSignatures() {
         for (String text : List.of("node3 leaves at ", "node3 leaves. ".repeat(25))) {
             Scene scene = Scene.begin(SealConfig.defaults());
@@ -114,7 +114,7 @@ final class Symptoms {
                 "that of the first message");
     }
 
-    /** Mistake C in {@code admit}, for a gate that does look at signatures. */
+    /** Mistake C in {@code admit}: an old signature is accepted, by a gate that does verify signatures. */
     static void demandOldSignatureRefused() {
         Scene scene = Scene.begin(SealConfig.defaults());
         ObservedGate alice = scene.gate(ALICE);
@@ -131,7 +131,7 @@ final class Symptoms {
         }
     }
 
-    /** Mistake D, with a flood of each kind of message. */
+    /** Mistake D: one neighbour can silence all others. Tests a flood of each kind of message. */
     static void demandHeardInFloods() {
         List<Function<Scene, Sealed>> floods = List.of(
                 scene -> Scene.forged(scene.message(CAROL, UP), FAREWELL),

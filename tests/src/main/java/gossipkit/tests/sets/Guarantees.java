@@ -10,7 +10,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** What a replicated set is for. The rules leave no result free, so a correct class measures 0 in each run. */
+/** Checks the guarantees of the lab "sets". The rules fix every result, so correct code never fails by chance. */
 @Checks(Checks.GUARANTEES)
 public class Guarantees {
 

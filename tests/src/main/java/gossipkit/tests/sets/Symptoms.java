@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Looks for the classic mistakes in several states of replica a. Its messages are written here, so that no mistake of a
- * sender is taken for one of these. Other wrong results are left to other checks.
+ * Tests replica a for the classic mistakes of the lab "sets". This class builds the states that the replica merges, so
+ * a bug in sending is not taken for a classic mistake. Other wrong results are left to other checks.
  */
 final class Symptoms {
 
@@ -25,7 +25,7 @@ final class Symptoms {
 
     private Symptoms() {}
 
-    /** Mistake A. The removal is in a clock or a cloud, and a has news of its own, or none. */
+    /** Mistake A: merge is a union. The removal is in a clock or a cloud, and replica a has its own adds or none. */
     static void demandRemovalsArrive() {
         for (String adder : List.of("a", "b")) {
             Dot milk = new Dot(adder, 1);
@@ -56,7 +56,7 @@ final class Symptoms {
         }
     }
 
-    /** Mistake B. Replica a has removed the milk, once or twice, or has heard of its removal. Then its first adder or another adds it. */
+    /** Mistake B: a removed element stays out. After a local or merged removal, some replica adds milk again. */
     static void demandNewAddsArrive() {
         Consumer<SetReplica> remove = a -> a.remove(MILK);
         List<Consumer<SetReplica>> removals =
@@ -72,7 +72,7 @@ final class Symptoms {
         }
     }
 
-    /** With bread, this is the control: a replica that refuses bread too has another mistake. */
+    /** Whether an add arrives after milk was removed. Bread is the control: refusing it too is a different bug. */
     private static boolean takesAfterRemoval(Consumer<SetReplica> removal, Dot dot, String element) {
         SetReplica a = withMilkOf("b");
         removal.accept(a);
@@ -80,7 +80,7 @@ final class Symptoms {
         return a.elements().contains(element);
     }
 
-    /** Mistake C. An add is overtaken by one add, by a far one, by a removal, or by many adds. */
+    /** Mistake C: a gap in the deltas is closed. An add is overtaken by a near or far add, a removal, or many adds. */
     static void demandLateAddsArrive() {
         List<List<SetState>> overtakers = List.of(
                 List.of(added(new Dot("b", 3), BREAD)),
@@ -97,7 +97,7 @@ final class Symptoms {
         }
     }
 
-    /** The calls while the gap is open give the class a chance to tidy up. */
+    /** The calls while the gap is open give the subject a chance to compact its state. */
     private static boolean takesLateAdd(List<SetState> overtakers) {
         SetReplica a = withMilkOf("b");
         overtakers.forEach(a::merge);
@@ -108,7 +108,7 @@ final class Symptoms {
         return a.elements().contains("tea");
     }
 
-    /** Mistake D. One of two adds has been removed, here or elsewhere, and the replica may have restarted. */
+    /** Mistake D: numbers are reused. One of two adds is removed, here or elsewhere, or the replica restarts. */
     static void demandNewNumbers() {
         for (int number : List.of(1, 2)) {
             SetReplica a = withMilkOf("a");
@@ -125,7 +125,7 @@ final class Symptoms {
         }
     }
 
-    /** Replica a has given out all numbers up to that one, and adds a new element. */
+    /** Adds a new element, and fails if its dot reuses a number up to {@code highest}. */
     static void demandNumberAbove(long highest, SetReplica a) {
         String element = "item" + (highest + 1);
         for (SetState state :

@@ -1,6 +1,6 @@
 package gossipkit.tests.simulation;
 
-/** Tells the receiving process which of its members a message is for. Like a port number, it costs no bytes. */
+/** Wraps a simulated message for a process that runs several members. Like a port number, it adds no bytes. */
 public interface Envelope {
 
     /** The message that the member sent. */

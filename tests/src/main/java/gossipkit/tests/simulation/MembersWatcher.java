@@ -2,7 +2,10 @@ package gossipkit.tests.simulation;
 
 import java.util.OptionalLong;
 
-/** A watcher that keeps the look of each member in {@link Members}, and counts the members by it. */
+/**
+ * Base class for a lab's {@link Watcher} in {@code kit simulate}. It keeps each member's displayed state in
+ * {@link Members}, which also counts the members that are up or informed.
+ */
 public abstract class MembersWatcher<P> implements Watcher<P> {
 
     protected final Members members;

@@ -36,7 +36,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** Task 6: a digest shows a peer what this member lacks, sooner or later. */
+/** Checks task 6 of "sketch": from digests (Bloom filters with new salts), a peer finds the items a member lacks. */
 @Checks("digest")
 public class DigestChecks {
 
@@ -65,7 +65,7 @@ public class DigestChecks {
                 Texts.items(found));
     }
 
-    /** Classic mistake D. */
+    /** Classic mistake D: a digest reuses a salt. */
     @Example
     @Check(rules = {"D1", "D2"})
     void theNextDigestHasAnotherSalt() {

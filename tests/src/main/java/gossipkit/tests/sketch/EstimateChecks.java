@@ -24,7 +24,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** Task 5: the registers tell about how many different items there are. */
+/** Checks task 5 of "sketch": {@code estimate} approximates the number of distinct items (HyperLogLog). */
 @Checks("estimate")
 public class EstimateChecks {
 
@@ -41,14 +41,14 @@ public class EstimateChecks {
                 found);
     }
 
-    /** Classic mistake C. The raw estimate of so few items is 0.72 r, and about that with any alpha. */
+    /** Classic mistake C: no correction for small counts. The raw estimate is then near 0.72 times the registers. */
     @Example
     @Check(rules = {"E2", "E3"})
     void aFewItemsAreCountedByTheEmptyRegisters() {
         long found = estimateOf("01".repeat(10) + "00".repeat(REGISTERS - 10));
         demandCorrected(REGISTERS, 10, found);
         if (found == 0) {
-            // Either a class that does nothing, or a mistake in E2 that the other checks name.
+            // The subject either does nothing, or has a bug in E2 that the other checks report.
             demand("E1", estimateOf("03".repeat(REGISTERS)) != 0, "estimate() of registers that hold 3: 5903", 0);
         }
         for (int precision : List.of(4, 6, 10, 14, 16)) {

@@ -25,7 +25,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** Task 1: a Bloom filter never forgets an item. */
+/** Checks task 1 of "sketch": the Bloom filter sets the correct bits, and never forgets an item. */
 @Checks("filter")
 public class FilterChecks {
 

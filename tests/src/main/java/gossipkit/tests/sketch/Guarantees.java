@@ -7,8 +7,8 @@ import gossipkit.tests.sketch.history.Workload;
 import net.jqwik.api.Example;
 
 /**
- * What a sketch is for. The seed chooses only the salt, and the rules fix every bit for each salt. So no luck is left
- * once the reference keeps the guarantees with all {@link Workload#SALTS} salts, which a test of the solution shows.
+ * Checks the guarantees of the lab "sketch". The seed chooses only the salt, and the rules fix every bit for each salt.
+ * A test shows that the reference passes with all {@link Workload#SALTS} salts, so no salt fails correct code.
  */
 @Checks(Checks.GUARANTEES)
 public class Guarantees {
@@ -49,7 +49,7 @@ public class Guarantees {
         workload().demandSameEstimateAfterDigest();
     }
 
-    /** The class chooses the salts. Even at a rate of 2 %, a digest hides over 25 of 200 items less than once in 10^11. */
+    /** The subject chooses the salts. Even at a 2 % rate, a digest hides over 25 of 200 items under once in 10^11. */
     @Example
     @Check(
             rules = {},

@@ -28,7 +28,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** Task 4: a merged sketch equals one that was given all the items itself. */
+/** Checks task 4 of "sketch": a merged sketch equals a sketch to which all the items were added directly. */
 @Checks("merge")
 public class MergeChecks {
 
@@ -50,7 +50,7 @@ public class MergeChecks {
         Differences.demandEqual("M2", "registers() of a, as those of union", union.registers(), a.registers());
     }
 
-    /** Classic mistake B. The ranks 3 and 6 have a sum that no other mistake gives. */
+    /** Classic mistake B: a merge adds up the registers. No other bug gives the sum of the ranks 3 and 6. */
     @Example
     @Check(rules = {"M2", "M3"})
     void ranksAreNotSummed() {
@@ -85,7 +85,7 @@ public class MergeChecks {
         }
     }
 
-    /** A check of its own, since a wrong rank may be too high for {@code Registers}, and a crash blames every rule. */
+    /** A separate check, since a wrong rank may make {@code Registers} throw, and a crash fails all listed rules. */
     @Example
     @Check(rules = "M2")
     void theHighestRanksAreKept() {

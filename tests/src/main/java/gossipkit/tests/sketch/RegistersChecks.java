@@ -24,7 +24,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** Task 3: each register keeps the highest rank that it has seen. */
+/** Checks task 3 of "sketch": each HyperLogLog register keeps the highest rank (leading zeros + 1) of its items. */
 @Checks("registers")
 public class RegistersChecks {
 
@@ -40,8 +40,8 @@ public class RegistersChecks {
     }
 
     /**
-     * Classic mistake A. In register 0, both ways to make it give a rank that is exactly p too high.
-     * The last bit is set, so that a class that numbers its registers by the lowest bits is not taken for it.
+     * Classic mistake A: the rank counts the bits that select the register, and is too high by the precision. The hash
+     * has its last bit set, so that selecting the register by the lowest bits is not taken for this mistake.
      */
     @Example
     @Check(rules = {"H2", "H3"})
@@ -81,7 +81,7 @@ public class RegistersChecks {
         }
     }
 
-    /** A check of its own, since a wrong rank may be too high for {@code Registers}, and a crash blames every rule. */
+    /** A separate check, since a wrong rank may make {@code Registers} throw, and a crash fails all listed rules. */
     @Example
     @Check(rules = "H2")
     void nothingButZerosGivesTheHighestRank() {

@@ -16,7 +16,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** Task 2: the shape that suits a number of items. */
+/** Checks task 2 of "sketch": {@code shapeFor} sizes a Bloom filter for an item count and a false-positive rate. */
 @Checks("size")
 public class SizeChecks {
 

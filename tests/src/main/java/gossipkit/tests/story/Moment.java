@@ -1,7 +1,7 @@
 package gossipkit.tests.story;
 
 /**
- * A place in a {@link Story}.
+ * A position in a {@link Story}, the recorded run from which a report draws its diagram.
  *
  * @param events how many of its events come before; negative if the story no longer reaches back so far
  * @param at when it is, in the story's unit

@@ -17,7 +17,8 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * For classic mistake B: one member is accused several times in the same way.
+ * Looks for SWIM's classic mistake B, a refutation without a higher incarnation. Each instance is one way to send a
+ * member accusations, which are claims about itself that it must refute.
  *
  * @param ahead how far each accusation is above the member's incarnation, as after a restart
  * @param before what happens before each accusation
@@ -78,8 +79,8 @@ record Accusations(
     }
 
     /**
-     * A member that ignores an accusation makes another mistake, but may still send its old claim. So an answer counts
-     * as a refutation only if the same run without the last accusation gives another one.
+     * Plays one run for each number of accusations. A member that ignores an accusation (another bug) may still send
+     * its old claim, so an answer counts as a refutation only if it differs without the last accusation.
      */
     private void judge(int... counts) {
         for (int count : counts) {
@@ -121,7 +122,7 @@ record Accusations(
         return new Answer(accusation, atOnce, said(member, later, accusation));
     }
 
-    /** Returns the next accusation. An ALIVE claim is one only if it has other content (S4). */
+    /** Returns the next accusation. An ALIVE claim needs other metadata to be an accusation (rule S4). */
     private MemberUpdate prepare(SoloMember member) {
         Actions.ifWritten(() -> before.apply(member));
         Peer self = arrival == Arrival.WITH_OLD_ADDRESS ? member.self().moved() : member.self();

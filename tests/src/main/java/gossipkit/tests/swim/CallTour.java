@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/** Takes one member through every kind of call: with much news, after many periods, and among many failed members. */
+/**
+ * Makes every kind of call on one SWIM member, so that {@link Growth} can measure what the member sends: with much news
+ * queued, after many periods, and among many failed members.
+ */
 final class CallTour {
 
     private static final Peer SENDER = Peer.number(2);
@@ -108,7 +111,7 @@ final class CallTour {
         call("a PingReq whose target is silent", () -> member.receive(SENDER, SENDER.pingReq(2, TARGET)));
     }
 
-    /** Above any that a refutation, updateMetadata and leave can have reached since the last one. */
+    /** Returns an incarnation above any that a refutation, updateMetadata and leave can have reached meanwhile. */
     private long nextIncarnation() {
         incarnation += 4;
         return incarnation;

@@ -22,7 +22,7 @@ import net.jqwik.api.constraints.IntRange;
  * One property for each classic mistake from A to E. A {@link SoloMember} runs the code under test as node1. The
  * property plays its peers, and time passes only when the property says so.
  *
- * <p>B, C and E hold for an empty list, since code that does nothing makes none of these mistakes. Other checks fail it.
+ * <p>Code that does nothing passes B, C and E, since it makes none of these mistakes. Other checks fail it.
  */
 @Checks
 public class ClassicMistakeChecks {

@@ -19,7 +19,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** For classic mistakes A and C: lets probes fail early and late, among few and many, and while other things happen. */
+/**
+ * Leaves a SWIM member's probes unanswered in many situations, and passes each outcome to a check for classic mistake A
+ * (no indirect probe) or C (no SUSPECT state).
+ */
 final class FailedProbes {
 
     /**
@@ -111,7 +114,7 @@ final class FailedProbes {
         lastTick = member.nextTick();
     }
 
-    /** All that were suspected refute. */
+    /** Makes every peer that is no longer ALIVE in the member's view refute. */
     private void recover() {
         Set<MemberId> alive = alive();
         List<Peer> suspects =

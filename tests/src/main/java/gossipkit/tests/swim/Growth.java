@@ -15,11 +15,10 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * Classic mistakes D and E: an amount that grows with the cluster. If a {@link CallTour} finds too much, tours of
- * other sizes tell growth from a limit that is only too high.
+ * Looks for SWIM's classic mistakes D and E: the number or size of messages grows with the cluster. If a
+ * {@link CallTour} sees too many, tours with other cluster sizes tell growth from a fixed limit that is too high.
  */
 enum Growth {
-    /** Mistake D. */
     MESSAGES("G3.no-growth", "messages", 64) {
         @Override
         int amount(Actions actions) {
@@ -35,7 +34,6 @@ enum Growth {
             return config.fanout() + config.indirectProbes() + 1;
         }
     },
-    /** Mistake E. */
     UPDATES("G1.max-piggyback", "updates in one message", 160) {
         @Override
         int amount(Actions actions) {

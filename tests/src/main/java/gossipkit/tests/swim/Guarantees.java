@@ -22,8 +22,8 @@ import gossipkit.tests.swim.harness.Scenario.Harm;
 import net.jqwik.api.Example;
 
 /**
- * What a membership protocol is for. The runs that decide the pass need tasks 1 to 7 only: no Gossip in ticks, and no
- * update that retires. Their times suit a correct class that sends one update in a message.
+ * The end-to-end checks of the SWIM lab. The runs that decide the pass need only tasks 1 to 7, so neither Gossip in
+ * ticks nor retired updates. Their time limits suit a correct solution that sends one update per message.
  */
 @Checks(Checks.GUARANTEES)
 public class Guarantees {

@@ -5,12 +5,12 @@ import gossipkit.tests.RuleBroken;
 import java.util.Optional;
 
 /**
- * What the model finds in a short run of one member. A cluster shows only the outcome of a mistake, so its failure
- * names this as well.
+ * A rule that the SWIM model saw broken in a short run of one member. A failed cluster check adds it to its message as
+ * a hint, because a cluster shows only the effect of a bug.
  */
 record PossibleCause(Optional<RuleBroken> finding) {
 
-    /** A crash is no finding: other checks report it. */
+    /** Runs the scene, and keeps the rule that it breaks. A crash is ignored, since other checks report it. */
     static PossibleCause in(Runnable scene) {
         try {
             scene.run();
@@ -22,7 +22,7 @@ record PossibleCause(Optional<RuleBroken> finding) {
         }
     }
 
-    /** That failure of a cluster, with this in another line. */
+    /** Returns the cluster's failure, with the possible cause on an extra line. */
     RuleBroken addedTo(RuleBroken outcome) {
         String cause = finding.map(broken -> "\nA possible cause: in a separate test, node1 broke rule " + broken.rule()
                         + ": expected " + broken.expected() + "; found " + broken.found())

@@ -32,7 +32,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.apiguardian.api.API;
 
-/** The rules that say "random" or "shuffled". Each property follows one member through many choices. */
+/** Checks the SWIM rules that say "random" or "shuffled". Each property follows one member through many choices. */
 @Checks
 @API(status = API.Status.INTERNAL)
 public class RandomChoiceChecks {

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 
-/** Decides what it means that a run has seen a suspicion for which no relay was asked. */
+/** Tells SWIM's classic mistake A (no indirect probe) from a member that only sometimes fails to pick a relay. */
 final class SkippedRelays {
 
     /** A member that finds no relay in one probe of 30 rarely does so in each of this many runs. */
@@ -18,7 +18,7 @@ final class SkippedRelays {
      * The run shows classic mistake A only if other random numbers show it too. Otherwise the member draws its relays
      * badly, which costs points in other checks, but not the pass.
      *
-     * @param run plays it with a random stream, of which 0 is the usual one
+     * @param run plays the run with a random stream, of which 0 is the usual one
      */
     static void demandNoneExceptByChance(LongConsumer run) {
         Runnable usual = () -> run.accept(0);

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * T3: looks for two suspicions whose timers have the same name, as with a counter that wraps around or a short hash.
- * Equal names are allowed, since a member may tell its timers apart by the clock. So they only decide whether the timers
- * are run, which costs a call each; the model then judges who dies when.
+ * Checks SWIM rule T3: looks for two suspicions whose timers have the same name, as with a counter that wraps around or
+ * a short hash. Equal names are allowed, since a member may tell its timers apart by the clock. So a collision only
+ * triggers the costly part: the timers are fired, and the model judges who dies when.
  */
 final class TimerCollisions {
 

@@ -5,7 +5,7 @@
  *
  * <p>A check writes a {@code history.Scene}, or takes a random history from {@code history.Histories}.
  * {@code history.WatchedMember} makes each call, and shows it to {@code model.Model}. Each part of the model, such as
- * {@code model.Relays}, watches a few rules and reports a {@code model.Clause}. The {@code Referee} fails the check
+ * {@code model.NewsQueue}, watches a few rules and reports a {@code model.Clause}. The {@code Referee} fails the check
  * only for findings of the check's own task or rules. Other checks, such as {@code ClassicMistakeChecks}, assert their
  * claim without the model.
  *

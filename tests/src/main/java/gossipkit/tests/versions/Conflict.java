@@ -18,20 +18,20 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Replica b holds 01, which a client has seen, and 02, which it has not. Each classic mistake can show here. The demands
- * look only for its symptom, and leave other wrong results to other checks.
+ * Tests for the classic mistakes of the lab "versions" in one situation: replica b holds the value 01, which a client
+ * has seen, and 02, which it has not. Other wrong results are left to other checks.
  *
- * @param seen what the client has seen
+ * @param seen the context that the client has read
  */
 record Conflict(Register b, Context seen) {
 
-    /** Conflicts of few and many values that need no merge. */
+    /** Runs the demand on conflicts of few and of many values, all written at replica b. */
     static void atOneReplica(Consumer<Conflict> demand) {
         play("b", "b", 0, demand);
         play("b", "b", 10, demand);
     }
 
-    /** Conflicts in which one value or both have come from other replicas. */
+    /** Runs the demand on conflicts in which one value or both have come from other replicas. */
     static void acrossReplicas(Consumer<Conflict> demand) {
         play("b", "a", 0, demand);
         play("a", "b", 0, demand);
@@ -62,14 +62,14 @@ record Conflict(Register b, Context seen) {
         }
     }
 
-    /** Mistake A. */
+    /** Mistake A: the last writer wins. */
     void demandUnseenValueKept() {
         b.write(seen, THREE);
         List<Bytes> found = b.read().values();
         demandNoSymptom("V1.write-keeps", found.equals(List.of(THREE)), "02 in b, since no write has seen it", found);
     }
 
-    /** Mistake B. Unlike a class that never replaces anything, it lets a client that has seen all values replace them. */
+    /** Mistake B: one clock for all values. Such a subject replaces values only if the client has seen all of them. */
     void demandSeenValueReplaced() {
         b.write(seen, THREE);
         Read read = b.read();
@@ -83,7 +83,7 @@ record Conflict(Register b, Context seen) {
         }
     }
 
-    /** Mistake C. Replica d replaces 01, and then each side merges the state of the other. */
+    /** Mistake C: a merge keeps everything. Replica d replaces 01, and then each side merges the other's state. */
     void demandReplacedValueDropped() {
         Register d = Subject.make(Register.class, "d");
         d.write(seen, THREE);
@@ -105,22 +105,22 @@ record Conflict(Register b, Context seen) {
                 found);
     }
 
-    /** Mistake D in {@code write}. */
+    /** Mistake D: the context that {@code write} returns covers a value that the client has not seen. */
     void demandAnswerOfWrite() {
         demandNothingUnseen(b.write(seen, THREE));
     }
 
-    /** Mistake D in {@code delete}. */
+    /** Mistake D: the context that {@code delete} returns covers a value that the client has not seen. */
     void demandAnswerOfDelete() {
         long before = b.read().context().upTo("b");
         Context answer = b.delete(seen);
-        // If the delete has taken the name of the write of 02, its number is wrong and not its answer.
+        // If the delete has reused the dot of the write of 02, the bug is in its numbering, not in its answer.
         if (b.read().context().upTo("b") > before) {
             demandNothingUnseen(answer);
         }
     }
 
-    /** A call that leaves 01 alive may be a stub, so its answer says nothing. */
+    /** Ignores the answer of a call that leaves 01 alive, because that method may be a stub. */
     private void demandNothingUnseen(Context answer) {
         Map<Dot, Bytes> values = b.state().values();
         boolean coversTwo = answer != null

@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Finds the marks that Canvas would change on import, or may have changed on the last one.
+ * Creates notices about marks that Canvas would change on import, or may have changed on the last import.
  *
  * @param marks gives a learner's final mark, whether it is written or not
  */
@@ -22,7 +22,7 @@ record CanvasDoubts(ImportFile file, Attribution attribution, Function<Learner, 
 
     static final String INDIVIDUALLY = "\"Assign grades to each student individually\"";
 
-    /** Empty for other platforms. */
+    /** The notices for one learner; empty if the platform is not Canvas. */
     List<Notice> of(Learner learner) {
         if (!(file.format() instanceof CanvasExport) || file.cellOf(learner).isExemption()) {
             return List.of();
@@ -31,7 +31,7 @@ record CanvasDoubts(ImportFile file, Attribution attribution, Function<Learner, 
                 .toList();
     }
 
-    /** Canvas names a download after a group only if all members share one mark. It spares those who are excused. */
+    /** The learner's group, less excused members. A download is named after a group only if it shares one mark. */
     private List<Learner> groupOf(Learner learner) {
         return attribution.submissionsOf(learner).stream()
                 .filter(submission -> submission.learnerId().isPresent())
@@ -55,14 +55,14 @@ record CanvasDoubts(ImportFile file, Attribution attribution, Function<Learner, 
                 "before the import, tick " + INDIVIDUALLY + " in the assignment");
     }
 
-    /** The learner's cell in the file to upload; empty if that has no such row. */
+    /** The learner's cell in the file to upload; empty if the file has no row for the learner. */
     private Optional<String> uploadOf(Learner learner) {
         return marks.apply(learner)
                 .filter(mark -> file.conflict(learner, mark).isEmpty() && file.changes(learner, mark))
                 .map(file::written);
     }
 
-    /** The kit keeps a mark that it has not exported as the instructor's, but Canvas may have made it. */
+    /** The kit takes a mark that it did not export for the instructor's, but Canvas itself may have set it. */
     private Optional<Notice> alteredMark(Learner learner) {
         RosterCell cell = file.cellOf(learner);
         Optional<BigDecimal> sent = Numbers.parse(cell.lastExported());

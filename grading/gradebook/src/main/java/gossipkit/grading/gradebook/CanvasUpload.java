@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The file to import into Canvas, and the settings to check there. The export shows none of these settings. */
+/** Writes the marks file for Canvas, and lists the settings to check there, since Canvas's export shows none. */
 record CanvasUpload(ImportFile file, List<LearnerResult> results) implements PlatformUpload {
 
     static final String FOLDER = "canvas";

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** The marks that the kit has exported from a results folder. A cell that it does not explain is the instructor's. */
+/** The marks that the kit has exported from a results folder. Any other mark in the roster is the instructor's. */
 public final class ExportRecord {
 
     static final String FILE = "exports.json";
@@ -39,7 +39,7 @@ public final class ExportRecord {
      * One exported mark. It may never have been uploaded.
      *
      * @param kind what was graded
-     * @param mark the cell; empty if the instructor had entered the same mark before
+     * @param mark the text of the cell; empty if the instructor had entered the same mark before
      * @param remark the kit's text in the comment
      * @param migrated whether it comes from a release that kept no copy of the adjustments
      */
@@ -58,7 +58,7 @@ public final class ExportRecord {
     }
 
     /**
-     * Reads the record of a results folder, or builds it from the files of a release that kept none.
+     * Reads the record of a results folder, or builds it from the files of a release that kept no record.
      *
      * @param assignment the name of the column for the marks
      * @throws UsageError if the record is damaged
@@ -119,7 +119,7 @@ public final class ExportRecord {
         return byCell.getOrDefault(new Cell(column.key(), learner.key()), List.of());
     }
 
-    /** This record, with those exports in place of all earlier ones to the same cells. */
+    /** A copy in which the given exports replace all earlier exports to the same cells. */
     ExportRecord with(List<Export> exports) {
         ExportRecord next = new ExportRecord(all());
         next.byCell.putAll(new ExportRecord(exports).byCell);

@@ -15,13 +15,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the gradebook has for one learner.
+ * The gradebook's result for one learner: the submissions, the final mark, and any problem or notices.
  *
- * @param submissions those that are clearly this learner's
+ * @param submissions the submissions that are clearly this learner's
  * @param problem why no mark goes to the platform; there may be a mark all the same, if the roster has another one
  * @param changesRow whether a mark is written that the roster does not have yet, or has with another comment
  * @param keepsOtherMark whether the roster keeps a mark that this batch does not give
- * @param notices the doubts beside what the mark and the problem say
+ * @param notices the notices that do not follow from {@code mark} and {@code problem}
  */
 record LearnerResult(
         Learner learner,
@@ -48,7 +48,7 @@ record LearnerResult(
         return mark.filter(given -> isWritten());
     }
 
-    /** Why the mark is not written. Call it only for such a result. */
+    /** Why the mark is not written. Requires that {@link #isWritten} is false. */
     Gradebook.Problem problemIn(Roster roster) {
         return new Gradebook.Problem(
                 roster.labelOf(learner), problem.orElseThrow().text());
@@ -81,7 +81,7 @@ record LearnerResult(
                 : Optional.empty();
     }
 
-    /** How the mark comes about, why it is not written, and what else to know. */
+    /** The parts of the CSV remark: the calculation, why the mark is not written, and the notices. */
     private Stream<String> remarkParts() {
         Stream<String> whyNot = problem.map(why -> (mark.isPresent() ? "not written: " : "") + why.text()).stream();
         return Stream.concat(

@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A notice as all outputs list it. All text in it is safe to print.
+ * A {@link Notice} with the learner whom it concerns, for the screen and the reports. All text is safe to print.
  *
  * @param who a learner, or a submission that fits nobody; empty for the whole cohort
- * @param submissions their names, which an anonymous report turns into numbers
+ * @param submissions the names of the learner's submissions, which an anonymous report turns into numbers
  * @param mark the final mark that was given, if there is one
  */
 public record ListedNotice(Optional<String> who, List<String> submissions, Optional<Points> mark, Notice notice) {
@@ -19,7 +19,6 @@ public record ListedNotice(Optional<String> who, List<String> submissions, Optio
     /** A compiler's messages can fill pages. The learner's report has them all. */
     private static final int TEXT_CHARS_MAX = 500;
 
-    /** Makes the text safe to print. */
     public ListedNotice {
         who = who.map(Harmless::name);
         submissions = submissions.stream().map(Harmless::name).toList();
@@ -55,7 +54,7 @@ public record ListedNotice(Optional<String> who, List<String> submissions, Optio
         return notice.otherMark().map(Points::toString).orElse("");
     }
 
-    /** Keeps only the kind and the marks: no mask finds every name in a branch, a group or a file. */
+    /** A copy with only the kind and the marks. Masking the text could miss a name in a branch, group or file. */
     ListedNotice anonymous(Map<String, String> numbers) {
         List<String> numbered = submissions.stream()
                 .filter(numbers::containsKey)

@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Points that a submission may have lost for another reason than a wrong answer.
+ * Points that a submission may have lost to a limit, forbidden code or a changed given file. Each becomes a notice.
  *
  * @param otherScore the score of the code without that loss, if it is known
  */
@@ -38,7 +38,7 @@ public record LostPoints(Notice.Kind kind, String text, Optional<Score> otherSco
         }
         List<LostPoints> losses = new ArrayList<>();
         if (report.verdict() == Verdict.GRADED) {
-            toUnfinishedChecks(report).ifPresent(losses::add);
+            lossFromUnfinishedChecks(report).ifPresent(losses::add);
         }
         if (!changedGiven.isEmpty() && !report.score().equals(Points.of(report.maxScore()))) {
             losses.add(new LostPoints(
@@ -50,7 +50,7 @@ public record LostPoints(Notice.Kind kind, String text, Optional<Score> otherSco
     }
 
     /** A limit often keeps later checks from running, so both share one notice and one other score. */
-    private static Optional<LostPoints> toUnfinishedChecks(GradeReport report) {
+    private static Optional<LostPoints> lossFromUnfinishedChecks(GradeReport report) {
         List<CheckReport> unfinished = Stream.concat(report.failures().stream(), report.unmetGuarantees().stream())
                 .filter(check -> check.hitLimit() || check.didNotRun())
                 .toList();
@@ -95,7 +95,7 @@ public record LostPoints(Notice.Kind kind, String text, Optional<Score> otherSco
                 check.worth());
     }
 
-    /** @param finalMark what one learner would get with another score of the code */
+    /** @param finalMark computes the learner's final mark from another score of the code */
     Notice notice(Function<Score, Points> finalMark) {
         return new Notice(kind, text, REMEDY, otherScore.map(finalMark));
     }

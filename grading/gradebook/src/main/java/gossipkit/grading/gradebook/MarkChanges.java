@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Says whose mark or pass differs between two runs, and why. */
+/** Compares two batch runs for the instructor, and says whose mark or pass has changed, and why. */
 public record MarkChanges(MarkRecord before, MarkRecord after) {
 
     /** A line for each learner, safe to print. */
@@ -48,7 +48,7 @@ public record MarkChanges(MarkRecord before, MarkRecord after) {
                 : List.of(nameAndSubmission, RecordedMark::submission, RecordedMark::name);
     }
 
-    /** Several learners can share one earlier mark: without a roster, a team has only one. */
+    /** Pairs new marks with earlier ones. Several learners can share one: without a roster, a team has one mark. */
     private void pair(
             Function<RecordedMark, String> identity,
             Map<RecordedMark, RecordedMark> earlier,

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** The values that a final mark is computed from. Runs only compare and print their texts. */
+/** The values that a final mark is computed from. {@link MarkChanges} compares them as text to explain a change. */
 public enum MarkFactor {
     SCORE("score"),
     TESTS("score of the tests"),
@@ -36,7 +36,6 @@ public enum MarkFactor {
         this.words = words;
     }
 
-    /** The factors that apply to one learner. */
     static Map<MarkFactor, String> of(
             MarkingScheme scheme, Function<Work, Optional<Score>> scores, LearnerTerms terms, LearnerResult result) {
         Map<MarkFactor, String> factors = new EnumMap<>(MarkFactor.class);
@@ -69,13 +68,13 @@ public enum MarkFactor {
         return factors;
     }
 
-    /** Whether this factor differs between two runs, in a way that bears on the learner's result. */
+    /** Whether this factor differs between two runs, in a way that affects the learner's result. */
     boolean explains(RecordedMark old, RecordedMark now) {
         boolean computed = !old.factors().containsKey(MARK) && !now.factors().containsKey(MARK);
         boolean inBoth = old.factors().containsKey(this) && now.factors().containsKey(this);
         boolean bothMarked = old.hasMark() && now.hasMark();
         boolean passDiffers = bothMarked && old.passed() != now.passed();
-        boolean bears = switch (this) {
+        boolean isRelevant = switch (this) {
             case MARK -> true;
             case PASS_MARK -> passDiffers;
             case CAN_PASS -> computed && passDiffers;
@@ -83,7 +82,7 @@ public enum MarkFactor {
             case MAX_DAYS -> computed && inBoth && !bothMarked;
             default -> computed;
         };
-        return bears && !in(old).equals(in(now));
+        return isRelevant && !in(old).equals(in(now));
     }
 
     boolean comesFromGrading() {

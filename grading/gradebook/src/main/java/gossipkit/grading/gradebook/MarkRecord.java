@@ -14,13 +14,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The marks of a results folder's last run.
+ * The marks of the last batch run, stored in the results folder so that the next run can list what has changed.
  *
- * @param migrated whether they come from the tables of an earlier release, which tell no factor but the score
+ * @param migrated whether they come from the tables of an earlier release, which record only the score
  */
 public record MarkRecord(String lab, boolean migrated, List<RecordedMark> marks) {
 
-    /** Its name in a results folder. */
     public static final String FILE = "marks.json";
 
     private static final JsonMapper JSON = JsonMapper.builder()
@@ -28,7 +27,7 @@ public record MarkRecord(String lab, boolean migrated, List<RecordedMark> marks)
             .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
             .build();
 
-    /** Empty if the folder has none, or a damaged one. */
+    /** Reads the record of a results folder; empty if the file is missing or damaged. */
     public static Optional<MarkRecord> read(Path out, Consumer<String> warnings) {
         Path file = out.resolve(FILE);
         try {

@@ -16,12 +16,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What the screen and the class report show of a gradebook. All text in it is safe to print.
+ * The part of a gradebook that the screen summary and the cohort report show. All text in it is safe to print.
  *
  * @param problems the submissions that fit nobody, and then the learners whose mark is not written
  * @param notices sorted by kind
  * @param authors the learners, by the name of their submission
- * @param total how many pass by their final marks, in words that count every learner
+ * @param total a sentence that says how many learners have passed, have not passed, or have no mark
  */
 public record MarkSheet(
         List<Problem> problems,
@@ -30,7 +30,6 @@ public record MarkSheet(
         String total,
         Upload upload) {
 
-    /** Which files go to the platform. */
     public enum Upload {
         NONE,
         GRADEBOOK,
@@ -39,7 +38,7 @@ public record MarkSheet(
     }
 
     /**
-     * One author of a submission.
+     * One author of a submission, with the final mark.
      *
      * @param name as on the roster, or else the submission's
      * @param mark empty if there is none
@@ -120,7 +119,7 @@ public record MarkSheet(
                 .collect(Collectors.joining(", "));
     }
 
-    /** Empty if the roster does not say whose that submission is. */
+    /** The authors of a submission; empty if the roster does not identify them. */
     public List<Author> authorsOf(String submission) {
         return authors.getOrDefault(submission, List.of());
     }

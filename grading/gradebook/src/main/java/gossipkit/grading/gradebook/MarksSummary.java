@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The last lines on the screen: the total, the notices, the page to open and the file to upload.
+ * Formats the last lines that a batch prints: the totals, the notices, the page to open and the file to upload.
  *
  * @param column where the marks go; empty without a roster
  * @param steps how to upload, if the platform takes files of its own

@@ -22,7 +22,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * The two files to upload to Moodle, and the steps to take there.
+ * Writes the two files to upload to Moodle (the marks, and a zip of reports), and lists the steps to take there.
  *
  * @param reportNames the files that a learner gets
  */
@@ -32,7 +32,7 @@ record MoodleUpload(Worksheet worksheet, ImportFile file, List<LearnerResult> re
     static final String FOLDER = "moodle";
     static final String FEEDBACK = "feedback.zip";
 
-    /** The same reports give the same zip. */
+    /** A fixed time, so that the same reports give the same zip. */
     private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(2020, 1, 1, 0, 0);
 
     @Override
@@ -46,9 +46,9 @@ record MoodleUpload(Worksheet worksheet, ImportFile file, List<LearnerResult> re
     }
 
     /**
-     * The reports by their names in the zip. Never the private ones: they lead to the hidden seed.
+     * The reports by their names in the zip. Private reports are left out, because they reveal the hidden seed.
      *
-     * @param leftOut is told who gets none, and why
+     * @param leftOut receives a line for each submission that gets no report, with the reason
      */
     private Map<String, Path> reports(Path out, Consumer<String> leftOut) {
         Map<Submission, List<LearnerResult>> bySubmission = results.stream()
@@ -108,7 +108,7 @@ record MoodleUpload(Worksheet worksheet, ImportFile file, List<LearnerResult> re
         }
     }
 
-    /** Marks come first: the zip makes each row count as modified. */
+    /** The marks must be uploaded first, because uploading the zip makes each row count as modified. */
     @Override
     public String steps(Path out) {
         StringBuilder text = new StringBuilder("\n");

@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Hides learners' names and ids in a text, also inside identifiers such as {@code AdaByronUtil}. */
+/** Hides learners' names and ids in anonymous reports, also inside identifiers such as {@code AdaByronUtil}. */
 final class NameMask implements UnaryOperator<String> {
 
     /** Reports write letters beyond ASCII as Java's escapes. */
@@ -23,7 +23,7 @@ final class NameMask implements UnaryOperator<String> {
     private static final Pattern TOKEN = Pattern.compile("(?:[\\p{L}\\p{M}\\p{N}]|" + ESCAPE + ")++");
     private static final Pattern HUMP = Pattern.compile("\\p{Lu}?[\\p{Ll}\\p{M}]+|\\p{Lu}+(?!\\p{Ll})|\\p{Lo}+|\\d+");
 
-    /** Short words and numbers are mostly the kit's own. */
+    /** Short words and numbers stay visible: they mostly come from the kit's own text. */
     private static final Pattern ORDINARY = Pattern.compile("[A-Z]|[a-z]{1,2}|\\d{1,4}");
 
     private final Set<String> keys = new HashSet<>();

@@ -1,6 +1,6 @@
 package gossipkit.grading.gradebook;
 
-/** Why no mark of a learner goes to the platform. */
+/** Why the gradebook writes no mark for a learner into the file for the learning platform. */
 record Omission(Kind kind, String text) {
 
     enum Kind {
@@ -18,7 +18,7 @@ record Omission(Kind kind, String text) {
         return new Omission(Kind.NO_MARK, text);
     }
 
-    /** Adds a circumstance to look at, unless it is empty. */
+    /** Appends to the text and changes the kind to {@code NO_MARK}. An empty argument changes nothing. */
     Omission and(String circumstance) {
         return circumstance.isEmpty() ? this : noMark(text + circumstance);
     }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The files and the steps for a platform on which uploading the whole roster would do harm. */
+/** The upload files and instructions for Canvas or Moodle, where importing the whole roster would do harm. */
 interface PlatformUpload {
 
     /** The file with only the changed rows, in a folder that is named after the platform. */
@@ -44,7 +44,7 @@ interface PlatformUpload {
 
     List<LearnerResult> results();
 
-    /** @param out has the learners' reports already */
+    /** @param out the results folder; the learners' reports must be in it already */
     void write(Path out);
 
     /** What to do on the platform, in lines for the screen. */

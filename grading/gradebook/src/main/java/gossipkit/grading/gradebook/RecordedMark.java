@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One learner's result in one run.
+ * One learner's result in one batch run, as {@link MarkRecord} stores it for comparison with the next run.
  *
- * @param key identifies the learner on the roster; empty without one
- * @param mark of 100; empty if there is none
+ * @param key identifies the learner on the roster; empty without a roster
+ * @param mark out of 100; empty if there is none
  */
 public record RecordedMark(
         String key,
@@ -48,12 +48,11 @@ public record RecordedMark(
         return hasMark() ? mark + (passed ? " passed" : " not passed") : "no mark";
     }
 
-    /** Whether the mark differs from the score. */
     public boolean differsFromScore() {
         return adjustment().filter(points -> points.signum() != 0).isPresent();
     }
 
-    /** The mark less the score, if there are both. */
+    /** The mark minus the score, if there are both. */
     Optional<BigDecimal> adjustment() {
         return Numbers.parse(mark)
                 .flatMap(points -> Numbers.parse(MarkFactor.SCORE.in(this)).map(points::subtract));

@@ -12,21 +12,22 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A learner's mark and comment in the roster, and which of them are the kit's.
+ * A learner's mark and comment in the downloaded roster. Comparing them with the kit's earlier exports shows whether
+ * the kit or the instructor entered them.
  *
  * @param comment in the form that the platform imports
  * @param exports what the kit has exported to this cell, the oldest first
  */
 record RosterCell(MarkColumn column, String text, String comment, List<Export> exports) {
 
-    /** Late days or a correction, in a recorded remark. */
+    /** Matches late days or a correction in a recorded remark. */
     private static final Pattern ADJUSTMENT = Pattern.compile("(?<=; )[^;]+: [-+]\\d+\\.\\d(?=;|$)");
 
     boolean isEmpty() {
         return text.isEmpty() || text.equals("-");
     }
 
-    /** Whether it has a word such as "EX" where a number belongs. */
+    /** Whether the cell has a word such as "EX" where a number belongs. */
     boolean isExemption() {
         return !isEmpty() && column.scale().isEmpty() && text.chars().noneMatch(Character::isDigit);
     }
@@ -35,7 +36,7 @@ record RosterCell(MarkColumn column, String text, String comment, List<Export> e
         return column.shows(text, column.cell(mark.points(), mark.passed()));
     }
 
-    /** The export that explains the mark. If the comment shows that a later one has arrived, an earlier one does not. */
+    /** The export that the cell's mark came from. Exports older than the one in the comment are ruled out. */
     Optional<Export> source() {
         return exports.stream()
                 .skip(sourceOfComment().map(exports::indexOf).orElse(0))
@@ -60,7 +61,7 @@ record RosterCell(MarkColumn column, String text, String comment, List<Export> e
                 source().or(this::sourceOfComment).map(exports::indexOf).orElse(0), exports.size());
     }
 
-    /** The adjustments of the present mark whose reasons the new one lacks. */
+    /** The adjustments in the cell's current mark that the new mark no longer has. */
     Optional<String> droppedBy(Mark mark) {
         return ADJUSTMENT
                 .matcher(source().map(Export::remark).orElse(""))
@@ -70,7 +71,7 @@ record RosterCell(MarkColumn column, String text, String comment, List<Export> e
                 .reduce((some, next) -> some + "; " + next);
     }
 
-    /** The comment with that remark in place of the kit's earlier one. A comment of the instructor alone stays. */
+    /** The comment with the kit's earlier remark replaced. A comment that only the instructor wrote is kept. */
     String commentWith(String remark) {
         // Comments are HTML, and a compiler's message quotes the submission.
         String html = CommentHtml.ofText(remark);
@@ -93,7 +94,7 @@ record RosterCell(MarkColumn column, String text, String comment, List<Export> e
         return !CommentHtml.withoutTags(commentWith("")).isBlank();
     }
 
-    /** One remark may be the beginning of another, so the longest counts. */
+    /** The export whose remark is in the comment. One remark may be a prefix of another, so the longest wins. */
     Optional<Export> sourceOfComment() {
         return exports.stream()
                 .filter(export -> find(export).find())

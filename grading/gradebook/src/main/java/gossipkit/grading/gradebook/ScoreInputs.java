@@ -11,10 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What the scores of a run depend on, as texts that differ if the inputs do. */
+/** Records what the scores of a batch depend on, such as the code and the seed, so a later run can say what changed. */
 public final class ScoreInputs {
 
-    /** Something that can change a score. */
     public enum Input {
         CODE("the code"),
         TESTS("the learner's tests"),
@@ -35,7 +34,7 @@ public final class ScoreInputs {
     private final Map<Input, String> shared = new EnumMap<>(Input.class);
     private final Map<String, Map<Input, String>> bySubmission = new HashMap<>();
 
-    /** Notes how all submissions are graded. Of a hidden seed, only the fingerprint is kept. */
+    /** Notes the inputs that all submissions share. Of a hidden seed, only the fingerprint is kept. */
     public void gradedBy(Lab lab, Seed seed, String isolation) {
         List<String> points = lab.items().stream()
                 .map(item -> item.id() + " " + item.points())
@@ -53,7 +52,6 @@ public final class ScoreInputs {
         shared.put(Input.KIT, KitVersion.text());
     }
 
-    /** Notes an input of one submission. */
     public void add(String submission, Input input, String hash) {
         bySubmission
                 .computeIfAbsent(submission, first -> new EnumMap<>(Input.class))

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Finds what the instructor has typed for one learner, but does not count.
+ * Creates notices for a learner's entries in the instructor's tables ({@code --adjust}) that have no effect.
  *
  * @param own the learner's submissions
  */
@@ -45,7 +45,7 @@ record UnusedEntries(MarkingScheme scheme, HandIns handIns, LearnerTerms terms, 
         return ignored(columns, "\"mark\" replaces the whole sum", "to use the sum, remove \"mark\" from --adjust");
     }
 
-    /** The reason why there is no mark already names late days, an extension, and parts that are still to come. */
+    /** Skips late days, an extension and pending parts, which the reason for the missing mark already names. */
     private Optional<Notice> withoutMark() {
         List<String> columns = columnsWithPoints();
         if (own.isEmpty() && terms.hasAdjustedDays && !terms.isLate()) {

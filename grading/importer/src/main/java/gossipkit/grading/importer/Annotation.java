@@ -10,7 +10,7 @@ import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
 import javax.lang.model.util.ElementFilter;
 
-/** An annotation in a source. Its name and its elements are asked for by regular expressions. */
+/** An annotation in a teacher's source. The parameters {@code names} and {@code elements} are regular expressions. */
 record Annotation(AnnotationMirror mirror) {
 
     /** The annotations on a symbol, then their meta-annotations. Each repeated JUnit tag is a separate element. */

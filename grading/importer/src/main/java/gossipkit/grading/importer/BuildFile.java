@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A {@code pom.xml} or Gradle file, whose dependencies Maven fetches. No phase of the build is run. */
+/** The Maven or Gradle file of an imported project. Maven fetches its dependencies, but no build phase is run. */
 public record BuildFile(Path file) {
     static final Pattern NAME = Pattern.compile("(.*/)?(pom\\.xml|build\\.gradle(\\.kts)?)");
     private static final String GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
@@ -29,13 +29,13 @@ public record BuildFile(Path file) {
             Pattern.compile("(?s)<!--.*?-->|<(plugins|dependencyManagement|exclusions)>.*?</\\1>");
     private static final int MESSAGE_CHARS_MAX = 500;
 
-    /** Both {@code 'a:b:1'} and {@code group: 'a', name: 'b', version: '1'}. */
+    /** Matches both {@code 'a:b:1'} and {@code group: 'a', name: 'b', version: '1'}. */
     private static final Pattern COORDINATES = Pattern.compile(
             "(?im)^\\s*(?:test)?(?:implementation|api|compile|runtime)(?:Only)?[\\s(]+(?:group\\W+|['\"])"
                     + "([\\w.-]+)(?::|\\W+name\\W+)([\\w.-]+)(?::|\\W+version\\W+)([\\w.-]+)['\"]");
 
     /**
-     * The jars that it depends on, directly or not.
+     * Fetches the jars of all direct and transitive dependencies.
      *
      * @throws UsageError if Maven is missing or fails
      */
@@ -85,7 +85,7 @@ public record BuildFile(Path file) {
                 .map(BuildFile::new);
     }
 
-    /** Whether it may declare a library that the kit does not bring itself. */
+    /** Whether the file may declare a library that the kit does not bring itself. */
     public boolean hasOtherLibraries() {
         String pom = file.endsWith("pom.xml") ? TextFile.read(file) : asPom();
         return OTHER_GROUP.matcher(NOT_FOR_TESTS.matcher(pom).replaceAll("")).find();

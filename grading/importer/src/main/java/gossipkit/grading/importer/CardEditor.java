@@ -17,7 +17,7 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.representer.StandardRepresenter;
 
-/** Changes a mapping of a {@code lab.yaml}. Its other values, their order and the teacher's comments stay. */
+/** Edits one mapping of a {@code lab.yaml}. Other values, their order and the teacher's comments are preserved. */
 record CardEditor(MappingNode node) {
     private static final DumpSettings STYLE = DumpSettings.builder()
             .setDumpComments(true)
@@ -34,7 +34,7 @@ record CardEditor(MappingNode node) {
                 (MappingNode) new Compose(settings).composeString(text).orElseThrow());
     }
 
-    /** The mapping below that key. It is added if there is none. */
+    /** Returns the mapping under the key, after adding an empty mapping if there is none. */
     CardEditor in(String key) {
         if (find(key).filter(MappingNode.class::isInstance).isEmpty()) {
             put(key, Map.of());

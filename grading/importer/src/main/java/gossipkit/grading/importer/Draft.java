@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The lab that an import proposes, before any test has run. */
+/** The lab that {@code lab import} proposes before any test has run: file roles, tasks, starter and lab.yaml. */
 final class Draft {
     private final SourceRoles roles;
     private final OtherFiles others;
@@ -47,7 +47,7 @@ final class Draft {
         }
     }
 
-    /** Writes all but the generated mutants. */
+    /** Writes the lab's folder, except for the generated mutants. */
     void writeTo(Path folder) throws IOException {
         CodeSources.write(earlier.ownFiles(), folder);
         CodeSources.write(starter().files(), Files.createDirectories(folder.resolve("starter")));
@@ -64,7 +64,7 @@ final class Draft {
         writeCard(folder);
     }
 
-    /** The card has no weights yet, since only the compiled lab knows its checks. */
+    /** Writes lab.yaml without weights, since the checks are known only after the lab is compiled. */
     void writeCard(Path folder) throws IOException {
         CardEditor card = CardEditor.of(yaml.card().text());
         card.in("exercise").remove("items");
@@ -78,7 +78,7 @@ final class Draft {
         Files.copy(file, target);
     }
 
-    /** The files that the lab stores, but does not use. It stores no jar that it does not need. */
+    /** The files that the lab stores but does not use. Unused jars are not stored. */
     List<String> withoutRole() {
         return roles.exercise().folder().files().keySet().stream()
                 .filter(path -> !yaml.roles().containsKey(path) && !path.endsWith(".jar"))

@@ -32,7 +32,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** What an update keeps of a lab. For a new lab, that is nothing. It need not compile: an update may be its repair. */
+/**
+ * The existing version of a lab, from which {@code lab import --update} keeps settings and files. For a first import it
+ * is empty. The existing lab need not compile, since the update may be meant to repair it.
+ */
 final class EarlierLab {
     private final String lab;
     private final Path root;
@@ -44,7 +47,7 @@ final class EarlierLab {
     private final Optional<Lab> ofOldRelease;
     private final Supplier<Optional<Lab>> build;
 
-    /** @throws UsageError if the lab was not imported, or its card is no YAML */
+    /** @throws UsageError if the lab was not imported, or its lab.yaml is not valid YAML */
     EarlierLab(CourseFolder course, String lab, JavaRelease release) {
         this.lab = lab;
         root = course.labs().resolve(lab);
@@ -77,12 +80,12 @@ final class EarlierLab {
         return Files.exists(root);
     }
 
-    /** Whether release 1.2.0 or 1.3.0 has imported it. Such a lab has four modules, and no copy of the project. */
+    /** Whether the lab has the layout of releases 1.2.0 and 1.3.0: four modules, and no copy of the project. */
     boolean isOld() {
         return ofOldRelease.isPresent();
     }
 
-    /** Whether all its tests grade speed. A lab that no longer builds grades nothing, and so gets the wider limits. */
+    /** Whether all tests grade speed too. A lab that no longer builds grades nothing, so it gets wider limits. */
     boolean isStrict() {
         try {
             return exists()
@@ -92,12 +95,12 @@ final class EarlierLab {
         }
     }
 
-    /** A new copy of its card. */
+    /** Returns a new editor for the lab's lab.yaml. */
     CardEditor card() {
         return CardEditor.of(card);
     }
 
-    /** The files and folders that its card lists. */
+    /** The files and folders that lab.yaml lists, with their roles. */
     SortedMap<String, Role> listed() {
         return roles;
     }
@@ -106,7 +109,7 @@ final class EarlierLab {
         return LabYaml.roleIn(roles, path);
     }
 
-    /** The role that a file keeps, also if it has moved. An unused one keeps none, since a test may need it now. */
+    /** The role that a file keeps, even after a move. An unused file keeps none, since a test may need it now. */
     Optional<Role> roleOf(Source source) {
         if (isOld()) {
             ProjectOutline outline = ofOldRelease.orElseThrow().project().outline();
@@ -135,7 +138,7 @@ final class EarlierLab {
                 .toList();
     }
 
-    /** The ids of the checks that it had after its last import. */
+    /** The ids of the checks that the lab had after its last import. */
     SortedSet<String> checks() {
         return checks;
     }
@@ -165,19 +168,19 @@ final class EarlierLab {
         return CourseFolder.withoutNotes(root.resolve("lib"));
     }
 
-    /** The files directly in one of its folders. */
+    /** The files directly in a subfolder of the lab. */
     List<Path> filesIn(String folder) {
         return CourseFolder.withoutNotes(root.resolve(folder));
     }
 
-    /** The files below one of its folders. */
+    /** The files at any depth in a subfolder of the lab, except those whose name begins with a dot. */
     SortedMap<String, byte[]> files(String folder) throws IOException {
         return Files.isDirectory(root.resolve(folder))
                 ? CodeSources.contents(root.resolve(folder), path -> !path.matches("(.*/)?\\..*"))
                 : new TreeMap<>();
     }
 
-    /** Its starter, if the teacher has written or edited that and the new one would lose this work. */
+    /** Returns the existing starter if replacing it with the proposed one would lose the teacher's work. */
     Optional<Starter> starterInsteadOf(Starter proposed) throws IOException {
         SortedMap<String, byte[]> present = hasNamedStarter() && Files.isDirectory(root.resolve("starter"))
                 ? CodeSources.contents(
@@ -206,8 +209,9 @@ final class EarlierLab {
     }
 
     /**
-     * The starter that was named earlier, to compare a new version of the solution with. Given classes are left out,
-     * since learners need the version that grades them. An edit of the lab's own project needs no comparison.
+     * The files of the starter that an earlier {@code --starter} named, for comparison with a new version of the
+     * solution. Given classes are left out, since learners need the version that grades them. Empty if the update reads
+     * the lab's own copy of the project.
      */
     SortedMap<String, Path> namedStarterBeside(Path exercise) throws IOException {
         if (!hasNamedStarter() || exercise.startsWith(root.toRealPath())) {

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 
-/** The tests of an exercise and all that they use, compiled with their libraries. */
+/** A teacher's project in compiled form, for {@code lab import}: its tests and the sources and jars they use. */
 final class Exercise {
     private static final Pattern BEYOND_THE_GRADER =
             Pattern.compile("\\b(javax|javafx|sun|lombok|java\\.(awt|net|sql))\\.");
@@ -65,7 +65,7 @@ final class Exercise {
         addOfferedLibraries(earlier);
     }
 
-    /** Learners' tests may use each library of the handout's build file, also one that the teacher's do not need. */
+    /** Learners' tests may use every library in the handout's build file, even if the teacher's tests do not. */
     private void addOfferedLibraries(EarlierLab earlier) throws IOException {
         StarterFiles starter = folder.starterFiles();
         Optional<BuildFile> handedOut = BuildFile.among(
@@ -93,8 +93,8 @@ final class Exercise {
     }
 
     /**
-     * Learners may call a class that the starter shares with the solution, even if no test does. One that needs more
-     * than the grader has, such as a window, stays a part of the starter.
+     * Learners may call a class that the starter shares with the solution, even if no test does. A class that the
+     * grader cannot run, such as a GUI, is not compiled here and stays in the starter.
      */
     private void addSharedClasses(EarlierLab earlier) throws IOException {
         List<Source> shared = new ArrayList<>(folder.sources());
@@ -106,13 +106,13 @@ final class Exercise {
                 || folder.starter().contains(one)
                 || BEYOND_THE_GRADER.matcher(one.text()).find()
                 || isLeftToFillIn(one));
-        Predicate<Source> isAtHand = one -> shared.contains(one)
+        Predicate<Source> isAvailable = one -> shared.contains(one)
                 || used.contains(one)
                         && !folder.isOfTests(one)
                         && folder.inStarter(one).isPresent();
         for (boolean fewer = true; fewer; ) {
             fewer = shared.removeAll(shared.stream()
-                    .filter(one -> !folder.usedBy(one).stream().allMatch(isAtHand))
+                    .filter(one -> !folder.usedBy(one).stream().allMatch(isAvailable))
                     .toList());
         }
         List<Source> all = folder.sources().stream()
@@ -230,7 +230,7 @@ final class Exercise {
         }
     }
 
-    /** The innermost one above the tests. */
+    /** The build file in the nearest folder above the tests. */
     private Optional<BuildFile> buildFile() {
         return folder.files().keySet().stream()
                 .filter(BuildFile.NAME.asMatchPredicate())

@@ -30,12 +30,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The files of an exercise as their author wrote them. It tells the starter from the reference where both lie side by side. */
+/**
+ * The files of the project that {@code lab import} reads. If the project holds both a starter and a reference, this
+ * class tells them apart. A <i>named</i> starter is one that the option {@code --starter} names.
+ */
 final class ExerciseFolder {
-    /** Where an exercise of Exercism has its reference. */
+    /** The folder of the reference in an exercise from exercism.org. */
     private static final String EXERCISM = ".meta/src/reference/";
 
-    /** A path that leads to what learners must not get. */
+    /** Matches a path that suggests a solution or staff material, which learners must not get. */
     static final Pattern SOLUTION = Pattern.compile(
             "(?i)solution|solved|answer|l(oe|ö)sung|corrig|(?<![a-z])(soln?|ref|reference|staff|teacher|instructor)(?![a-z])");
 
@@ -52,7 +55,7 @@ final class ExerciseFolder {
     private static final Pattern TEST_WORD = Pattern.compile(
             "assert.+|fail|(Before|After)(Each|All|Class)?|mock|Arbitrary|Arguments|.*(Matcher|Extension|Callback|Rule|Watcher|Provider|Runner|Listener)");
 
-    /** Where other graders keep their points. */
+    /** Matches the files in which other graders keep their points. */
     private static final Pattern POINTS = Pattern.compile(
             "(?i)(.*/)?(([^/]*autograding|grading|points|rubric|weights|scoring|classroom|pawtograder|\\.tmcproject)\\.(json|ya?ml|xml|csv|toml|properties)|vpl_evaluate\\.cases)");
 
@@ -230,8 +233,8 @@ final class ExerciseFolder {
     }
 
     /**
-     * Of the files that declare one class, the last in that order is the reference's. The folder of the first is the
-     * starter, unless the user has named one.
+     * If several files declare the same class, the last in {@code order} belongs to the reference. The folder of the
+     * first is taken as the starter, unless the user has named a starter.
      */
     private void chooseAmongCopies(List<Source> all, Comparator<Source> order) {
         Set<String> starterRoots = new HashSet<>();
@@ -242,7 +245,7 @@ final class ExerciseFolder {
             Source first = copies.get(0);
             Source last = copies.get(copies.size() - 1);
             sources.add(last);
-            // Copies that nothing tells apart are refused if a test uses them.
+            // Keep all copies that the order cannot rank. The import refuses them later if a test uses the class.
             copies.stream()
                     .filter(one -> one != last && order.compare(one, last) == 0 && !one.hasSameCode(last))
                     .forEach(sources::add);
@@ -262,7 +265,7 @@ final class ExerciseFolder {
                 || (path + "/").startsWith(place.replace('\\', '/').replaceAll("^\\./|/$", "") + "/");
     }
 
-    /** Whether it has a class, file or folder of that name. */
+    /** Whether the exercise has a class, file or folder of that name. */
     boolean has(String name) {
         return Stream.concat(javaFiles.stream(), starter.stream()).anyMatch(one -> one.isNamed(name))
                 || Stream.concat(files.keySet().stream(), starterFiles.files().keySet().stream())
@@ -320,12 +323,12 @@ final class ExerciseFolder {
                 || hasTests(source);
     }
 
-    /** Courses copy the sources of their grader in beside the reference. */
+    /** Whether the file belongs to a third-party grader, whose sources some courses copy into the project. */
     private static boolean isOfGrader(Source source) {
         return source.packageName().matches(".*\\b(jh61b|jgrade2?|jacquard|prairielearn|javagrading)\\b.*");
     }
 
-    /** Whether it declares tests, or may inherit some. */
+    /** Whether the file declares tests, or may inherit some. */
     boolean hasTests(Source source) {
         return source.declaresTests()
                 || source.name().contains("Test")

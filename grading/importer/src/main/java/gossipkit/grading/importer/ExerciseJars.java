@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** The jars that an exercise needs beside the kit's own test libraries. */
+/** Collects the jars that an imported project needs in addition to the kit's own test libraries. */
 final class ExerciseJars {
 
     private static final Pattern CLASS_NAME = Pattern.compile("[a-z][\\w$]*+(?:/[\\w$]++)++");
@@ -57,7 +57,7 @@ final class ExerciseJars {
         jars.stream().filter(classes::containsKey).forEach(kept::add);
     }
 
-    /** Adds the jars of the exercise's folder. The lab keeps those that the sources use, so no tool of the build. */
+    /** Adds the jars in the project's folder. Only jars that the sources use are kept, which omits build tools. */
     void addUsed(Collection<Path> jars, List<Source> sources) {
         offer(jars);
         kept.addAll(usedBy(sources));
@@ -89,7 +89,7 @@ final class ExerciseJars {
     }
 
     /**
-     * Learners get the jars, so none may have one of those classes. An offered jar that does is left out.
+     * Learners get the jars, so no jar may contain a secret class. An offered jar that does is dropped.
      *
      * @throws UsageError if the lab needs such a jar
      */
@@ -110,7 +110,7 @@ final class ExerciseJars {
         return List.copyOf(kept);
     }
 
-    /** The jars that those sources name, and those that these need. A class that has a source needs no jar. */
+    /** The jars that the sources use, directly or not. A class that has a source needs no jar. */
     Set<Path> usedBy(List<Source> sources) {
         Set<String> declared =
                 sources.stream().flatMap(one -> one.qualifiedNames().stream()).collect(Collectors.toSet());

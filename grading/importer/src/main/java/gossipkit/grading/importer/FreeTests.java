@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Finds the tests that give points for no work, such as the templates that learners fill in. */
+/** Finds the tests of an imported lab that give points for no work: they are empty or need no learner's class. */
 public final class FreeTests {
 
     private final Lab lab;
@@ -89,7 +89,7 @@ public final class FreeTests {
                                 && method.getBody().getStatements().isEmpty());
     }
 
-    /** javac copies a constant into the test, which then runs without the class that it came from. */
+    /** javac inlines constants, so a test of a learner's constant passes even without the learner's class. */
     private boolean mayTestAConstant(CheckInfo check) {
         Set<String> words = sourceOf(check)
                 .map(text -> Reachable.from(List.of(check.method().getName()), text::wordsOfMembers))

@@ -23,12 +23,13 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
 
 /**
- * Reads the points and the visibility that tests have for another grader. It goes by simple names, because courses copy
- * these annotations into their own packages, and by javac's symbols, because not all copies are retained.
+ * Reads the points and the visibility that a teacher's tests declare for another grader, as in {@code @GradedTest}.
+ * Annotations are matched by simple name, because courses copy them into their own packages. They are read from javac's
+ * symbols, because not all copies are retained in class files.
  */
 final class GraderAnnotations {
 
-    /** The graders of these give nothing for a test without one. */
+    /** Graders that use these annotations give no points for a test that lacks the annotation. */
     private static final String REQUIRED = "GradedTest|Grade";
 
     private static final String POINTS = REQUIRED + "|AutograderInfo|ScoringWeight|TestPointValue|Points|Score|Weight";
@@ -39,7 +40,7 @@ final class GraderAnnotations {
     private final Map<CheckInfo, List<Annotation>> onMethod = new LinkedHashMap<>();
     private final Map<Class<?>, List<Annotation>> onClass = new LinkedHashMap<>();
 
-    /** @param javac has analysed the tests, as {@link JavaText#task} has */
+    /** @param javac must have analysed the tests, like {@link JavaText#task} */
     GraderAnnotations(JavacTask javac, Collection<CheckInfo> checks) {
         for (CheckInfo check : checks) {
             onMethod.put(
@@ -95,7 +96,7 @@ final class GraderAnnotations {
     /**
      * The teacher's points for each check, by its id; none if no test has any.
      *
-     * @param rows how many cases a check has. These graders give a method's points for each
+     * @param rows how many cases a check has. The other graders award a method's points once per case
      */
     SortedMap<String, BigDecimal> weights(ToIntFunction<CheckInfo> rows) {
         SortedMap<String, BigDecimal> weights = new TreeMap<>();
@@ -154,7 +155,7 @@ final class GraderAnnotations {
                 .findFirst();
     }
 
-    /** The annotations that look like points but that the weights do not follow, each as in {@code @Points("22.1")}. */
+    /** The annotations that look like points but are not used for the weights, such as {@code @Points("22.1")}. */
     SortedSet<String> unread() {
         Stream<Annotation> ofClasses = all(onClass)
                 .filter(one -> one.is(TOTAL)

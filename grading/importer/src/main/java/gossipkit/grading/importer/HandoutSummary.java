@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.commons.io.FilenameUtils;
 
-/** The three lists that end an import: what learners get, what is kept back, and what the kit has guessed. */
+/** Writes the three lists that end an import's output: what learners get, what is kept back, what was guessed. */
 final class HandoutSummary {
 
     private final Draft draft;
@@ -55,7 +55,7 @@ final class HandoutSummary {
                 List.of("lab", "import", draft.yaml().card().texts("id").get(0), folder.root(), "--update"));
         publication.options().solution().ifPresent(path -> words.addAll(List.of("--solution", path)));
         publication.options().starter().ifPresent(path -> words.addAll(List.of("--starter", path)));
-        // Without these, an update would hand out the starter's copies.
+        // Repeat --hidden and --exclude, or the update would hand out the starter's copies of those files.
         publication.options().hidden().forEach(name -> words.addAll(List.of("--hidden", name)));
         publication.options().excluded().forEach(name -> words.addAll(List.of("--exclude", name)));
         options.forEach(words::add);

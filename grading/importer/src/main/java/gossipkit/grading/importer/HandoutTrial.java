@@ -22,13 +22,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.FilenameUtils;
 
-/** Checks that the handout can be built once the reference solution is put into it. It runs no build script. */
+/** Checks after an import that the handout builds once the reference is put into it. No build script is run. */
 final class HandoutTrial {
 
     private static final Pattern SCRIPT = Pattern.compile(
             "(?i)(.*/)?((pom|build)\\.xml|makefile|gradlew|mvnw|\\.classpath|.*\\.(gradle|kts|iml|sh|bat|cmd))");
 
-    /** A comment, or a variable for a folder, such as {@code $ROOT/}. */
+    /** Matches script text that is not a path: a comment, or a variable for a folder such as {@code $ROOT/}. */
     private static final Pattern NO_PATH =
             Pattern.compile("(?m)(?s:<!--.*?-->)|^\\s*(#|//).*|(\\w+://)?\\$[{(]?[\\w.]+[})$]?/");
 
@@ -78,7 +78,7 @@ final class HandoutTrial {
         for (String path :
                 handout.keySet().stream().filter(HandoutTrial::isClass).toList()) {
             Source source = Source.of(path, root.resolve(path), TextFile.decode(handout.get(path)));
-            // The kit's compiler accepts any name for a file, but that of a learner does not.
+            // The kit's compiler accepts any name for a file, but a learner's javac does not.
             Outline.of(source.text())
                     .publicType()
                     .filter(type -> !source.file().endsWith(type + ".java"))
@@ -97,7 +97,7 @@ final class HandoutTrial {
         return errors;
     }
 
-    /** The exercise's files that are not at their place in the handout, and that neither learners nor a build create. */
+    /** The project's files that the handout lacks at their path, and that neither learners nor a build create. */
     private List<String> lackingFiles() throws IOException {
         Set<String> created = reference.stream()
                 .map(one -> FilenameUtils.getName(one.path()))
@@ -111,7 +111,7 @@ final class HandoutTrial {
                 .toList();
     }
 
-    /** Those of the files that the script mentions. A jar also counts if the script mentions only its folder. */
+    /** The files that the script mentions. A jar also counts if the script mentions only its folder. */
     private Stream<String> namedBy(String script, List<String> files) {
         String text = NO_PATH.matcher(TextFile.decode(handout.get(script))).replaceAll(" ");
         Set<String> named = PATH.matcher(text)

@@ -19,11 +19,14 @@ import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 
-/** Reads which tests the teacher wants hidden: from the options, then from the earlier import, then from the tests. */
+/**
+ * Decides which tests of an imported project the teacher wants hidden. Command-line options take precedence over the
+ * earlier import, and the earlier import over hints in the tests, such as names and annotations.
+ */
 final class HiddenMarks {
-    private static final Pattern WORD = Pattern.compile("(?i)hidden|secret(?!ar)");
+    private static final Pattern HIDDEN_WORD = Pattern.compile("(?i)hidden|secret(?!ar)");
 
-    private static final Pattern MODEL = Pattern.compile(".*(Oracle|Solution).*|Ref(erence)?\\p{Lu}.*");
+    private static final Pattern SOLUTION_NAME = Pattern.compile(".*(Oracle|Solution).*|Ref(erence)?\\p{Lu}.*");
 
     private final Exercise exercise;
     private final List<Source> written;
@@ -64,7 +67,10 @@ final class HiddenMarks {
         }
     }
 
-    /** The classes and members that differ from the starter's copy or, without such a copy, have code between markers. */
+    /**
+     * The classes and members that differ from the starter's copy. Without such a copy: those that have code between
+     * markers such as {@code BEGIN SOLUTION}.
+     */
     private Set<String> keptBackIn(Source file) {
         if (options.published().anyMatch(file::isNamed)
                 || earlier.hasPublished(file.path(), file.file())
@@ -98,13 +104,13 @@ final class HiddenMarks {
         return names.stream().filter(name -> !name.contains("#")).toList();
     }
 
-    /** Whether a name or path has one of the words. Those in the names of the learner's classes are the topic, not a mark. */
+    /** Whether a name or path says "hidden" or "secret". Names of learners' classes, like SecretSanta, are ignored. */
     static boolean saysHidden(String name, List<Source> written) {
         String rest = name;
         for (Source source : written) {
             rest = rest.replaceAll("(?i)" + Pattern.quote(source.name()), " ");
         }
-        return WORD.matcher(rest).find();
+        return HIDDEN_WORD.matcher(rest).find();
     }
 
     private Optional<Boolean> byOption(Element symbol, Source file) {
@@ -130,10 +136,10 @@ final class HiddenMarks {
         return symbol instanceof TypeElement && !symbol.toString().equals(file.qualifiedName());
     }
 
-    private boolean isModel(Element symbol, Source file) {
+    private boolean isSecondSolution(Element symbol, Source file) {
         return isSecondClass(symbol, file)
                 && withMembers(symbol).noneMatch(HiddenTests::isTest)
-                && MODEL.matcher(symbol.getSimpleName()).matches()
+                && SOLUTION_NAME.matcher(symbol.getSimpleName()).matches()
                 && earlier.roleOf(file).isEmpty();
     }
 
@@ -148,7 +154,7 @@ final class HiddenMarks {
                     && earlier.roleOf(file).isEmpty();
             return isNewClass
                     ? looksHidden(symbol, file)
-                    : wasHidden && options.visible().isEmpty() || isModel(symbol, file);
+                    : wasHidden && options.visible().isEmpty() || isSecondSolution(symbol, file);
         } else if (wasHidden) {
             return true;
         } else if (!earlier.hasTest(file, symbol.getSimpleName().toString())) {
@@ -165,7 +171,7 @@ final class HiddenMarks {
                 && folder.inStarter(file).isEmpty();
         Stream<String> annotations = Stream.iterate(test, Objects::nonNull, Element::getEnclosingElement)
                 .flatMap(Annotation::on)
-                // The rows of a test are data, whatever words they have.
+                // Annotations such as @CsvSource hold test data, so their words do not hide a test.
                 .filter(annotation -> !annotation.is(".*Source"))
                 .map(Annotation::toString);
         return isKeptFromStarter

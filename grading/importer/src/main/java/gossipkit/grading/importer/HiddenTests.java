@@ -26,8 +26,8 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
 
 /**
- * Finds the parts of the tests that learners must not get: what is marked as hidden, whatever needs that or a private
- * class, and whatever only those need.
+ * Finds the parts of an imported project's tests that learners must not get: parts that are marked as hidden, parts
+ * that need a hidden part or a private class, and helpers that only hidden parts need.
  *
  * <p>A part is a top-level class, such as {@code bank.DepositTest}, or a member, such as {@code bank.DepositTest#adds}.
  */
@@ -35,7 +35,7 @@ final class HiddenTests {
     private final Map<String, Part> parts = new TreeMap<>();
     private final Set<String> hidden = new TreeSet<>();
 
-    /** @param uses the names of the parts that it cannot do without, its class among them */
+    /** @param uses the names of the parts that this part needs, including its enclosing class */
     private record Part(Element symbol, Set<String> uses, Set<String> tests) {}
 
     /**
@@ -131,12 +131,12 @@ final class HiddenTests {
                         || one.getParentPath().getLeaf() instanceof ClassTree
                                 && (one.getLeaf() instanceof MethodTree || one.getLeaf() instanceof VariableTree))
                 .map(file.trees()::getElement)
-                .takeWhile(symbol -> !isUsedUnseen(symbol))
+                .takeWhile(symbol -> !isUsedImplicitly(symbol))
                 .reduce((outer, inner) -> inner);
     }
 
     /** Fixtures, constructors and methods that may override another run although no code names them. */
-    private static boolean isUsedUnseen(Element member) {
+    private static boolean isUsedImplicitly(Element member) {
         if (member instanceof TypeElement || isTest(member)) {
             return false;
         }

@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What the user has said about an exercise.
+ * The command-line options of {@code lab import}.
  *
  * @param classes the classes that learners write; if empty, the import finds them
  * @param given classes and files that learners get
- * @param hidden tests, classes and files that they do not get
- * @param visible tests that they get, although they look hidden
+ * @param hidden tests, classes and files that learners do not get
+ * @param visible tests that learners get, although they look hidden
  * @param excluded files, classes and checks that are no part of the lab
  * @param starter the folder with the teacher's own starter
  * @param solution the folder with the reference, if the exercise also holds the starter

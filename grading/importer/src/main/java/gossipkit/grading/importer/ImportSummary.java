@@ -15,7 +15,7 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Tells the teacher what has become of each file and test. */
+/** Writes the output of {@code lab import}: the role of each file, the points of each test, and warnings. */
 record ImportSummary(
         Draft draft,
         CheckCatalogue checks,
@@ -63,7 +63,7 @@ record ImportSummary(
         return String.format(Locale.ROOT, "%.1f", points);
     }
 
-    /** Why a reference may fail here although JUnit passes it. */
+    /** Returns hints on why the reference may fail its tests in the grader although it passes them under JUnit. */
     static String possibleCauses(Draft draft) {
         String causes = "";
         if (!draft.withoutRole().isEmpty()) {

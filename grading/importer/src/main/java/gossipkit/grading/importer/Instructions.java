@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Tells the pages that describe a task from answer keys and notes, by their names. */
+/** Picks the instruction pages of an imported project by their file names, and skips answer keys and notes. */
 final class Instructions {
 
     private static final String WORD =
@@ -13,7 +13,7 @@ final class Instructions {
     private static final String TYPE = "\\.(md|txt|html?|pdf|docx?|odt|rst|adoc)";
     private static final Pattern CANDIDATE = Pattern.compile("(?i)([^/]+/)?" + WORD + "[^/]*" + TYPE + "|readme");
 
-    /** Such words and numbers, and nothing else that could say what the page is for. */
+    /** Matches a name that consists only of numbers and the words above, and so surely belongs to instructions. */
     private static final Pattern CERTAIN = Pattern.compile("(?i)(docs?/)?(" + WORD
             + "(s|n|[eé]|ification|nstellung)?[-_ ./\\d]*?)+(\\.append|[._-](en|de|fr|es))?(" + TYPE + ")?");
 
@@ -22,7 +22,7 @@ final class Instructions {
 
     private Instructions() {}
 
-    /** Those paths that surely are instructions, or else the only one that may be. */
+    /** Returns the paths that surely are instructions. If there is only one candidate, returns that candidate. */
     static List<String> among(Collection<String> paths) {
         List<String> candidates = paths.stream()
                 .filter(CANDIDATE.asMatchPredicate())

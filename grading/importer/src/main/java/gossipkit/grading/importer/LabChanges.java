@@ -13,12 +13,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 
-/** Tells the teacher what an update changes. */
+/** Writes the part of the output of {@code lab import --update} that lists the changed files and checks. */
 record LabChanges(EarlierLab earlier, Draft draft, CheckCatalogue checks) {
 
     /**
      * @param updated the folder of the updated lab
-     * @param backup where the earlier one is kept
+     * @param backup where the lab's earlier version is kept
      */
     String text(Path updated, Path backup) throws IOException {
         List<String> lines = new ArrayList<>();

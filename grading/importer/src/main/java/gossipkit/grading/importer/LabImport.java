@@ -29,7 +29,10 @@ import java.util.SortedMap;
 import java.util.function.Consumer;
 import javax.lang.model.SourceVersion;
 
-/** Makes a lab of an exercise, or updates one. It tries the lab in a temporary folder, and writes into the course only at the end. */
+/**
+ * Runs {@code lab import}: makes a lab from a teacher's project (the <i>exercise</i>), or updates such a lab. The lab
+ * is built and tested in a temporary folder, and written into the course only at the end.
+ */
 public final class LabImport {
 
     private final CourseFolder course;
@@ -39,7 +42,7 @@ public final class LabImport {
     private final Consumer<String> progress;
 
     /**
-     * @param progress told what is being done
+     * @param progress receives status messages
      * @throws UsageError if no lab of a course can have that name
      */
     public LabImport(CourseFolder course, String lab, Consumer<String> progress) {
@@ -62,7 +65,7 @@ public final class LabImport {
      * Imports the exercise in that folder.
      *
      * @return what was done, for the user
-     * @throws UsageError if it cannot be a lab; then nothing is written
+     * @throws UsageError if the exercise cannot become a lab; then nothing is written
      */
     public String from(Path folder, ImportOptions options) {
         if (Files.exists(target)) {
@@ -75,7 +78,7 @@ public final class LabImport {
      * Imports a new version of the exercise, and keeps what the teacher has set.
      *
      * @param folder if empty, the lab's own copy, which the teacher has edited
-     * @throws UsageError if that fails; then the lab is as it was
+     * @throws UsageError if the update fails; the lab then stays unchanged
      */
     public String update(Optional<Path> folder, ImportOptions options) {
         if (!Files.exists(target)) {
@@ -178,7 +181,7 @@ public final class LabImport {
         return summary;
     }
 
-    /** An exercise whose tests pass only in English without a country gets that locale. */
+    /** If the trial fails with the default locale en-US, retries it with the locale en. */
     private LabTrial.Result firstTrial(Lab tried, Draft draft, Path folder) throws IOException {
         try {
             return trial(tried, draft, folder);
@@ -220,7 +223,7 @@ public final class LabImport {
                 .withHiddenChecks(lab, CourseFolder.entries(course.checks().resolve(lab)));
     }
 
-    /** Unlike those of a finished lab, the tasks of a draft may have none. */
+    /** Lists the checks of a draft. Unlike in a finished lab, a task may have no check. */
     private static List<CheckInfo> checksOf(Lab draft) {
         return new CheckCatalogue(draft, CheckCatalogue.shownClasses(draft), CheckCatalogue.hiddenClasses(draft))
                 .checks();

@@ -39,13 +39,13 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Runs the tests of a new lab on its reference, its starter and its mutants. */
+/** The trial run of {@code lab import}: runs a lab's tests on its reference, its starter and generated mutants. */
 public final class LabTrial {
     private static final int LIMIT_FACTOR_MAX = 1_000;
     private static final int PROBLEMS_SHOWN = 10;
     private static final int MESSAGE_CHARS_MAX = 600;
 
-    /** As many as {@code verify} uses for a mutant. */
+    /** As many seeds as {@code verify} uses for a mutant. */
     private static final int SEEDS = 4;
 
     private final Lab lab;
@@ -57,7 +57,7 @@ public final class LabTrial {
 
     private final SortedMap<String, Integer> rows = new TreeMap<>();
 
-    /** The checks that count, with what the reference uses in each. */
+    /** The checks that count, each with the steps and calls that the reference needs for it. */
     private final Map<CheckInfo, Usage> checks = new LinkedHashMap<>();
 
     /**
@@ -65,7 +65,7 @@ public final class LabTrial {
      *
      * @param checks the ids of the tests that count
      * @param rows how many cases each test has
-     * @param leftOut why each of the others does not, by its id
+     * @param leftOut for each test that does not count, the reason, by the test's id
      * @param missingInStarter the declarations that learners must add or change
      */
     public record Result(
@@ -77,7 +77,7 @@ public final class LabTrial {
             int limitFactor,
             MutantSearch.Result mutants) {}
 
-    /** The reference fails tests, but only after other tests of their class. */
+    /** Thrown if the reference fails tests only when they run after other tests of their class. */
     static final class InterferingTests extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -199,8 +199,8 @@ public final class LabTrial {
     }
 
     /**
-     * A test that the starter fails demands something, unless it is empty. A test that counted before an update keeps
-     * its points, unless it passes both on the starter and without it.
+     * Drops the tests that give points for no work. A test that the starter fails is kept, unless it is empty. A test
+     * that counted before an update is dropped only if it passes both on the starter and without the learner's classes.
      */
     private void leaveOutFreeTests(FreeTests free, boolean starterHasRun) {
         for (CheckInfo check : List.copyOf(checks.keySet())) {

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The {@code lab.yaml} of an imported lab. An update changes only what follows from the project. */
+/** Builds the {@code lab.yaml} of an imported lab. An update changes only the values derived from the project. */
 final class LabYaml {
     static final String EMPTY = """
             # Written by "kit lab import", and yours to edit: see grading/docs/IMPORTING.md.
@@ -90,7 +90,7 @@ final class LabYaml {
         return jars.stream().map(jar -> jar.getFileName().toString()).sorted().toList();
     }
 
-    /** The role of the longest entry that leads to the path. */
+    /** Returns the role of the most specific listed file or folder that contains the path. */
     static Optional<Role> roleIn(Map<String, Role> listed, String path) {
         return listed.keySet().stream()
                 .filter(place -> ExerciseFolder.liesIn(path, place))
@@ -102,7 +102,7 @@ final class LabYaml {
         return roles.keySet().stream().anyMatch(path -> ExerciseFolder.liesIn(path, place));
     }
 
-    /** It lists files, so that a new one is never handed out unasked. Folders that the teacher has listed stay. */
+    /** Lists single files, so that a new file is never handed out unasked. Folders that the teacher listed stay. */
     private void listRoles(EarlierLab earlier) {
         SortedMap<String, Role> listed = new TreeMap<>(earlier.listed());
         listed.keySet().removeIf(place -> !exists(place));

@@ -16,13 +16,13 @@ import com.sun.source.tree.Tree;
 import com.sun.source.util.TreePath;
 import java.util.Set;
 
-/** Tells a class that computes something from one that only holds data. */
+/** Tells a class with logic from a plain data class. The import uses this to guess which classes learners write. */
 final class Logic {
     static final Set<String> BOILERPLATE = Set.of("equals", "hashCode", "toString", "getMessage");
 
     private Logic() {}
 
-    /** Whether a class does more than store and return its fields. An interface is a contract, even with default methods. */
+    /** Whether a class does more than store and return fields. Interfaces never count, even with default methods. */
     static boolean isIn(JavaText source) {
         return source.types().stream()
                 .filter(type -> type.getKind() != Tree.Kind.INTERFACE)

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Makes a starter of a class whose solution stands between markers. */
+/** Makes a starter file from a reference file by cutting out the code between markers like {@code BEGIN SOLUTION}. */
 final class MarkedStarter {
 
     private static final Pattern UNKNOWN_MARKER =
@@ -18,7 +18,10 @@ final class MarkedStarter {
 
     private MarkedStarter() {}
 
-    /** The file without its marked parts. Empty if those have nothing that the tests call, so the rest may be the answer. */
+    /**
+     * Returns the file without its marked parts. Empty if the rest may still reveal the solution: no marked part is in
+     * a method that the tests name, or an unknown marker remains.
+     */
     static Optional<String> of(Source source, SourceRoles roles) {
         JavaText tree = roles.exercise().tree(source);
         Set<String> tested = roles.with(Role.TESTS, Role.PRIVATE).stream()
@@ -56,7 +59,7 @@ final class MarkedStarter {
                 .reduce((outer, inner) -> inner);
     }
 
-    /** Whether the region ends the method, and no stub elsewhere in it takes its place. */
+    /** Whether the method needs a throw statement: the region ends it, and no other region leaves stub code. */
     private static boolean needsEnd(MethodTree method, Source source, JavaText tree, Markers.Region region) {
         return method.getReturnType() != null
                 && tree.code(region.end(), tree.end(method)).equals("}")

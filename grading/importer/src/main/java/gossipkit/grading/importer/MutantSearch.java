@@ -25,11 +25,9 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
-/** Finds the mutations of a reference that its tests kill, and writes each as a diff. */
+/** Generates the mutants of an imported lab: keeps, as diffs, the mutations of the reference that the tests kill. */
 public final class MutantSearch {
-    /**
-     * Steps and calls beyond the reference's needs. It keeps a loop without end short, also one that builds a string.
-     */
+    /** Extra steps and calls for a mutant. The number is small, so that even a loop that builds a string ends soon. */
     private static final int SPARE = 20_000;
 
     private final TrialBench bench;
@@ -45,17 +43,17 @@ public final class MutantSearch {
     private int stopped;
 
     /**
-     * What has become of the mutants.
+     * The outcome of the search.
      *
-     * @param diffs those that the tests kill, by id
+     * @param diffs the diff of each mutant that the tests kill, by the mutant's id
      * @param onlyHidden how many of them no visible test kills
      * @param stopped how many took far more steps than the reference
-     * @param withoutSource how many of PIT's mutations no edit of the source stands for
+     * @param withoutSource how many of PIT's mutations cannot be expressed as an edit of the source
      */
     public record Result(
             SortedMap<String, String> diffs, int onlyHidden, int survived, int stopped, int withoutSource) {
 
-        /** Whether learners' own tests can be graded by these mutants. */
+        /** A sentence on whether these mutants can grade learners' own tests. */
         String forOwnTests() {
             return onlyHidden == 0
                     ? "no generated mutant can grade learners' own tests: one counts only if a hidden test kills it and the visible tests do not"
@@ -104,7 +102,7 @@ public final class MutantSearch {
                 .count());
     }
 
-    /** Returns whether it compiles. It does not if a {@code +} between strings has become a {@code -}, for example. */
+    /** Runs the checks on the mutant. Returns false if it does not compile, as with {@code -} between strings. */
     private boolean tryOut(Mutation mutation) {
         SortedMap<String, String> files = new TreeMap<>(reference.files());
         files.put(mutation.file(), mutation.text());
@@ -118,10 +116,9 @@ public final class MutantSearch {
         }
     }
 
-    /** The first check that kills it with each seed. These limits are tighter than a grade's, so a stop is no kill. */
+    /** The first check that kills the mutant with every seed. Hitting these tight limits does not count as a kill. */
     private Optional<CheckInfo> killerOf(LinkedSubject mutant) {
-        // Visible checks before hidden ones. Within a task, first the checks that have killed most, then the cheap
-        // ones.
+        // Visible checks run first. Within a task, checks are ordered by their kills so far, then by cost.
         Comparator<CheckInfo> order = Comparator.comparing(CheckInfo::hidden)
                 .thenComparing(CheckInfo::item)
                 .thenComparing(check -> -kills.getOrDefault(check, 0))
@@ -145,7 +142,7 @@ public final class MutantSearch {
         return Optional.empty();
     }
 
-    /** The tests of a class run together, so the most demanding one sets their limit. */
+    /** The tests of a class run together, so the test that needs most sets the limit for all. */
     private long limit(CheckInfo check, ToLongFunction<Usage> used) {
         long most = checks.keySet().stream()
                 .filter(other -> other.type() == check.type())

@@ -28,7 +28,7 @@ public final class MutatedLine {
     private final SourceMutations edits;
     private final Mutant mutant;
 
-    /** What PIT says of a mutation. */
+    /** A mutation as PIT reports it. */
     public interface Mutant {
         /** The line number, from 1. */
         int line();
@@ -75,7 +75,7 @@ public final class MutatedLine {
             return Optional.empty();
         }
         return Optional.of(places.get(alike.indexOf(mutant)))
-                .filter(place -> !mayRegroup(place) && source.nodes().stream().noneMatch(this::hidesCode))
+                .filter(place -> !mayRegroup(place) && source.nodes().stream().noneMatch(this::hasImplicitJumps))
                 .flatMap(this::editOf)
                 .filter(edit ->
                         source.lineAt(edit.start()) == mutant.line() && source.lineAt(edit.end()) == mutant.line())
@@ -112,7 +112,7 @@ public final class MutatedLine {
     }
 
     /** Whether javac adds or inverts jumps for that node, in the mutated line. */
-    private boolean hidesCode(TreePath node) {
+    private boolean hasImplicitJumps(TreePath node) {
         Kind kind = node.getLeaf().getKind();
         if (WITH_HIDDEN_CODE.contains(kind)) {
             return source.lineAt(source.start(node.getLeaf())) == mutant.line();
@@ -120,10 +120,10 @@ public final class MutatedLine {
         boolean mayBeGuard = node.getParentPath().getLeaf().getKind() == Kind.CASE;
         return (kind == Kind.CONDITIONAL_EXPRESSION || mayBeGuard)
                 && mayHaveLine(node, mutant.line())
-                && isTested(node);
+                && isBranchCondition(node);
     }
 
-    /** Whether replacing a bitwise operator could regroup the expression, as from {@code a | b | c} to {@code a | b & c}. */
+    /** Whether a new bitwise operator could regroup the expression, as from {@code a | b | c} to {@code a | b & c}. */
     private static boolean mayRegroup(TreePath node) {
         return node.getLeaf() instanceof BinaryTree binary
                 && BITWISE.contains(binary.getKind())
@@ -143,17 +143,17 @@ public final class MutatedLine {
             case LESS_THAN, LESS_THAN_EQUAL, GREATER_THAN, GREATER_THAN_EQUAL -> mutator.contains("ORDER");
             case EQUAL_TO, NOT_EQUAL_TO -> mutator.contains("EQUAL");
             case CONDITIONAL_AND, CONDITIONAL_OR, LOGICAL_COMPLEMENT, PARENTHESIZED -> false;
-            default -> mutator.contains("EQUAL") && node.getLeaf() instanceof ExpressionTree && isTested(node);
+            default -> mutator.contains("EQUAL") && node.getLeaf() instanceof ExpressionTree && isBranchCondition(node);
         };
-        // PIT's ELSE always takes the jump, and its IF never does.
+        // A mutator whose name ends in ELSE always takes the jump. One that ends in IF never does.
         boolean value = mutator.endsWith("ELSE") == jumpsIfTrue(node);
         return fits ? Optional.of(source.replacing(node.getLeaf(), String.valueOf(value))) : Optional.empty();
     }
 
-    private boolean isTested(TreePath node) {
+    private boolean isBranchCondition(TreePath node) {
         return switch (node.getParentPath().getLeaf().getKind()) {
             case LOGICAL_COMPLEMENT, ASSERT -> true;
-            case PARENTHESIZED -> isTested(node.getParentPath());
+            case PARENTHESIZED -> isBranchCondition(node.getParentPath());
             default -> edits.isCondition(node);
         };
     }

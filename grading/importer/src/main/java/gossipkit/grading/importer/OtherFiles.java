@@ -21,7 +21,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.FilenameUtils;
 
-/** Decides who gets the files that are not Java: data, instructions and the build file. When in doubt, nobody does. */
+/**
+ * Assigns a {@link Role} to the non-Java files of an imported project: data, instructions and build files. It goes
+ * mainly by the string literals in the code. When in doubt, a file is kept from learners.
+ */
 final class OtherFiles {
     private static final Pattern RESOURCE = Pattern.compile("((?:.*?/)?resources)/.*");
 
@@ -32,7 +35,7 @@ final class OtherFiles {
 
     private static final String JUNIT_SETTINGS = "junit-platform.properties";
 
-    /** Libraries read these, although no code names them. */
+    /** Libraries read these files, although no code names them. */
     private static final Pattern SETTINGS =
             Pattern.compile("(.*/)?(junit-platform\\.properties|(META-INF|mockito-extensions)/.*)");
 
@@ -49,7 +52,7 @@ final class OtherFiles {
     private final SortedMap<String, Path> files;
     private final SortedMap<String, Role> roles = new TreeMap<>();
 
-    /** Code may put a name together, so a string that leads into a folder counts for the files that nothing names. */
+    /** Code may build a file name at run time. So a string that names a folder gives a role to the files in it. */
     private final Map<String, Role> inNamedFolders = new HashMap<>();
 
     private final SortedSet<String> resources = new TreeSet<>();
@@ -164,7 +167,7 @@ final class OtherFiles {
         return files.keySet().stream().filter(path -> ExerciseFolder.liesIn(path, place));
     }
 
-    /** Of the folders above the sources, the one from which most of their strings lead to a file. */
+    /** Guesses the working directory: the folder above the sources from which most string literals name a file. */
     private String findWorkingDirectory() {
         List<Source> sources = java.exercise().used();
 
@@ -219,10 +222,10 @@ final class OtherFiles {
                 path.startsWith(reader.sourceRoot()) && !reader.sourceRoot().isEmpty()
                         ? reader.sourceRoot()
                         : path.substring(0, path.length() + 1 - ending.length());
-        return inCard(root);
+        return asYamlPath(root);
     }
 
-    private static String inCard(String folder) {
+    private static String asYamlPath(String folder) {
         return folder.isEmpty() ? "." : folder.substring(0, folder.length() - 1);
     }
 
@@ -239,7 +242,7 @@ final class OtherFiles {
                 roles.putIfAbsent(path, unlessInDoubt(path, path.contains("main/resources/") ? Role.GIVEN : ofTests));
             } else if (java.exercise().used().stream()
                     .anyMatch(one -> path.equals(one.sourceRoot() + JUNIT_SETTINGS))) {
-                resources.add(inCard(FilenameUtils.getPath(path)));
+                resources.add(asYamlPath(FilenameUtils.getPath(path)));
                 roles.put(path, Role.GIVEN);
             }
         }
@@ -267,7 +270,7 @@ final class OtherFiles {
     }
 
     String workingDirectory() {
-        return inCard(workingDirectory);
+        return asYamlPath(workingDirectory);
     }
 
     /** The pages that describe the task, as learners get them. */

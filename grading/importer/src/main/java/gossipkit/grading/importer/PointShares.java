@@ -15,7 +15,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 
-/** Shares the points of a lab among its tasks and checks. An update moves none between tasks, and gives none to a new test. */
+/**
+ * Divides the 100 points of an imported lab among its tasks and checks. An update moves no points between tasks, and
+ * gives a new test none, unless all tests of its task are new.
+ */
 final class PointShares {
     static final int ALL = 100;
 
@@ -27,8 +30,8 @@ final class PointShares {
     private final Map<String, BigDecimal> stated;
 
     /**
-     * @param checks those that count
-     * @param rows how many cases each has, by id
+     * @param checks the checks that earn points
+     * @param rows how many cases each check has, by id
      */
     PointShares(CardEditor card, List<CheckInfo> checks, GraderAnnotations annotations, Map<String, Integer> rows) {
         Map<String, BigDecimal> read = annotations.weights(check -> rows.get(check.id()));
@@ -38,7 +41,7 @@ final class PointShares {
         this.checks = checks;
     }
 
-    /** Writes the tasks of a new lab. Points are whole numbers, so each next one goes to the task that lacks most. */
+    /** Writes the tasks of a new lab. Each whole point goes to the task that is furthest below its exact share. */
     void share(List<Task> all) {
         Map<Task, Integer> points = new LinkedHashMap<>();
         all.stream().filter(task -> worth(task) > 0).forEach(task -> points.put(task, 1));
@@ -66,16 +69,16 @@ final class PointShares {
         return stated.isEmpty() ? Math.signum(sum) : sum;
     }
 
-    /** YAML would mark a whole number of type BigDecimal as a fraction. */
+    /** Returns a whole weight as a BigInteger, since YAML would tag a BigDecimal as a float. */
     private Number weightOf(CheckInfo check) {
         BigDecimal weight = stated.getOrDefault(check.id(), BigDecimal.ONE);
         return weight.scale() > 0 ? weight : weight.toBigInteger();
     }
 
     /**
-     * Brings the tasks of a card up to date.
+     * Updates the tasks in an existing lab.yaml.
      *
-     * @throws UsageError if one has no test left
+     * @throws UsageError if a task has no test left
      */
     void keep(List<Task> tasks, Set<String> known) {
         for (Task task : tasks) {
@@ -104,7 +107,7 @@ final class PointShares {
         }
     }
 
-    /** The checks whose annotations give other points than the card, each with these. */
+    /** The annotated points of each check for which lab.yaml has a different weight, by the check's id. */
     SortedMap<String, BigDecimal> overruledIn(Lab lab) {
         SortedMap<String, BigDecimal> others = new TreeMap<>(stated);
         others.keySet()
@@ -117,7 +120,7 @@ final class PointShares {
         return check.id().substring(check.item().id().length() + 1);
     }
 
-    /** Half of the points, unless the starter gets these: then half of the rest too. */
+    /** Returns 50. If the untouched starter gets 50 or more, returns the midpoint between its score and 100. */
     static int passMark(double ofStarter) {
         int half = ALL / 2;
         return Math.round(ofStarter) < half ? half : half + (int) Math.ceil(ofStarter / 2);

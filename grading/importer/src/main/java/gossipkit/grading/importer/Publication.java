@@ -18,10 +18,11 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Decides where the lab stores what the teacher has made public. A file that the starter shares with the solution is
- * stored once, in the project, so that one edit reaches both learners and grader.
+ * Decides where an imported lab stores the files that learners get: in its project folder or in its starter. A file
+ * that is the same in starter and solution is stored once, in the project, so that one edit reaches both learners and
+ * grader.
  *
- * @param roles of all files that have one, by their paths
+ * @param roles the role of each file that has one, by the file's path
  */
 record Publication(SourceRoles java, SortedMap<String, Role> roles, ImportOptions options) {
 
@@ -64,7 +65,7 @@ record Publication(SourceRoles java, SortedMap<String, Role> roles, ImportOption
                 : folder().starterFiles().hasSame(path);
     }
 
-    /** The file that the project stores at that path. The solution's copy of the same code may have other comments. */
+    /** The file to store at that path. For shared code, the starter's copy is used, since comments may differ. */
     Path stored(String path) {
         boolean isTested = java.exercise().isTestsOnly() && roles.get(path) == Role.LEARNER;
         boolean isShared =
@@ -72,7 +73,7 @@ record Publication(SourceRoles java, SortedMap<String, Role> roles, ImportOption
         return isShared ? copyOf(path).orElseThrow() : folder().files().get(path);
     }
 
-    /** The paths that the search for leaks skips. */
+    /** The paths that the teacher hands out on purpose. The search for leaked solutions skips them. */
     List<String> published(EarlierLab earlier) {
         return roles.keySet().stream()
                 .filter(this::isHandedOut)
@@ -82,7 +83,7 @@ record Publication(SourceRoles java, SortedMap<String, Role> roles, ImportOption
                 .toList();
     }
 
-    /** The named starter, without what the project stores or an option keeps back. */
+    /** The starter that {@code --starter} names, without the files that the project stores or an option hides. */
     Starter starter() throws IOException {
         Map<Path, List<String>> originals = new HashMap<>();
         roles.keySet()
@@ -125,7 +126,7 @@ record Publication(SourceRoles java, SortedMap<String, Role> roles, ImportOption
         return new Starter(files, Starter.Origin.NAMED);
     }
 
-    /** If the starter's file is the exercise's only copy, it is also the only place for a hidden test. */
+    /** Whether the project's file replaces the starter's copy, as when the only copy holds a hidden test. */
     private boolean projectDecides(String path, Path copy, String target) {
         Path file = folder().files().get(path);
         if (isHandedOut(path) && isAskedFor(path) && !isSameInStarter(path)) {
@@ -147,7 +148,7 @@ record Publication(SourceRoles java, SortedMap<String, Role> roles, ImportOption
                         .toList();
     }
 
-    /** The starter's copy of a test, without those of the members that it has just as the solution does. */
+    /** Returns the starter's copy of a test, without the listed members that are the same as in the solution. */
     static byte[] withoutShared(List<String> members, Source test, Source copy) throws IOException {
         SourceMembers ofCopy = new SourceMembers(copy.text());
         List<String> differing = new SourceMembers(test.text()).differingFrom(ofCopy);

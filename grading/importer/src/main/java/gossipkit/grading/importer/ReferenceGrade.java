@@ -16,13 +16,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Hands the reference's own files in. Unlike the trial, this searches for them and grades within the lab's limits. */
+/**
+ * The last step of an import: grades the reference like a learner's submission. Unlike {@link LabTrial}, this exercises
+ * the search for the submitted files and the lab's real limits.
+ */
 final class ReferenceGrade {
     private static final String NAME = "the reference";
 
     private ReferenceGrade() {}
 
-    /** @throws UsageError with the cause, if they lose a point */
+    /** @throws UsageError with the cause, if the reference loses a point */
     static void requireAllPoints(CheckCatalogue checks, List<Source> reference) throws IOException {
         Lab lab = checks.lab();
         try (TemporaryFolder upload = TemporaryFolder.create("reference");

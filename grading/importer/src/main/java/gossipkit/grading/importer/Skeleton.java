@@ -25,7 +25,10 @@ import javax.lang.model.type.ExecutableType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 
-/** The declarations of a file that others need, with their Javadoc, but without private members and the bodies of methods. */
+/**
+ * Generates a starter file from a reference file. It keeps the declarations that other classes need and their Javadoc,
+ * drops private members, and replaces method bodies with a TODO.
+ */
 final class Skeleton {
     private static final int INDENT = 4;
 
@@ -35,14 +38,14 @@ final class Skeleton {
     private final Set<String> names = new HashSet<>();
     private ToIntFunction<String> taskOf = name -> 1;
 
-    /** Prepares one skeleton. {@code needed} has the names that other classes use. */
+    /** @param needed the names that other classes use */
     Skeleton(JavaText source, Set<String> needed, List<Markers.Region> marked) {
         this.marked = marked;
         this.source = source;
         this.needed = needed;
     }
 
-    /** The names of the types that it uses, and of the methods that a subclass must implement. */
+    /** The names of the types that the skeleton uses, and of the methods that a subclass must implement. */
     Set<String> names() {
         Source.wordsIn(file()).stream()
                 .filter(word -> Character.isUpperCase(word.charAt(0)))
@@ -50,7 +53,7 @@ final class Skeleton {
         return names;
     }
 
-    /** The file that learners begin with. The function gives the task that a member belongs to. */
+    /** Returns the text of the starter file. {@code taskOfMember} gives the task number for a member's TODO. */
     String starter(ToIntFunction<String> taskOfMember) {
         taskOf = taskOfMember;
         return file();
@@ -118,7 +121,7 @@ final class Skeleton {
                 + "}";
     }
 
-    /** Up to the first brace that is not in the arguments of an annotation. */
+    /** Returns the declaration up to the first brace that is not in the arguments of an annotation. */
     private String header(ClassTree type) {
         String code = source.code(source.start(type), source.end(type));
         int end = 0;
@@ -188,7 +191,7 @@ final class Skeleton {
         return header.replaceAll("\\b(abstract|synchronized)\\s+", "") + " {\n" + body.indent(INDENT) + "}";
     }
 
-    /** The call that a constructor cannot compile without. Its real arguments are a part of the solution. */
+    /** The super or this call that a constructor needs, with dummy arguments, since the real ones are solution code. */
     private String constructorCall(MethodTree constructor, ClassTree owner) {
         boolean inRecord = owner.getKind() == Tree.Kind.RECORD;
         String keyword = inRecord ? "this" : "super";

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A Java file of an exercise.
+ * A Java file of the project that {@code lab import} reads, with the names that it declares and uses.
  *
  * @param path its path in the exercise, or in a starter that lies elsewhere
  * @param types the simple names of its top-level types, first the one that the file is named after
@@ -109,7 +109,7 @@ record Source(
                         String.join(".", JavaLexer.dottedName(tokens, i + 1)).endsWith("TestCase"));
     }
 
-    /** Whether its code names a type of that file. */
+    /** Whether this file's code names a type that the other file declares. */
     boolean uses(Source other) {
         return other.types.stream().filter(words::contains).anyMatch(type -> sees(other, type));
     }
@@ -120,7 +120,7 @@ record Source(
                 || packageName.equals(other.packageName) && !references.importsType(type);
     }
 
-    /** Whether a string in it names that type, as one for {@code Class.forName} does. */
+    /** Whether a string literal in this file names the other file's class, as for {@code Class.forName}. */
     boolean quotes(Source other) {
         return Stream.of("\"", "#", "$").anyMatch(end -> text.contains("\"" + other.qualifiedName() + end));
     }
@@ -158,7 +158,6 @@ record Source(
         return SourceCode.ofJava(text).equals(SourceCode.ofJava(other.text));
     }
 
-    /** An error about this file. */
     UsageError refusal(String why) {
         return new UsageError(file + ": " + name() + " " + why);
     }

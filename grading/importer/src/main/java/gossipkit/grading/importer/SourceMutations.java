@@ -36,8 +36,8 @@ import org.pitest.mutationtest.engine.gregor.GregorMutater;
 import org.pitest.mutationtest.engine.gregor.config.Mutator;
 
 /**
- * PIT's mutations of a class, as edits of its source. PIT changes class files, but a known mistake is a diff that people
- * can read. A mutation of code that only the compiler wrote has no such edit, and is left out.
+ * Turns PIT's bytecode mutations of a class into edits of its source, since the kit stores mutants as readable diffs. A
+ * mutation of compiler-generated code has no such edit, and is left out.
  */
 final class SourceMutations {
 
@@ -57,18 +57,18 @@ final class SourceMutations {
             Map.entry(">>", "<<"),
             Map.entry(">>>", "<<"));
 
-    /** What is returned instead, by how PIT's description names it. */
+    /** Extracts the new return value from PIT's description of a mutation. */
     private static final Pattern RETURNED = Pattern.compile(" with (?:Boolean\\.)?(\"\"|[\\w.]+) for ");
 
     private final JavaText source;
 
     /**
-     * One mutation.
+     * A mutation as an edit of one source file.
      *
-     * @param kind a word for its id
-     * @param what it is, without any of the code
-     * @param method the name of the method that it is in; empty if there is none
-     * @param text the whole file with it
+     * @param kind a word for the mutant's id, such as {@code boundary}
+     * @param what a description of the change that quotes no code
+     * @param method the name of the mutated method; empty outside methods
+     * @param text the whole file after the edit
      */
     record Mutation(String file, int line, String kind, String what, String method, String text) {}
 
@@ -108,7 +108,7 @@ final class SourceMutations {
         return all;
     }
 
-    /** PIT tells only a line, and javac may give an operator any line of its statement. So each place there that fits is taken. */
+    /** Returns an edit for each matching place in the statement, since javac may give an operator any of its lines. */
     private List<Mutation> asEdits(String file, MutationDetails details) {
         String mutator = details.getMutator().substring(details.getMutator().lastIndexOf('.') + 1);
         Change change = changeOf(mutator, details.getDescription(), details.getMethod());

@@ -18,7 +18,10 @@ import java.util.stream.Stream;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
 
-/** Decides who gets each Java file of an exercise: by the options, then by the earlier import, then by the code. */
+/**
+ * Assigns a {@link Role} to each Java file of an imported project, which decides whether learners write it, get it or
+ * never see it. Options take precedence over the earlier import, and that over guesses from the code.
+ */
 final class SourceRoles {
     private static final Pattern MODEL = Pattern.compile(
             "(^|-)(model|oracle|reference|ref|solution|sol|expected|correct|teacher|staff|instructor)(-|$)");
@@ -89,7 +92,7 @@ final class SourceRoles {
         }
     }
 
-    /** A class to test is handed out whole. An update need not repeat the starter to change it. */
+    /** Refuses a class to test that learners may not get whole. An update may change it without a new starter. */
     private void requirePublishable(Source tested) {
         boolean differs = folder.inStarter(tested).isPresent()
                 && !folder.isSameInStarter(tested)
@@ -101,11 +104,11 @@ final class SourceRoles {
         }
     }
 
-    /** Even a class without logic is then a part of the answer, unless an otherwise whole starter needs it. */
+    /** Learners write a class that the starter lacks, even without logic, unless a complete starter needs it. */
     private void leaveToLearnersWhatTheStarterLacks() {
         boolean isWhole = written.stream().allMatch(this::isSurelyInStarter);
         List<Source> neededByStarter = folder.reachedFrom(with(Role.GIVEN).stream()
-                .filter(one -> isWhole && folder.starter().stream().anyMatch(begun -> begun.uses(one)))
+                .filter(one -> isWhole && folder.starter().stream().anyMatch(copy -> copy.uses(one)))
                 .toList());
         for (Source source : with(Role.GIVEN)) {
             if (!isSurelyInStarter(source)
@@ -130,7 +133,7 @@ final class SourceRoles {
         with(Role.GIVEN).stream().filter(one -> !isPublic.contains(one)).forEach(one -> roles.put(one, Role.PRIVATE));
     }
 
-    /** An import with a star stays in a visible file, and does not compile if all that it names is gone. */
+    /** A wildcard import in a visible test counts as a use, since it does not compile without its target. */
     private boolean isUsedByVisibleTests(Source source) {
         boolean isBesideLearners =
                 written.stream().anyMatch(one -> one.packageName().equals(source.packageName()));
@@ -141,7 +144,7 @@ final class SourceRoles {
                                         && test.references().importedPackages().contains(source.packageName()));
     }
 
-    /** A guessed starter may be the folder of an autograder, with the only copy of its private classes. */
+    /** A starter that was only guessed may really be an autograder's folder, with the only copy of private classes. */
     private boolean isSurelyInStarter(Source source) {
         return folder.inStarter(source)
                 .filter(copy -> folder.starterFiles().isNamed() || !copy.equals(source))
@@ -166,11 +169,11 @@ final class SourceRoles {
 
     private boolean isPrivateClass(Source source) {
         return !folder.hasTests(source)
-                && earlier.roleOf(source).map(role -> role == Role.PRIVATE).orElseGet(() -> isModel(source));
+                && earlier.roleOf(source).map(role -> role == Role.PRIVATE).orElseGet(() -> isSecondSolution(source));
     }
 
-    /** A second solution that tests compare with. Nothing but its name, or its absence from the starter, tells it from the first. */
-    private boolean isModel(Source source) {
+    /** Whether the class is a second solution that tests compare with, judging by its name and by the starter. */
+    private boolean isSecondSolution(Source source) {
 
         if (!exercise.hasLogic(source)
                 || isSurelyInStarter(source)
@@ -192,7 +195,7 @@ final class SourceRoles {
                                 && Collections.disjoint(source.words(), Set.of("extends", "implements")));
     }
 
-    /** Like {@code ReferenceStack} beside the stub of {@code Stack}, whatever its methods are called. */
+    /** Whether the names pair up like {@code ReferenceStack} and a starter's {@code Stack}, whatever their methods. */
     private boolean isNamedAfterStub(Source source, Source twin) {
         return folder.inStarter(source).isPresent()
                 && isSurelyInStarter(twin)
@@ -232,7 +235,7 @@ final class SourceRoles {
                 .collect(Collectors.toSet());
     }
 
-    /** Whatever learners can see needs the types that it names, and these may name further ones. */
+    /** Gives a role to each type that code visible to learners uses, directly or not. */
     private void followUses() {
         exercise.used().stream()
                 .filter(one -> Logic.isException(exercise.tree(one))
@@ -267,7 +270,7 @@ final class SourceRoles {
             return earlier.roleOf(source).orElse(isToBeTested(source) ? Role.LEARNER : Role.GIVEN);
         }
         Optional<Role> decided = earlier.roleOf(source)
-                .or(() -> folder.inStarter(source).map(begun -> source.hasSameCode(begun) ? Role.GIVEN : Role.LEARNER));
+                .or(() -> folder.inStarter(source).map(copy -> source.hasSameCode(copy) ? Role.GIVEN : Role.LEARNER));
         if (decided.isPresent()) {
             return decided.get();
         } else if (source.hasMarkedSolution()) {
@@ -346,7 +349,10 @@ final class SourceRoles {
         return written;
     }
 
-    /** The class by which a submission is found: if possible one that is in the starter, has a file of its own, and was named first. */
+    /**
+     * The class by which a submission is found. Preferred, in this order, is a class that is in the starter, has its
+     * own file, and was named first with {@code --class}.
+     */
     Source mainClass() {
         return written.stream()
                 .min(Comparator.comparing((Source one) -> folder.inStarter(one).isEmpty())

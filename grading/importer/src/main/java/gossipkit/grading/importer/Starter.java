@@ -20,14 +20,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The files that learners begin with.
+ * The starter that {@code lab import} stores in a lab: the teacher's own, or one generated from the reference.
  *
- * @param files by the paths that learners get
+ * @param files the content of each file, by its path in the handout
  */
 record Starter(SortedMap<String, byte[]> files, Origin origin) {
     private static final int HASH_DIGITS = 12;
 
-    /** Where a starter comes from. Its hash begins with the prefix. */
+    /** Whether the starter was generated, found in the project, or named with {@code --starter}. */
     enum Origin {
         GENERATED("generated-"),
         GUESSED("own-"),
@@ -44,7 +44,7 @@ record Starter(SortedMap<String, byte[]> files, Origin origin) {
         }
     }
 
-    /** The starter that lies beside the reference, or else the reference without its solution. */
+    /** Returns the starter found in the project, or else generates one from the reference. */
     static Starter of(SourceRoles roles, List<Task> tasks) throws IOException {
         ExerciseFolder folder = roles.exercise().folder();
         SortedMap<String, byte[]> files = new TreeMap<>();
@@ -72,7 +72,7 @@ record Starter(SortedMap<String, byte[]> files, Origin origin) {
         return new Starter(files, origin);
     }
 
-    /** Adds the tests of which a guessed starter has another version. */
+    /** Adds the starter's version of each test that differs between the starter and the solution. */
     private static void addOwnTests(SourceRoles roles, Map<String, byte[]> files) throws IOException {
         ExerciseFolder folder = roles.exercise().folder();
         for (Source test : roles.with(Role.TESTS, Role.PRIVATE)) {
@@ -94,7 +94,7 @@ record Starter(SortedMap<String, byte[]> files, Origin origin) {
         }
     }
 
-    /** Declarations alone always compile, so they serve where a file without its marked parts does not. */
+    /** Cuts the marked parts out of each file. If that fails or does not compile, uses a {@link Skeleton}. */
     private static Map<Source, String> generate(List<Source> sources, SourceRoles roles, List<Task> tasks)
             throws IOException {
         Map<Source, String> texts = new LinkedHashMap<>();
@@ -118,7 +118,7 @@ record Starter(SortedMap<String, byte[]> files, Origin origin) {
         return texts;
     }
 
-    /** Where the reference has that class, so that the teacher's build file finds it. */
+    /** The path for a starter class: the same as in the reference, so that the teacher's build file finds it. */
     static String pathOf(Source source, SourceRoles roles) {
         // A private test may lie in a folder that learners do not have.
         Role ofNeighbour = roles.with(Role.TESTS).isEmpty() ? Role.PRIVATE : Role.TESTS;
@@ -132,7 +132,7 @@ record Starter(SortedMap<String, byte[]> files, Origin origin) {
                 .orElse(neighbour.sourceRoot() + source.inPackage());
     }
 
-    /** A member belongs to the first task that names it and its class, or else it alone, or else to the last task. */
+    /** The number of the first task whose tests name the member, preferably with its class; else the last task. */
     private static int taskOf(List<Task> tasks, Source owner, String member) {
         return tasks.stream()
                 .filter(task -> task.words().contains(member))
@@ -141,7 +141,7 @@ record Starter(SortedMap<String, byte[]> files, Origin origin) {
                 .orElse(tasks.size());
     }
 
-    /** By this an update tells whether the teacher has edited the starter in the lab. */
+    /** A hash by which an update detects whether the teacher has edited the lab's starter. */
     String hash() {
         Sha256 hash = new Sha256();
         files.forEach((path, bytes) ->

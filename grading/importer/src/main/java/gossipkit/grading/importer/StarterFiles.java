@@ -16,14 +16,14 @@ import java.util.stream.Collectors;
 import org.apache.commons.io.FilenameUtils;
 
 /**
- * The folder of the teacher's starter, and how the exercise's files other than Java compare with it.
+ * The files in the teacher's starter folder. The import compares them with the project's non-Java files.
  *
- * @param files by their paths in the starter; none if it has no folder of its own
- * @param isNamed whether {@code --starter} names it, which makes all of it public
+ * @param files by their paths in the starter; empty if the starter has no folder of its own
+ * @param isNamed whether {@code --starter} names the folder, which makes all its files public
  */
 record StarterFiles(SortedMap<String, Path> files, boolean isNamed, ExerciseFolder exercise) {
 
-    /** With a build file, it is the whole project that learners get. Without one, it may be only their classes. */
+    /** A starter with a build file is taken as the learners' whole project. Others may hold only their classes. */
     boolean hasBuildFile() {
         return isNamed && files.keySet().stream().anyMatch(BuildFile.NAME.asMatchPredicate());
     }
@@ -85,7 +85,7 @@ record StarterFiles(SortedMap<String, Path> files, boolean isNamed, ExerciseFold
         }
     }
 
-    /** The strings in the code that lead to hidden data, or to data that the starter has in another version or only in part. */
+    /** The string literals that name hidden data files, or data that the starter has changed or only in part. */
     Set<String> stringsOfPrivateData(List<Source> code, ImportOptions options) {
         if (code.stream().noneMatch(OtherFiles::readsFiles)) {
             return Set.of();

@@ -14,14 +14,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Test classes that earn points together. A new lab has a task for each.
+ * A task that {@code lab import} derives from test classes. A new lab has one task for each test class.
  *
- * @param classes their full names
- * @param words the names in them, and in the other classes of the tests that they use
+ * @param classes the full names of the test classes
+ * @param words the tokens in the test classes and in their test helpers
  */
 record Task(String id, List<String> classes, Set<String> words) {
 
-    /** One task for each test class. Those that need little of the learner's classes come first. */
+    /** One task for each test class. Tasks that use the fewest names of the learner's classes come first. */
     static List<Task> of(SourceRoles roles) {
         Map<String, Source> classes = new TreeMap<>();
         for (Source test : roles.with(Role.TESTS, Role.PRIVATE)) {
@@ -62,7 +62,7 @@ record Task(String id, List<String> classes, Set<String> words) {
                 .collect(Collectors.toSet());
     }
 
-    /** {@code deposit} for {@code bank.DepositTest}, or as much more of the name as tells it from the others. */
+    /** Returns the id {@code deposit} for {@code bank.DepositTest}, or a longer form if that id is not unique. */
     private static String idOf(String test, Set<String> all) {
         return Stream.<UnaryOperator<String>>of(Task::shortId, name -> snake(ClassFiles.simpleName(name)))
                 .filter(form ->
@@ -83,7 +83,7 @@ record Task(String id, List<String> classes, Set<String> words) {
         return CheckInfo.kebab(name).replaceAll("^-+|-+$", "").replaceAll("-+", "_");
     }
 
-    /** Adds it to the tasks of a card. If it is there, its points stay. */
+    /** Adds this task to the tasks in lab.yaml. An existing task keeps its points. */
     void addTo(CardEditor items, int points) {
         CardEditor item = items.in(id);
         item.put("class", classes.size() == 1 ? classes.get(0) : classes);
@@ -91,7 +91,7 @@ record Task(String id, List<String> classes, Set<String> words) {
         item.putIfAbsent("points", points);
     }
 
-    /** Those of the checks that its classes have. The course's own hidden checks are not among them. */
+    /** The checks that this task's classes declare. Hidden checks that the course adds are not among them. */
     List<CheckInfo> among(List<CheckInfo> checks) {
         return checks.stream()
                 .filter(check -> classes.contains(check.type().getName()))

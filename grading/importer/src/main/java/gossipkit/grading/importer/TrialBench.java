@@ -11,13 +11,13 @@ import gossipkit.grading.remote.testrunner.CheckAnswer;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Kind;
 import java.util.Optional;
 
-/** Runs checks on one version of a lab's classes after another, all in one warm process in the sandbox. */
+/** Runs an imported lab's checks on its reference, starter and mutants, one after another in one sandboxed process. */
 record TrialBench(Subjects subjects, LinkedSubject.Sandbox sandbox) {
     LinkedSubject link(CompiledSubject compiled) {
         return new LinkedSubject(compiled, Optional.of(sandbox));
     }
 
-    /** Whether a check that runs with its class passes without the others. */
+    /** Whether a check that normally runs together with the rest of its test class passes when it runs alone. */
     boolean passesAlone(LinkedSubject subject, CheckInfo check, long seed, CallLimits limits) {
         return ClassRun.isShared(check)
                 && subject.notCompiled(check).isEmpty()
@@ -28,7 +28,7 @@ record TrialBench(Subjects subjects, LinkedSubject.Sandbox sandbox) {
                         == Kind.PASSED;
     }
 
-    /** A run that loses its process counts as endless. */
+    /** Runs one check. A run that is cut off, or whose process dies, is reported as endless. */
     CheckAnswer run(LinkedSubject subject, CheckInfo check, long seed, CallLimits limits) {
         try {
             CheckAnswer answer = new ClassRun(check, subject, sandbox, seed, limits).answer(0);

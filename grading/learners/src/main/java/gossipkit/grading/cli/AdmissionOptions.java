@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** What a node needs to be let into its cluster: a label, a key, a certificate. */
+/** The options of {@code kit node} for joining a protected cluster: a label, an encryption key and TLS files. */
 final class AdmissionOptions {
 
     @Option(names = "--encrypt", paramLabel = "KEY", description = "The cluster's key, as serf keygen prints it.")

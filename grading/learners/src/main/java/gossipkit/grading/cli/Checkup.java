@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** What a machine has of the things that a kit uses, and what to do about the rest. */
+/** The report of {@code kit doctor}: which tools for the kit this machine has, and how to get the missing ones. */
 final class Checkup {
 
     private static final boolean LINUX = OperatingSystem.LINUX.isCurrent();
@@ -56,7 +56,6 @@ final class Checkup {
         }
     }
 
-    /** Whether nothing is missing that the kit needs. */
     boolean isReady() {
         return ready;
     }

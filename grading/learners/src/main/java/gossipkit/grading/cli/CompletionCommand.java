@@ -10,7 +10,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Parameters;
 
-/** {@code kit completion}. */
+/** {@code kit completion}: prints a shell script for Tab completion. */
 @Command(
         name = "completion",
         description = {

@@ -30,8 +30,8 @@ import java.util.stream.Stream;
  *
  * <p>The kit never searches for a course: a submission could bring its own.
  *
- * @param folder as the user has named it
- * @param byOption whether the commands that the kit suggests need the option too
+ * @param folder the course folder, as the user typed it
+ * @param byOption whether {@code --course} named the folder, so that suggested commands need the option too
  * @param arguments the command line without the option
  */
 record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
@@ -41,11 +41,11 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
 
     private static final String CLASS_PATH = "java.class.path";
 
-    /** Set between the two starts of the kit in one process. */
+    /** A system property, set from the restart with the course until {@link #check} has validated the course. */
     private static final String UNCHECKED = "gossipkit.courseIsUnchecked";
 
     /**
-     * Empty if the command line can run as it is.
+     * Finds the course that the command line or the environment names; empty if no restart is needed.
      *
      * @param variable the value of {@link #VARIABLE}, or null
      * @throws UsageError if the option has no value, or is there twice
@@ -143,7 +143,7 @@ record CourseLaunch(String folder, boolean byOption, List<String> arguments) {
      * After {@link #run}, finds the mistakes that only show with the course on the class path. It does so for all labs,
      * whichever the command is about.
      *
-     * @throws UsageError about the first one
+     * @throws UsageError for the first mistake
      */
     static void check(Equipment equipment, List<String> arguments) {
         if (System.clearProperty(UNCHECKED) != null) {

@@ -11,7 +11,7 @@ import gossipkit.tests.Experiments.Experiment;
 import java.nio.file.Files;
 import java.util.List;
 
-/** What a lab offers after its last point: a page, and the experiments that the page runs. */
+/** Finds a lab's debrief page, and the experiments that {@code kit experiment} runs for that page. */
 record Debrief(Lab lab) {
 
     /** The path of the page from the root of the kit. */
@@ -19,7 +19,7 @@ record Debrief(Lab lab) {
         return "exercise/" + lab + "/DEBRIEF.md";
     }
 
-    /** The line that leads to the page after a grade of all tasks; empty until the grade has all points. */
+    /** The line in a report that points to the page; empty until the learner has full points in all tasks. */
     String pointer(KitFolder kit, GradeReport report) {
         boolean finished = report.passed() && report.score().equals(Points.of(report.maxScore()));
         // The experiments may call the code of any task.

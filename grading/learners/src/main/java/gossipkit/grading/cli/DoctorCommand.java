@@ -4,7 +4,7 @@ import gossipkit.grading.core.base.SearchPath;
 import gossipkit.grading.core.sandbox.IsolatedSubjects;
 import picocli.CommandLine.Command;
 
-/** {@code kit doctor}. */
+/** {@code kit doctor}: checks that this machine has the tools that the kit needs. */
 @Command(
         name = "doctor",
         description = "Show what this machine has for the kit, and how to get what is missing.",

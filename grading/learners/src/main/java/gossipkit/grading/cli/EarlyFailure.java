@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-/** Shows one failure while the grade is still running. Standard error gets it, so the report stays the same. */
+/** Shows one failure while {@code kit grade} still runs. It prints to standard error, so the report stays the same. */
 final class EarlyFailure implements Progress {
 
     private final Terminal terminal;
@@ -59,7 +59,7 @@ final class EarlyFailure implements Progress {
         line.ended(done, total);
     }
 
-    /** Not every TODO throws, and the failure of a task that is not begun would lead the learner astray. */
+    /** Skips tasks that may not be begun: not every TODO throws, and such a failure would mislead the learner. */
     @Override
     public void tested(CheckResult result) {
         if (shown.isEmpty()
@@ -81,7 +81,7 @@ final class EarlyFailure implements Progress {
                 .flush();
     }
 
-    /** A stored run was shortened, so it may find a bug that the grade's own runs miss. */
+    /** Tells the user if the failure shown early passes in the grade. A stored run can find a bug that others miss. */
     void noteIfPassedIn(GradeReport report) {
         line.close();
         report.allChecks()

@@ -10,12 +10,12 @@ import java.nio.file.InvalidPathException;
 import java.util.List;
 import java.util.Optional;
 
-/** Turns whatever ended a command into a message for the user, and an exit status. */
+/** Turns whatever ended a command into a message for the user, and an exit code. */
 public final class ErrorLine {
 
     private ErrorLine() {}
 
-    /** Prints the line, and returns the status. */
+    /** Prints the message, and returns the exit code. */
     public static int print(Throwable failure, PrintWriter err) {
         err.println("kit: " + text(failure));
         if (Boolean.getBoolean(InheritedSettings.DEBUG)) {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code kit experiment}. */
+/** {@code kit experiment}: runs one experiment of a lab's debrief on the learner's code. */
 @Command(
         name = "experiment",
         description = "Run an experiment from a lab's DEBRIEF.md on your finished code.",
@@ -49,7 +49,7 @@ final class ExperimentCommand extends Subcommand {
         Subject subject = equipment.subjects().parse(argument);
         SubjectChoice choice = new SubjectChoice(equipment, isolation, Optional.of(subject), terminal.err());
         subject.lab().requireCodeFor("experiment");
-        // A path tells its lab only once it is read.
+        // The lab of a path is known only after its sources are read.
         Experiment experiment = experiment(new Debrief(subject.sources().lab()));
         List<String> lines = new CopyOnWriteArrayList<>();
         Optional<Failure> failure = choice.with(subject, loaded -> run(experiment, loaded, lines));

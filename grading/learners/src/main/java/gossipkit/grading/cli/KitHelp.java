@@ -48,7 +48,7 @@ final class KitHelp implements IHelpSectionRenderer {
                 .forEach(usage -> usage.exitCodeListHeading("%nExit codes:%n").commandListHeading("%nCommands:%n"));
     }
 
-    /** What help says of this kit: {@code ${bundle:subjects}} are the subjects that learners do not have. */
+    /** Texts that the help refers to. {@code ${bundle:subjects}} lists the subjects that only instructors have. */
     private static ResourceBundle words(KitFolder folder) {
         return new ListResourceBundle() {
             @Override

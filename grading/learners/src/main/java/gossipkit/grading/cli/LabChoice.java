@@ -18,18 +18,18 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Finds the learner's class that a command means when it names no subject, and the lab where a subject has several.
+ * Chooses the lab and the code for a command that names no subject, or whose subject has code of several labs.
  *
  * @param err is told which lab was chosen, if several fit
  */
 record LabChoice(Equipment equipment, PrintWriter err) {
 
-    /** The id of a check starts with the id of its item. */
+    /** The id of a check starts with the id of its task. */
     static String itemOf(String checkId) {
         return checkId.replaceFirst("\\..*", "");
     }
 
-    /** The labs that have an item of that name; for that of the guarantees, those that have any. */
+    /** The labs that have a task with that id. The id of the guarantees matches each lab that has guarantees. */
     static List<Lab> withItem(String itemId) {
         return Labs.all().stream()
                 .filter(lab -> lab.item(itemId).isPresent()
@@ -39,7 +39,7 @@ record LabChoice(Equipment equipment, PrintWriter err) {
                 .toList();
     }
 
-    /** @throws UsageError if the course has dropped that item */
+    /** @throws UsageError if the course has dropped the task */
     static void requireSet(Lab lab, String itemId) {
         if (lab.terms().drops(itemId)) {
             throw new UsageError("this course does not grade "
@@ -48,7 +48,7 @@ record LabChoice(Equipment equipment, PrintWriter err) {
         }
     }
 
-    /** The learner's class of the default lab. */
+    /** The learner's code of the default lab. */
     Subject usual() {
         return ownClass(Labs.flagship());
     }
@@ -63,7 +63,7 @@ record LabChoice(Equipment equipment, PrintWriter err) {
         return subject;
     }
 
-    /** A path may hold several labs. This is the one that was graded there last. */
+    /** A path may hold several labs. Returns its code for the lab that was last graded at that path. */
     Subject asLastGraded(Subject named) {
         return named.isOfKit()
                 ? named
@@ -72,7 +72,7 @@ record LabChoice(Equipment equipment, PrintWriter err) {
                         .orElse(named);
     }
 
-    /** Of the labs at a path, the one with that check. If several have it, the one in which it failed there. */
+    /** Picks the lab at a path that has the check. If several have it, prefers the lab in which it failed. */
     Subject forRun(Subject named, String checkId, Optional<Token> token) {
         if (named.isOfKit()) {
             return named;
@@ -113,7 +113,7 @@ record LabChoice(Equipment equipment, PrintWriter err) {
                 "check " + token.checkId());
     }
 
-    /** The command for each lab that the learner has begun, if the graded one is untouched. */
+    /** If the graded lab is untouched, a hint with the grade command for each lab that the learner has begun. */
     String begunInstead(Lab graded) {
         Starters starters = new Starters(equipment.kit());
         if (starters.isBegun(graded)) {

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The failing runs of the latest grades, so that nobody has to type a token.
+ * Stores the failing runs of the latest grades, so that {@code kit replay} needs no token.
  *
  * @param file has one line per grade, newest first
  */
@@ -36,10 +36,10 @@ public record LastGrades(Path file) {
     private static final int FIELDS = 5;
 
     /**
-     * One grade.
+     * One stored grade of a subject.
      *
      * @param subject an argument that names the subject from any folder
-     * @param items the ids of the items that were graded, or of the checks that failed as tests
+     * @param items the ids of the tasks that were graded, or of the checks that failed as tests
      * @param mistakes the failing runs of written code, in the order of the report
      * @param unwritten the runs that stopped at a TODO
      */
@@ -55,7 +55,7 @@ public record LastGrades(Path file) {
             return isAt(other) && lab.equals(other.lab());
         }
 
-        /** Whether it has the same name or path. A path may hold several labs. */
+        /** Whether this grade is of a subject with the same name or path, in any lab. */
         boolean isAt(Subject other) {
             return subject.equals(argumentFor(other));
         }
@@ -76,7 +76,7 @@ public record LastGrades(Path file) {
         }
     }
 
-    /** The run in which that check failed when its item was last graded. */
+    /** The run in which that check failed when its task was last graded. */
     Optional<Token> failure(Subject subject, String checkId) {
         return newestFailure(gradesOf(subject), checkId);
     }
@@ -105,8 +105,8 @@ public record LastGrades(Path file) {
     /**
      * Stores the failing runs of a report.
      *
-     * @return the report with the check's name in place of each token, where the name now repeats the same run. The
-     *     report on a path keeps its tokens: its author reads it on another machine
+     * @return the report with the check's name in place of each token, where the name now repeats the same run. A
+     *     report on a path keeps its tokens, because the code's author reads it on another machine
      */
     GradeReport remember(Subject subject, GradeReport report) {
         Grade grade = gradeOf(subject, report);

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The script that started this process and waits for it: {@code grading/kit}, {@code kit.cmd} or {@code grade.sh}. A JVM
- * that cannot start ends with status 1, which also means "not passed". So the script asks for statuses that no JVM has,
- * and maps them back.
+ * Cooperates with the script that started this process: {@code grading/kit}, {@code kit.cmd} or {@code grade.sh}. A JVM
+ * that cannot start exits with 1, which also means "not passed". So the script has the kit add an offset to its exit
+ * codes, and subtracts the offset again.
  */
 final class LauncherScript {
 
@@ -18,12 +18,15 @@ final class LauncherScript {
 
     private LauncherScript() {}
 
-    /** The status to end this process with, for the status that the user is to get. */
+    /** Adds the script's offset to an exit code other than 0. */
     static int encode(int status) {
         return status == ExitStatus.OK.code() ? status : status + STATUS_OFFSET;
     }
 
-    /** Ends this process when the script is gone: a script cannot pass on {@code kill -9}. Windows gives an orphan no new parent, so there it cannot be seen. */
+    /**
+     * Ends this process when the script is gone, because a script cannot pass on {@code kill -9}. Does nothing on
+     * Windows, where an orphan gets no new parent.
+     */
     static void follow() {
         Optional<Long> script = STATUS_OFFSET == 0 || OperatingSystem.WINDOWS.isCurrent() ? Optional.empty() : parent();
         script.ifPresent(pid -> new DaemonThread("launcher-watch", () -> haltAfter(pid)).start());

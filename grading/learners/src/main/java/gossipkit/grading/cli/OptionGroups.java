@@ -22,12 +22,12 @@ final class OptionGroups {
 
     private OptionGroups() {}
 
-    /** The first line of the help. That of a long command does not repeat each option. */
+    /** The first line of the help. For a command with option groups, the line omits the options. */
     static String synopsis(Help help) {
         return groupsOf(help).isEmpty() ? help.synopsis(help.synopsisHeadingLength()) : help.abbreviatedSynopsis();
     }
 
-    /** Shows each option once. One that no group names comes after the groups. */
+    /** Shows each option once. Options without a group come after the groups. */
     static String render(Help help) {
         List<OptionSpec> rest = new ArrayList<>(help.commandSpec().options());
         rest.removeIf(OptionSpec::hidden);

@@ -12,7 +12,7 @@ import gossipkit.grading.report.html.ReplayPage;
 import gossipkit.tests.TracedRun;
 import java.util.List;
 
-/** Chooses the page of {@code kit replay --html}: the run of a cluster is played, any other is listed step by step. */
+/** Builds the page of {@code kit replay --html}: an animation for a cluster run, or else a list of the steps. */
 final class ReplayHtml {
 
     private ReplayHtml() {}

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the arguments of {@code kit replay} name.
+ * Resolves the arguments of {@code kit replay} to the code and the runs to repeat.
  *
  * @param tokens the runs to repeat; empty if only a check is known
  * @param check the check to run anew, if there are no tokens
  * @param remembered whether the tokens come from the last grade, so that the name of a check repeats its run
- * @param seed for the check, if it stands in for a token of an earlier release
+ * @param seed the seed for the check, if the check replaces a token of an earlier release
  */
 record ReplayTarget(
         Subject subject, List<Token> tokens, Optional<CheckInfo> check, boolean remembered, Optional<Long> seed) {

@@ -12,7 +12,6 @@ final class ScenarioOptions {
 
     private ScenarioOptions() {}
 
-    /** Adds the options to the command. */
     static void addTo(CommandSpec spec) {
         for (Key key : Key.all()) {
             spec.addOption(OptionSpec.builder("--" + key.word())
@@ -24,7 +23,7 @@ final class ScenarioOptions {
         }
     }
 
-    /** What the command line says with these options. */
+    /** The scenario settings that the user gave with these options. */
     static List<Said> said(CommandSpec spec) {
         List<Said> said = new ArrayList<>();
         for (Key key : Key.all()) {

@@ -37,7 +37,7 @@ import java.util.function.BiFunction;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 
-/** Runs and prints simulations: one scenario, one with several values of a key, or the claims about gossip. */
+/** Runs and prints the modes of {@code kit simulate}: one scenario, a comparison, or the claims about gossip. */
 final class Simulations {
 
     private static final int SCHEMA = 1;
@@ -58,7 +58,7 @@ final class Simulations {
 
     /**
      * @param other another lab whose members run in the same processes
-     * @param html where a page goes that plays the run
+     * @param html the file for an animation of the run
      */
     ExitStatus runOnce(Scenario scenario, Optional<Lab> other, Optional<Path> html, boolean csv) throws Ungradable {
         ClusterRun run = subject.with(subject.starter(Labs.flagship()), other, members -> run(members, scenario, html));
@@ -80,7 +80,7 @@ final class Simulations {
             int length = (int) scenario.length().toSeconds();
             run = runner.run(now -> progress.ended((int) (now / MILLIS_PER_SECOND), length));
         }
-        recording.ifPresent(film -> OutputFolder.writeFile(html.orElseThrow(), AnimationPage.of(run, film)));
+        recording.ifPresent(recorded -> OutputFolder.writeFile(html.orElseThrow(), AnimationPage.of(run, recorded)));
         return run;
     }
 
@@ -111,7 +111,7 @@ final class Simulations {
     /**
      * Measures the claims about the lab of the subject, or all if none was chosen.
      *
-     * @param write whether to make the page of them, too
+     * @param write whether to write the results to their documentation page too
      */
     ExitStatus claims(Lab chosen, boolean write) throws Ungradable {
         List<Lab> all = Claims.labs();

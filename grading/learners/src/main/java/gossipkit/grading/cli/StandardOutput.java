@@ -13,10 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
-/** The standard output of the commands. Unlike {@code System.out}, it remembers that something was not written. */
+/** The standard output of the commands. Unlike {@code System.out}, it reports a failed write in the exit code. */
 final class StandardOutput extends OutputStream {
 
-    /** A reader such as {@code head} has seen enough: nothing is lost. */
+    /** Matches the error when a reader such as {@code head} has closed the pipe, which is no failure. */
     private static final Pattern READER_LEFT =
             Pattern.compile("(?i)broken pipe|pipe is being closed|pipe has been ended");
 
@@ -31,8 +31,8 @@ final class StandardOutput extends OutputStream {
     }
 
     /**
-     * A console of Windows has a code page of its own; files and pipes get UTF-8. Java 17 has a property only for a
-     * console. Later ones always have another, which repeats {@code native.encoding} unless there is a console.
+     * A Windows console has its own code page; files and pipes get UTF-8. Java 17 sets {@code sun.stdout.encoding} for
+     * a console. Later versions set {@code stdout.encoding}, which equals {@code native.encoding} without a console.
      */
     static Charset charset(String stream, Properties system) {
         String console = system.getProperty(stream + ".encoding", "");
@@ -64,8 +64,8 @@ final class StandardOutput extends OutputStream {
     /**
      * Writes what is still buffered.
      *
-     * @param status that of the command
-     * @return that status, or a fault if some output is lost
+     * @param status the command's exit code
+     * @return that exit code, or the code of a fault if some output was lost
      */
     int finish(int status, PrintWriter err) {
         writer.flush();

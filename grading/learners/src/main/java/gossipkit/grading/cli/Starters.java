@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tells which labs the learner has begun, without compiling them.
+ * Tells which labs the learner has begun, by comparing the sources with the starters. It compiles nothing.
  *
  * @param kit the learner's repository
  */
@@ -81,7 +81,7 @@ public record Starters(KitFolder kit) {
                 .orElse("");
     }
 
-    /** The checksum of that lab's starter. One of an earlier release is converted, if the starter is unchanged. */
+    /** The checksum of the lab's starter. An earlier release's checksum is converted, if the starter is unchanged. */
     public Optional<String> handedOut(Lab lab) throws IOException {
         Path file = kit.root().resolve(FILE);
         if (!Files.exists(file)) {
@@ -93,7 +93,7 @@ public record Starters(KitFolder kit) {
                 .map(kept -> kept.equals(checksumWithComments(lab, sources)) ? checksum(sources) : kept);
     }
 
-    /** Without white space, which git and editors change on their own. */
+    /** Joins the sources without white space, which git and editors change on their own. */
     private static String code(List<String> sources) {
         return sources.stream().map(text -> text.replaceAll("\\s", "")).sorted().collect(Collectors.joining());
     }

@@ -8,7 +8,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** A command of the kit. picocli fills in the options of the subclass, and then calls it. */
+/** The base class of the kit's commands. picocli fills in the options of the subclass, and then calls it. */
 public abstract class Subcommand implements Callable<Integer> {
 
     protected Equipment equipment;
@@ -21,7 +21,7 @@ public abstract class Subcommand implements Callable<Integer> {
         terminal = new Terminal(own);
     }
 
-    /** Gives the command what it works with, before it is called. */
+    /** Injects the command's dependencies, before it is called. */
     final Subcommand using(Equipment ofKit) {
         equipment = ofKit;
         return this;

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code kit survivors}. */
+/** {@code kit survivors}: lists the mutants that the learner's own tests do not kill. */
 @Command(
         name = "survivors",
         description = {

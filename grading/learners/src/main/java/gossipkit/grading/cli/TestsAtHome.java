@@ -26,7 +26,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A learner's tests, run on the learner's own class under the instructor's rules. Only a tests-only lab has mutants here. */
+/**
+ * A local run of a learner's tests on the learner's own code, under the instructor's rules. It shows which tests would
+ * not be graded. Mutants take part only in a lab where learners write only tests.
+ */
 record TestsAtHome(Lab lab, TestResults results) {
 
     static final long SEED = 1;
@@ -64,7 +67,7 @@ record TestsAtHome(Lab lab, TestResults results) {
         try {
             SubjectSources own = subjects.starter(lab).sources().base().named("your class");
             CompiledSubject compiled = subjects.compile(own);
-            // This says what is wrong if it has not the lab's constructor or interface.
+            // Loading reports a class that lacks the lab's constructor or interface.
             subjects.load(compiled).close();
             Implementation mine = new Implementation(compiled);
             return new TestBench(own, List.of(mine), mine, List.of());
@@ -73,7 +76,7 @@ record TestsAtHome(Lab lab, TestResults results) {
         }
     }
 
-    /** All that would score nothing; empty if there is nothing to say. */
+    /** Runs the tests, and describes those that would earn no points; empty if there is no warning. */
     static String warnings(Equipment equipment, Lab lab, Progress progress, Paint paint) {
         try {
             return run(equipment, lab, SEED, progress).warnings(paint);

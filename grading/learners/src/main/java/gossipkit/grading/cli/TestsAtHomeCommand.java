@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code kit grade-tests} in a kit without mutants. */
+/** {@code kit grade-tests} in a learner's handout: runs the learner's tests locally, and gives no points. */
 @Command(
         name = "grade-tests",
         description = {

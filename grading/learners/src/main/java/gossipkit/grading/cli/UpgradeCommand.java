@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code kit upgrade}. */
+/** {@code kit upgrade}: moves and rewrites files that were written for an earlier release. */
 @Command(
         name = "upgrade",
         description = "Move and rewrite files that you wrote for an earlier release of the kit, and show each change.",

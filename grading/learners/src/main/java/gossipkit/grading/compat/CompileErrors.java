@@ -19,7 +19,7 @@ import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/** Finds what an upgrade could not rewrite, by compiling sources against this kit. Nothing of them runs. */
+/** Finds what {@code kit upgrade} could not rewrite, by compiling the sources against this kit. It runs no code. */
 final class CompileErrors {
 
     private static final String MAIN = "src/main/java";

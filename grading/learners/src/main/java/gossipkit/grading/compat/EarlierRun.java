@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What to replay for a token or check name of an earlier release that no check of this kit accepts.
+ * Translates a token or check name of an earlier release into a run that {@code kit replay} can repeat.
  *
  * @param run a token or check name of this kit
  * @param seed the seed of the old token, if {@code run} is a check name that stands in for it

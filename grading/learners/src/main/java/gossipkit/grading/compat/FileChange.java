@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What an upgrade does to one file.
+ * The change that {@code kit upgrade} makes to one file: a move, new content, or both.
  *
  * @param to the same as {@code from} if the file stays
  * @param charset turns the file's bytes into text and back without loss
@@ -25,7 +25,7 @@ record FileChange(Path from, Path to, Charset charset, String before, String aft
     private static final Pattern QUIZ_ANSWER = Pattern.compile("(?m)^[^#\\n]*[A-Za-z]");
     private static final int LINE_CHARS_MAX = 200;
 
-    /** @return empty if the file is right as it is */
+    /** @return empty if the file needs no change */
     static Optional<FileChange> of(Path file) throws IOException {
         Path to = OldPlace.newPlaceOf(file).orElse(file);
         boolean java = file.toString().endsWith(".java");
@@ -54,7 +54,7 @@ record FileChange(Path from, Path to, Charset charset, String before, String aft
         return !from.equals(to);
     }
 
-    /** Whether it would replace a file with other content. An answer sheet without answers may be replaced. */
+    /** Whether the move would replace a file with other content. An answer sheet without answers may be replaced. */
     boolean collides() throws IOException {
         if (!moves() || Files.notExists(to)) {
             return false;
@@ -73,12 +73,12 @@ record FileChange(Path from, Path to, Charset charset, String before, String aft
             try {
                 Files.delete(from.getParent());
             } catch (DirectoryNotEmptyException stillInUse) {
-                // The folder goes with its last file.
+                // The folder is deleted only when its last file has moved.
             }
         }
     }
 
-    /** The lines that go, then those that come, each with its sign. */
+    /** The removed lines and then the added lines, each with its diff sign. */
     List<String> lines() {
         return Stream.concat(onlyIn(before, after, "- "), onlyIn(after, before, "+ "))
                 .toList();

@@ -5,10 +5,10 @@ import gossipkit.grading.core.base.Seed;
 import java.math.BigInteger;
 import java.util.Optional;
 
-/** {@code --hidden-seed NUMBER}: the number itself is the seed, so the runs are those of the first release. */
+/** Supports the first release's {@code --hidden-seed NUMBER}, where the number itself is the seed. */
 public final class NumberSeed {
 
-    /** It does not repeat the number, since logs are often public. */
+    /** The warning does not repeat the number, since logs are often public. */
     public static final String WARNING = "--hidden-seed NUMBER is weak: a number can be guessed, and other users of"
             + " this machine can read the command line. Use --hidden-seed FILE; " + KitCommand.of("hidden-seed")
             + " makes a secret";
@@ -32,7 +32,6 @@ public final class NumberSeed {
                 .orElse(derived);
     }
 
-    /** The hidden seed that this number gives. */
     public static Seed of(long number) {
         return seedOf(PREFIX + number);
     }

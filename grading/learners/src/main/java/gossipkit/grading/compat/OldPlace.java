@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A place where the first release kept files that belong to the lab swim, and where they belong in this kit. */
+/** A folder in which the first release kept files of the lab swim, and where {@code kit upgrade} moves them. */
 public enum OldPlace {
     HIDDEN_CHECKS("tests/src/main/java/gossipkit/tests/hidden", ".+", "../swim/hidden"),
     CHECKS("tests/src/main/java/gossipkit/tests/items", ".+", "../swim"),
@@ -60,7 +60,7 @@ public enum OldPlace {
         return Optional.of(Path.of(parts.group(1), newFolder, parts.group(2)).normalize());
     }
 
-    /** That scenario, or the one that has moved away from there. */
+    /** Returns the path of a scenario file, or its new path if the file has moved. */
     public static Path scenario(Path file, Consumer<String> notices) {
         Optional<Path> moved = SCENARIOS.moved(file).filter(there -> Files.notExists(file) && Files.exists(there));
         moved.ifPresent(there -> notices.accept(file + " has moved: use --scenario " + there));
@@ -68,9 +68,9 @@ public enum OldPlace {
     }
 
     /**
-     * Tells of the files in old places of that kit, which no command would use.
+     * Warns about files that are still in an old folder of the kit, where no command uses them.
      *
-     * @throws UsageError if checks are among them: no grade would be the one that their author wants
+     * @throws UsageError if checks are among those files, because grades without these checks would be wrong
      */
     public static void report(KitFolder kit, Consumer<String> notices) {
         for (OldPlace place : List.of(HIDDEN_CHECKS, CHECKS, BONUS_CHECKS)) {

@@ -7,7 +7,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Rewrites Java that was written for the first release. Java for this kit stays as it is. */
+/** Rewrites Java source of the first release for {@code kit upgrade}. Source for this release stays unchanged. */
 public final class OldSource {
 
     /** Each old name of a type or package, followed by the new one. The first that matches counts. */
@@ -58,7 +58,7 @@ public final class OldSource {
         }
     }
 
-    /** The enums {@code Rule} and {@code Item} are ids in a lab's card. */
+    /** Replaces constants of the old enums {@code Rule} and {@code Item} with their string ids from lab.yaml. */
     private void replaceRulesAndItems() {
         String imported = "import static gossipkit\\.tests\\.(Rule|Item)\\.(\\w+|\\*);";
         List<MatchResult> constants =

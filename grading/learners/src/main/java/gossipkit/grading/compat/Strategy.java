@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A value of {@code simulate --strategy} and of the scenario key {@code strategy}: a lab, with settings. */
+/** A value of the deprecated {@code simulate --strategy}, mapped to the lab and the settings that replace it. */
 public enum Strategy {
     PUSH(Map.of("pull-every", Strategy.NEVER)),
     PULL(Map.of("pull-every", 1)),
@@ -107,7 +107,7 @@ public enum Strategy {
         return this == SWIM ? Labs.flagship() : Labs.of(RUMOUR);
     }
 
-    /** What the user said, as it applies to this strategy's lab. */
+    /** The user's settings plus this strategy's own, without the settings that its lab does not have. */
     public List<Said> applyTo(List<Said> said) {
         List<Said> all = new ArrayList<>();
         for (Key key : Key.all()) {

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
-/** {@code simulate --compare} without a value: every {@link Strategy} on the same seeds, at three loss rates. */
+/** The deprecated {@code simulate --compare} without a value: runs every {@link Strategy} at three loss rates. */
 public final class StrategyComparison {
 
     /** Tells the user which options replace this form of the command. */
@@ -54,16 +54,15 @@ public final class StrategyComparison {
         return compared.filter(String::isEmpty).isPresent() && lab.id().equals(Labs.FLAGSHIP) && !stacked;
     }
 
-    /** How many runs it takes. */
     public int runs() {
         return Strategy.values().length * LOSS_PERCENT.size() * seeds;
     }
 
     /**
-     * Runs them all, and returns what to print.
+     * Runs all strategies on the same seeds, and returns what to print.
      *
      * @param subjects make the members of both labs
-     * @param done hears after each run how many are over
+     * @param done receives the number of finished runs after each run
      */
     public String run(List<LoadedSubject> subjects, boolean json, IntConsumer done) {
         Series series = new Series(subjects, swim.settings().members(), seeds, done);

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Numbers the calls of one run, and finds the one that failed. */
+/** Numbers the calls to the learner's code in one run, and finds the failing call, so a debugger can stop there. */
 final class CallLog {
 
     private final List<Call> calls = new ArrayList<>();
@@ -78,7 +78,7 @@ final class CallLog {
                 .map(call -> calls.get(call.ordinal() - 1));
     }
 
-    /** Forgets the calls after that one, such as those of later tries. */
+    /** Forgets the calls after the given number, such as calls of later tries. */
     void endWith(int number, boolean returned) {
         calls.subList(number, calls.size()).clear();
         unfinished = returned ? null : calls.get(number - 1);

@@ -19,10 +19,10 @@ import gossipkit.grading.remote.host.DebugStop;
 import gossipkit.grading.remote.testrunner.CheckAnswer;
 import java.util.Optional;
 
-/** Stops in one call of a run. A first replay finds that call, and a second one stops there. */
+/** Stops in one call for {@code kit replay --debug-port}. A first replay finds the call, and a second stops there. */
 public final class DebuggedRun {
 
-    /** In place of a call's number, which starts at 1. */
+    /** Selects the failing call. The numbers of other calls start at 1. */
     public static final int FAILING_CALL = 0;
 
     static final String ANNOUNCEMENT = "  The debugger will stop in ";

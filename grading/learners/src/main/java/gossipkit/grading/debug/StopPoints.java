@@ -18,8 +18,8 @@ import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
 /**
- * Puts a {@link DebugStop} at the start of each method that a test can call. It is thrown there, and not in the
- * grader, so that the debugger opens the learner's source with the arguments in view.
+ * Puts a {@link DebugStop} at the start of each method that a test can call. The exception is thrown there, and not in
+ * the grader, so that the debugger opens the learner's source with the arguments in view.
  */
 final class StopPoints {
 

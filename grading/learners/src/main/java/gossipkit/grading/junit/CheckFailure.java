@@ -3,8 +3,8 @@ package gossipkit.grading.junit;
 import org.opentest4j.AssertionFailedError;
 
 /**
- * The failure of a red test. Maven prints its stack trace, and then its message again in a summary. So the message is
- * one line, and the stack trace has the explanation.
+ * A failed check, as JUnit and Maven see it. Maven prints the stack trace, and then the message again in a summary. So
+ * the message is one line, and the stack trace has the explanation.
  */
 final class CheckFailure extends AssertionFailedError {
 
@@ -19,7 +19,7 @@ final class CheckFailure extends AssertionFailedError {
         setStackTrace(place);
     }
 
-    /** Surefire's XML takes all before the first colon for the type. */
+    /** Surefire's XML report treats the text before the first colon as the type. */
     @Override
     public String toString() {
         return getClass().getSimpleName() + ": " + explanation;

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.platform.engine.ConfigurationParameters;
 
 /**
- * The code and the checks that a Maven command in a checkout asks for.
+ * The code and the checks that a Maven test run in a checkout of the kit asks {@link ChecksEngine} to run.
  *
  * @param byName whether the command has {@code -Dtest}
  */
@@ -54,7 +54,6 @@ record CheckSelection(Subject subject, CheckCatalogue catalogue, boolean byName)
         return subject instanceof Subject.Mutant mutant ? mutant.mutant().bonus() : byName;
     }
 
-    /** Says whose code is tested. */
     String describe() {
         return "the checks of " + subject.lab() + " on " + code();
     }

@@ -6,15 +6,13 @@ import gossipkit.grading.core.submission.KitFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The files of one lab's quiz. */
+/** The paths of the files of one lab's quiz: the questions, the answer sheet and the answer keys. */
 public record Quiz(KitFolder kit, Lab lab) {
 
-    /** Whether the kit has this quiz. */
     public boolean exists() {
         return Files.exists(page());
     }
 
-    /** The questions. */
     public Path page() {
         return kit.instructions(lab).resolve("QUIZ.md");
     }
@@ -24,7 +22,7 @@ public record Quiz(KitFolder kit, Lab lab) {
         return kit.instructions(lab).resolve("quiz.txt");
     }
 
-    /** The explained answers that learners have: to all questions, or to the first ones. */
+    /** The answer key that learners get. It explains all questions, or only the first ones. */
     public Path learnersKey() {
         return kit.instructions(lab).resolve("quiz-answers.json");
     }

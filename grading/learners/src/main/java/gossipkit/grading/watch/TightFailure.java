@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A failure in a low window: what was expected and found, the end of the diagram, and the newest hint. */
+/** Fits a failure into a short {@code kit watch} window: the finding, the end of the diagram and the newest hint. */
 final class TightFailure {
 
-    /** The names of the members, a line for what is left out, and the last steps. */
+    /** Room for the members' names, a line that marks omitted steps, and the last steps. */
     private static final int DIAGRAM_ROWS_MIN = 4;
 
     private final Paint paint;

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Follows {@code course.yaml}, and keeps a grader with its newest settings. */
+/** Follows {@code course.yaml} for {@code kit watch}, and keeps a grader with the newest settings. */
 public final class WatchedCourse {
 
     private final Optional<Path> file;

@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The lines of a mutant that have its mistake: those that its diff changes or adds. A change may leave no line that runs,
- * since it only deletes, or lies inside a longer statement. Then the nearest running line on each side counts.
+ * Finds the lines that a mutant's diff changes or adds, to see whether a grade points to them. If none of them has
+ * instructions, as after a pure deletion, the nearest line with instructions on each side counts instead.
  */
 final class ChangedLines {
 

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Matches mutants with the classic mistakes of their lab. */
+/** Matches mutants with the classic mistakes of their lab, so that the mutation report can show an example of each. */
 public final class ClassicMutants {
 
     private ClassicMutants() {}
 
-    /** The mutants of the exercise sheet. A lab without any gets one mutant for each classic mistake, if one fits. */
+    /** The mutants with the origin {@code sheet}. If there are none, one fitting mutant for each classic mistake. */
     public static List<MutantResult> among(List<MutantResult> results, Lab lab) {
         List<MutantResult> ofSheet = results.stream()
                 .filter(result -> result.mutant().origin().equals("sheet"))
@@ -31,7 +31,7 @@ public final class ClassicMutants {
                 .toList();
     }
 
-    /** A mutant may fail the checks of several mistakes. Its own is the one with its task and its rule. */
+    /** Of the classic mistakes whose checks the mutant fails, the one that best matches its rule and its task. */
     static Optional<ClassicMistake> mistakeOf(MutantResult result) {
         KnownMutant mutant = result.mutant();
         return Labs.whole(mutant.lab().id()).classicMistakes().stream()
@@ -41,7 +41,7 @@ public final class ClassicMutants {
                         .thenComparing(mistake -> sharesTask(mistake, mutant)));
     }
 
-    /** The first failing check of its classic mistake, or else of its declared task, or else of all. */
+    /** The killer to show: a check of the mutant's classic mistake, else of its declared task, else any killer. */
     public static Optional<String> killerOf(MutantResult result) {
         List<String> ofMistake = mistakeOf(result).map(ClassicMistake::checks).orElse(List.of());
         List<String> ofTask = result.killedBy().stream()

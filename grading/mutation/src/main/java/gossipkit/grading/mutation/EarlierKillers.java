@@ -10,7 +10,7 @@ import java.util.Map;
 import net.jqwik.api.Property;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** The checks that killed each mutant before an edit. They only decide what runs first, so they may be out of date. */
+/** Remembers which checks killed each mutant, so that they run first next time. Outdated entries only cost time. */
 final class EarlierKillers {
 
     /** A constant in place of the hashes of checks and code, so that the entries stay valid after an edit. */
@@ -43,7 +43,7 @@ final class EarlierKillers {
                         .toList();
     }
 
-    /** Stands for a check's cost. A measured time would make the order depend on the load. */
+    /** The number of tries estimates a check's cost. A measured time would make the order depend on the load. */
     private static int tries(CheckInfo check) {
         return AnnotationSupport.findAnnotation(check.method(), Property.class)
                 .map(property -> property.tries() == Property.TRIES_NOT_SET ? Integer.MAX_VALUE : property.tries())

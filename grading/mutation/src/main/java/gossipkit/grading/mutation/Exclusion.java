@@ -9,7 +9,7 @@ public record Exclusion(Kind kind, String reason) {
 
     private static final Pattern QUOTATION = Pattern.compile("[\"“]([^\"”]*)[\"”]?");
 
-    /** What is claimed. A later kind admits more than an earlier one. */
+    /** What the exclusion claims. After {@code NONE}, the kinds go from the strongest claim to the weakest. */
     public enum Kind {
         NONE("without a kind", "The reason names no kind, so the kit checks nothing of it."),
         EQUIVALENT("equivalent", "No input shows a difference."),
@@ -49,7 +49,7 @@ public record Exclusion(Kind kind, String reason) {
         return new Exclusion(Kind.NONE, text);
     }
 
-    /** What the kit can say against it, and what to do then. */
+    /** An error message with a remedy, if the exclusion lacks a reason or its claim is refuted. */
     public Optional<String> error(String instructions, boolean hasWitness) {
         if (reason.isEmpty()) {
             return Optional.of("the exclusion has a kind, but no reason. Write one after the colon");

@@ -1,9 +1,8 @@
 package gossipkit.grading.mutation;
 
-/** A mutant with its points, its verdict, and the check that kills it. */
+/** A mutant as the mutation report shows it in detail: its points, whether it would pass, and a check that kills it. */
 public record ExplainedMutant(MutantResult result, MutantVerdict verdict) {
 
-    /** The mutant's id. */
     public String id() {
         return result.mutant().id();
     }
@@ -18,7 +17,7 @@ public record ExplainedMutant(MutantResult result, MutantVerdict verdict) {
                                 : "no check (" + result.status() + ")");
     }
 
-    /** How many more checks kill it, if one does. */
+    /** How many checks besides the shown one kill the mutant, in words. The mutant must have a killer. */
     public String otherKillersText() {
         int others = result.killedBy().size() - 1;
         return others == 0 ? "no other check" : others + (others == 1 ? " other check" : " other checks");

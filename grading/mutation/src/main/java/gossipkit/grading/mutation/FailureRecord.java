@@ -14,9 +14,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What the mutants of a lab fail with one seed, in a {@link ResultStore}. Each mutant has a line: its id, a checksum, its
- * failed checks with their rules, and its first failure. The checksum covers the line, the code of checks, mutant and
- * reference, and {@code lab.yaml} except texts and points. A change of these makes the line stale.
+ * Stores which checks each mutant of a lab fails with one seed, so that mutants need not be graded again. Each mutant
+ * has a line in a {@link ResultStore}: its id, a checksum, its failed checks with their rules, and its first failure.
+ * The line becomes stale if it is edited, or if the code of the checks, the mutant or the reference changes, or
+ * {@code lab.yaml} apart from texts and points.
  */
 public final class FailureRecord {
 
@@ -39,10 +40,7 @@ public final class FailureRecord {
         this.store = store;
     }
 
-    /**
-     * The record that is committed with the lab. Its hash leaves the grader out, or each change of that would outdate
-     * it.
-     */
+    /** The record committed with the lab. Its hash omits the grader, so that it survives changes to the grader. */
     public static FailureRecord committed(Path file, MutantRun run) {
         Lab lab = run.catalogue().lab();
         String command = KitCommand.IN_FILES.line("mutants", "--record", "--lab", lab);
@@ -51,7 +49,7 @@ public final class FailureRecord {
         return new FailureRecord(run, SEED, new ResultStore(file, COMMENT.formatted(SEED, command), checks));
     }
 
-    /** A record in the cache or in the folder of a batch, for what the committed one lacks. Its hash covers the grader. */
+    /** A record in the cache or a batch's folder, for results that are not committed. Its hash covers the grader. */
     public static FailureRecord kept(Path file, MutantRun run, long seed) {
         String checks = Fingerprint.of(run.catalogue().lab()) + ids(run.catalogue().checks().stream());
         return new FailureRecord(run, seed, new ResultStore(file, "", checks));
@@ -63,20 +61,20 @@ public final class FailureRecord {
         return hash.hex();
     }
 
-    /** The committed record of a kit's lab is the same for all courses: it has none of the checks that they add. */
+    /** Whether the committed record includes the check. It omits checks that a course adds to a lab of the kit. */
     public static boolean covers(CheckInfo check) {
         return !ActiveCourse.has(check.type()) || ActiveCourse.owns(check.lab().id());
     }
 
-    /** Those of the mutants that have no line, or an outdated one. */
+    /** The mutants that have no line, or an outdated one. */
     public List<KnownMutant> missing(List<KnownMutant> mutants) {
         return mutants.stream().filter(mutant -> find(mutant).isEmpty()).toList();
     }
 
     /**
-     * Grades the missing ones, and drops the lines of all but these mutants. If interrupted, the next call resumes.
+     * Grades the mutants that lack a current line, and drops the lines of unlisted mutants. Can be resumed.
      *
-     * @return how many it has graded
+     * @return how many mutants were graded
      */
     public int update(List<KnownMutant> mutants, Progress progress) {
         store.retain(mutants.stream().map(KnownMutant::id).toList());
@@ -89,11 +87,11 @@ public final class FailureRecord {
     }
 
     public Optional<MutantFailures> find(KnownMutant mutant) {
-        // Hashing all mutants takes seconds, which a stale record is not worth.
+        // Hashing all mutants takes seconds, so skip it if the record is empty or stale as a whole.
         return store.isEmpty() ? Optional.empty() : store.find(mutant.id(), run.codeHash(mutant), MutantFailures.class);
     }
 
-    /** What those checks alone have found. */
+    /** The stored result of running only the given checks on the mutant. */
     Optional<MutantFailures> find(KnownMutant mutant, List<CheckInfo> some) {
         return store.find(id(mutant, some), run.codeHash(mutant), MutantFailures.class);
     }
@@ -124,7 +122,7 @@ public final class FailureRecord {
                 () -> run.grade(mutant, List.of(seed)).get(0));
     }
 
-    /** The ids of the checks that it fails. Grades it if it is missing. */
+    /** The ids of the checks that the mutant fails. Grades the mutant if the record lacks it. */
     public List<String> failed(KnownMutant mutant) {
         return get(mutant).failed();
     }

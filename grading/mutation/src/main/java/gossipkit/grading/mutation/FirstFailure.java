@@ -5,11 +5,11 @@ import gossipkit.grading.core.result.FailureGroup;
 import java.util.Optional;
 
 /**
- * The failure that a learner with a mutant's mistake would read first, if all guarantees held.
+ * The first failure in a mutant's report, ignoring guarantees. A learner with the same bug would read it first.
  *
- * @param item the id of its item
- * @param rule the id of the rule that it names; empty if it names none, as after an exception
- * @param lineFound whether a line with the mistake is among its suspects; a grade that explains nothing has none
+ * @param item the id of the failure's task
+ * @param rule the id of the rule that the failure names; empty if there is none, as after an exception
+ * @param lineFound whether the suspicious lines include a mutated line; false if the grade does not explain failures
  */
 public record FirstFailure(String item, Optional<String> rule, boolean lineFound) {
 
@@ -17,7 +17,7 @@ public record FirstFailure(String item, Optional<String> rule, boolean lineFound
         return new FirstFailure(group.item().item().id(), group.rule().map(Rule::id), lineFound);
     }
 
-    /** {@code P4 in ping_ack}. */
+    /** For example {@code P4 in ping_ack}. */
     @Override
     public String toString() {
         return rule.orElse("no rule") + " in " + item;

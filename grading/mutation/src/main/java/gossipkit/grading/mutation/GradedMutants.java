@@ -46,7 +46,7 @@ public record GradedMutants(KitFolder kit, Lab lab) {
             + " kills it and the tests that learners get do not, and there is none. To grade them, hide or add tests with kit lab"
             + " import --update";
 
-    /** The mutants, in the order of their catalogue. It runs the checks on those that the cache does not know. */
+    /** The mutants that count, in catalogue order. Runs the checks on mutants that have no cached result. */
     public Stream<KnownMutant> stream() {
         Stream<KnownMutant> all = KnownMutants.forOwnTests(lab, new KnownMutants(kit).list()).stream();
         if (!lab.isProject()) {
@@ -68,14 +68,14 @@ public record GradedMutants(KitFolder kit, Lab lab) {
                 : onlyHidden;
     }
 
-    /** The kit's own mutants that only loop have a 0 in {@code kills.txt}. */
+    /** Only a course's mutants need the test for endless loops. The kit's have a 0 in {@code kills.txt} instead. */
     private boolean isOfCourse(KnownMutant mutant) {
         return ActiveCourse.folder()
                 .filter(course -> kit.diff(mutant).startsWith(course.mutants()))
                 .isPresent();
     }
 
-    /** No test can kill such a mutant, since a test that hangs kills nothing. */
+    /** Whether checks catch the mutant only at a limit. Learners cannot kill it, since a hanging test is no kill. */
     private boolean onlyLoops(KnownMutant mutant) {
         CheckCatalogue catalogue = catalogue();
         MutantFailures found = FailureRecord.committed(kit.failures(lab), runOf(catalogue))
@@ -157,7 +157,7 @@ public record GradedMutants(KitFolder kit, Lab lab) {
         }
     }
 
-    /** For the handout of a lab in which learners write only tests. */
+    /** The mutants for the handout of a lab in which learners write only tests. */
     public PublicMutants published() {
         return published(stream());
     }
@@ -182,7 +182,7 @@ public record GradedMutants(KitFolder kit, Lab lab) {
         return lab.isProject() ? Optional.of("only mutants that the given tests miss earn points") : Optional.empty();
     }
 
-    /** Refuses a lab without mutants, except an imported project: its learners can still run their tests, for no points. */
+    /** Refuses a lab without mutants. An imported project is allowed, so learners can run their tests for no points. */
     public static void requireEnough(Lab lab, List<KnownMutant> known) {
         if (known.isEmpty() && !lab.isProject()) {
             throw new UsageError("the lab " + lab + " has no mutants to grade tests by: see kit mutants -h");

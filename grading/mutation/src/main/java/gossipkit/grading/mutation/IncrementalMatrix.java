@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Fills a lab's kill matrix in two steps: first as far as the score needs, which is one kill for each mutant, and then
- * the rest. It runs only what neither the committed record nor the cache has.
+ * Fills a lab's kill matrix in two steps. {@link #decide} finds one killer for each mutant, which is enough for the
+ * score, and {@link #complete} runs the rest. Results in the committed {@link FailureRecord} or the cache are reused.
  */
 public final class IncrementalMatrix {
 

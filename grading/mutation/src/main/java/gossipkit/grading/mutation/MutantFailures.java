@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the checks found in one mutant with one seed. It has no points, so it stays true when these change.
+ * The checks that one mutant fails with one seed. No points are stored, so the result stays valid if they change.
  *
- * @param checks those that did not pass, in the catalogue's order, each with its outcome and the rule that it names, as
- *     in {@code FAILED M1}; or with the rows that earn points, as in {@code FAILED +3}
- * @param first the first failure of its report, if it has one
+ * @param checks the checks that did not pass, in the catalogue's order, each with its outcome and the rule that it
+ *     names, as in {@code FAILED M1}; or with the rows that earn points, as in {@code FAILED +3}
+ * @param first the first failure of the mutant's report, if it has one
  */
 public record MutantFailures(
         Map<String, String> checks,
@@ -58,12 +58,12 @@ public record MutantFailures(
         return new MutantFailures(both, first, notCompiled);
     }
 
-    /** The ids of the checks that it fails, crashes in, or exceeds a limit in. */
+    /** The ids of the checks in which the mutant fails, crashes or exceeds a limit. */
     List<String> killers() {
         return idsWith(Outcome.FAILED, Outcome.CRASHED, Outcome.TIMED_OUT);
     }
 
-    /** The killers without those that stop it at a limit. Only these affect the points for learners' tests. */
+    /** The killers, except checks that only stop the mutant at a limit. Points for learners' tests depend on these. */
     List<String> failed() {
         return idsWith(Outcome.FAILED, Outcome.CRASHED);
     }
@@ -74,7 +74,7 @@ public record MutantFailures(
                 .toList();
     }
 
-    /** All items, those of the bonus too, with the points that they earn. */
+    /** All tasks, bonus included, with the points that the mutant earns in each. */
     List<ItemReport> items(CheckCatalogue catalogue) {
         List<CheckResult> results =
                 catalogue.checks().stream().map(this::result).toList();

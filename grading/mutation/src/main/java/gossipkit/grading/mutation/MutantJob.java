@@ -4,7 +4,7 @@ import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.core.submission.KnownMutant;
 import java.util.List;
 
-/** Checks to run on one mutant with one seed. It has only ids, so that it can be sent to a {@link MutantWorker}. */
+/** A request to run checks on one mutant with one seed. It holds only ids, so it can go to a {@link MutantWorker}. */
 record MutantJob(String lab, boolean explains, Kind kind, String mutant, long seed, List<String> checks) {
 
     enum Kind {

@@ -111,7 +111,7 @@ final class MutantQueue {
         workLocally();
     }
 
-    /** The number of workers to start. It is 0 if the run has a custom set of checks, since a worker loads the lab's own. */
+    /** The number of workers to start: 0 for a custom set of checks, since a worker loads the lab's own checks. */
     private int workersBeside(MutantRun run, int cores) {
         int useful = Math.min(cores - 1, waiting.size() / JOBS_PER_WORKER_MIN);
         CheckCatalogue used = run.catalogue();

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What a learner with a mutant's mistake is told, with the first seed.
+ * Whether a learner who handed in a mutant would pass, with the first seed, and which killing check to show.
  *
- * @param reason why it does not pass; empty if it passes
+ * @param reason why the mutant does not pass; empty if it passes
  * @param killer empty if no check fails with every seed
  */
 public record MutantVerdict(Optional<String> reason, Optional<Killer> killer) {
@@ -22,11 +22,11 @@ public record MutantVerdict(Optional<String> reason, Optional<Killer> killer) {
     /**
      * The check that is shown for a mutant.
      *
-     * @param method its class and method in Java
+     * @param method the Java class and method of the check
      */
     public record Killer(String method, CheckReport check) {}
 
-    /** @param grade a whole grade, or that of a check which shows a classic mistake */
+    /** @param grade a full grade, or a grade of only the checks that show a classic mistake */
     static MutantVerdict of(GradeReport grade, Optional<CheckInfo> killer) {
         return new MutantVerdict(
                 reason(grade),
@@ -53,12 +53,12 @@ public record MutantVerdict(Optional<String> reason, Optional<Killer> killer) {
         return outer + nested + "." + check.method().getName();
     }
 
-    /** Passed or not. A killed mutant may still pass. */
+    /** Returns "passed" or "not passed". A killed mutant may still pass. */
     public String word() {
         return reason.isEmpty() ? "passed" : "not passed";
     }
 
-    /** {@code not passed: classic mistake A}. */
+    /** For example {@code not passed: classic mistake A}. */
     public String text() {
         return word() + reason.map(": "::concat).orElse("");
     }

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A process of {@link MutantQueue}. It runs the checks on written mutants and on PIT's. */
+/** The main class of a child JVM of {@link MutantQueue}. It runs checks on written mutants and on PIT's mutants. */
 final class MutantWorker {
 
     private static final int FRAMES_SHOWN = 5;
@@ -51,7 +51,7 @@ final class MutantWorker {
     /** The command line that starts a worker with that folder for temporary files. */
     static Program program(KitFolder kit, Path temporary) {
         List<String> command = new ArrayList<>(ThisJava.command());
-        // Thousands of classes are loaded and compiled. A limit among the other options overrides this one.
+        // Thousands of classes are loaded and compiled. These limits come first, so inherited options override them.
         command.addAll(1, List.of("-Xmx1g", "-XX:ReservedCodeCacheSize=240m"));
         // Standard output is for answers.
         command.addAll(List.of("-XX:+DisplayVMOutputToStderr", "-Xlog:disable", "-Djava.io.tmpdir=" + temporary));

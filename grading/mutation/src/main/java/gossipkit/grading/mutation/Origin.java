@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Where a result comes from. */
+/** Where a result in the mutation report comes from: this run, a {@link FailureRecord}, the cache or PIT's file. */
 public enum Origin {
     NOW("run now"),
     RECORD("from the record"),
@@ -20,7 +20,7 @@ public enum Origin {
         this.text = text;
     }
 
-    /** {@code from the record, not run now}; if they differ, {@code results: 2 run now, 129 from the record}. */
+    /** For example {@code from the record, not run now}, or {@code results: 2 run now, 129 from the record}. */
     public static String describe(List<Origin> results) {
         Map<Origin, Long> counts =
                 results.stream().collect(Collectors.groupingBy(origin -> origin, TreeMap::new, Collectors.counting()));
@@ -32,7 +32,7 @@ public enum Origin {
                 .collect(Collectors.joining(", ", "results: ", ""));
     }
 
-    /** Whether this command has run all of them. */
+    /** Whether this command has computed all the results itself. */
     public static boolean areAllNow(List<Origin> results) {
         return results.stream().allMatch(NOW::equals);
     }

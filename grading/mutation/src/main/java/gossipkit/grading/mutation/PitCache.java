@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Keeps PIT's results for each class while its code and the checks stay the same. */
+/** Caches PIT's results for each reference and variant, until its code or the checks change. */
 final class PitCache {
 
     private final KitFolder kit;
@@ -54,7 +54,7 @@ final class PitCache {
         return Ungradable.orFault(() -> new PitRun(new Subjects(kit), target.sources()));
     }
 
-    /** It exists once that class was mutated, even if the results are stale. */
+    /** The target's cache file. The file exists once PIT has run on the target, even if the results are stale. */
     Path file(PitTarget target) {
         return ResultStore.inCache(kit, target.lab(), target.name());
     }

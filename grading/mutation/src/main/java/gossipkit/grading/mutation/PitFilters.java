@@ -30,7 +30,7 @@ import org.pitest.mutationtest.engine.MutationDetails;
 import org.pitest.mutationtest.incremental.NullHistory;
 import org.pitest.plugin.Feature;
 
-/** PIT's default filters, which drop mutations that it cannot run or takes for useless. */
+/** Applies PIT's default filters, which drop the mutations that PIT cannot run or considers useless. */
 final class PitFilters {
 
     static final TestPrioritiser NO_TESTS = mutation -> List.of();
@@ -40,7 +40,7 @@ final class PitFilters {
     private final ClassByteArraySource classes;
     private final CodeSource code;
 
-    /** @param folder an empty one, since some filters read all classes and want them as files */
+    /** @param folder an empty folder for the class files, since some filters read all classes from disk */
     PitFilters(CompiledSubject original, ClassByteArraySource classes, Path folder) {
         Map<String, byte[]> files = new HashMap<>();
         original.classes().forEach((name, bytes) -> files.put(name.replace('.', '/') + ".class", bytes));

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What PIT has to say about one lab.
+ * PIT's results for the reference and the variants of one lab, as the mutation report shows them.
  *
  * @param variantsPending whether this command has yet to mutate some variants
  * @param unmutated the methods that the reference's score leaves out; none if there is no score
@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 public record PitFindings(
         PitOutcome reference, List<PitOutcome> variants, boolean variantsPending, List<UnmutatedMethod> unmutated) {
 
-    /** Findings to which this command adds nothing. */
+    /** Creates findings without pending variants and without unmutated methods. */
     public PitFindings(PitOutcome reference, List<PitOutcome> variants) {
         this(reference, variants, false, List.of());
     }
 
-    /** These findings, when PIT is about to run on the variants that have no results. */
+    /** Returns a copy that marks the variants as pending if any of them has no results yet. */
     public PitFindings beforeVariants() {
         return new PitFindings(
                 reference,
@@ -27,12 +27,12 @@ public record PitFindings(
                 unmutated);
     }
 
-    /** The reference first. */
+    /** The outcomes of the reference and then of the variants. */
     public List<PitOutcome> all() {
         return Stream.concat(Stream.of(reference), variants.stream()).toList();
     }
 
-    /** The results of all variants together, if each has current ones. */
+    /** The results of all variants together, if each variant has current results. */
     public PitOutcome ofVariants() {
         return PitOutcome.sum("variants", variants);
     }

@@ -11,9 +11,10 @@ import gossipkit.grading.core.submission.Ungradable;
 import java.util.SortedMap;
 
 /**
- * PIT's mutants of a correct class, from {@code first} up to the one before {@code end}.
+ * A job for a {@link MutantWorker}: run the checks on PIT's mutants of a reference or variant, from the number
+ * {@code first} up to but excluding {@code end}.
  *
- * @param name what an error calls the class
+ * @param name the name of the reference or variant in error messages
  */
 record PitJob(String name, String lab, SortedMap<String, String> files, int first, int end) {
 

@@ -24,9 +24,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds PIT's results for a lab: in files that the user names, in the cache, or in the file of Maven's last run. Results
- * in the cache are current if the code has the same fingerprint. A file of PIT has none, so its time and the
- * checks that it names decide.
+ * Finds PIT's results for a lab: in files that the user names, in the cache, or in the file of Maven's last run. Cached
+ * results are current if the code has the same fingerprint. A {@code mutations.xml} has no fingerprint, so it is judged
+ * by its modification time and by the checks that it names.
  */
 public final class PitLookup {
 
@@ -42,7 +42,7 @@ public final class PitLookup {
 
     /**
      * @param files results of PIT for the references of any labs
-     * @param warnings told if Maven's file is passed over
+     * @param warnings receives a message if Maven's file is ignored
      * @throws UsageError if a named file cannot be read, or is about no lab
      */
     public PitLookup(KitFolder kit, List<Path> files, Consumer<String> warnings) {
@@ -71,7 +71,7 @@ public final class PitLookup {
         }
     }
 
-    /** The results that there are. */
+    /** Returns the existing results, without running the checks on any mutant. */
     public PitFindings find(CheckCatalogue checks) {
         Lab lab = checks.lab();
         PitTarget reference = PitTarget.reference(lab, kit);
@@ -88,8 +88,6 @@ public final class PitLookup {
     /**
      * Runs PIT on each reference of those labs that has no current results. Maven's file does not count, since it has
      * no witnesses.
-     *
-     * @param progress told about each mutant that is done
      */
     public void updateReferences(List<CheckCatalogue> labs, Progress progress) {
         update(labs, lab -> List.of(PitTarget.reference(lab, kit)), progress);
@@ -141,7 +139,7 @@ public final class PitLookup {
         return about(target, named).flatMap(xml -> ifCurrent(xml, target, checks));
     }
 
-    /** If the cache was written later, it knows better: a restored source may have an old time. */
+    /** Maven's file is used only if it is newer than the cache, since a restored source may have an old timestamp. */
     private Optional<PitResults> mavensFile(PitTarget target, CheckCatalogue checks) {
         long cachedMillis = cache.file(target).toFile().lastModified();
         return about(target, ofMaven.stream().toList())
@@ -150,7 +148,7 @@ public final class PitLookup {
                 .filter(results -> coversEachMethod(results, target));
     }
 
-    /** After {@code -DtargetClasses}, Maven's score is that of a part. Lambdas are left out: each JDK numbers them anew. */
+    /** Detects a partial run with {@code -DtargetClasses}. Ignores lambdas, whose numbers depend on the JDK. */
     private boolean coversEachMethod(PitResults results, PitTarget target) {
         Set<String> mutated =
                 results.mutations().stream().map(PitMutation::method).collect(Collectors.toSet());
@@ -180,7 +178,7 @@ public final class PitLookup {
     private boolean isOlderThanASource(PitFile xml, Lab lab) {
         String foreign = Labs.names().stream()
                 .filter(other -> !other.equals(lab.id()) && !lab.over().containsKey(other))
-                // The simulator, which all labs share, uses the flagship's vocabulary.
+                // The simulator, which all labs share, uses the API types of the main lab.
                 .map(other -> (other.equals(Labs.FLAGSHIP) ? "tests/" : "(tests/)?") + other)
                 .collect(Collectors.joining("|", "gossipkit/(exercise|", ")/.*"));
         List<Path> files = new ArrayList<>(CourseFolder.files(kit.solution(lab)));

@@ -34,10 +34,10 @@ import org.pitest.mutationtest.engine.MutationDetails;
 import org.pitest.mutationtest.engine.gregor.config.GregorEngineFactory;
 import org.pitest.util.Log;
 
-/** The mutants that PIT makes of one compiled class, after its usual filters. They are numbered from 0. */
+/** Generates PIT's mutants of a compiled reference or variant, with PIT's usual filters, numbered from 0. */
 final class PitMutants {
 
-    /** The property {@code mutators} in {@code solution/pom.xml} has the same. */
+    /** The property {@code mutators} in {@code solution/pom.xml} must have the same value. */
     static final String MUTATORS = "STRONGER";
 
     /** PIT's own order changes with the line numbers. */
@@ -51,7 +51,7 @@ final class PitMutants {
     private final Mutater mutater;
     private final List<MutationDetails> details;
 
-    /** @param original as javac has made it */
+    /** @param original the classes as javac wrote them, before the gate rewrites them */
     PitMutants(CompiledSubject original) {
         Log.disable();
         this.original = original;
@@ -105,7 +105,7 @@ final class PitMutants {
         return dropped.isEmpty() ? "none of PIT's mutators applies" : filters.whyDropped(type, dropped, mutater);
     }
 
-    /** Method by method, in the order of their instructions. */
+    /** The mutations, sorted by method and then by instruction. */
     List<MutationDetails> details() {
         return details;
     }

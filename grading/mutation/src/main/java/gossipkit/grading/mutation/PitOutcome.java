@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What PIT has to say about the reference or one variant. Stale results are not carried along, so that no page can show
- * them as current.
+ * PIT's current results for the reference or a variant, or the reason why there are none. Stale results are dropped, so
+ * that no page can show them as current.
  *
  * @param name such as {@code reference} or {@code variant bits}
  * @param results present if they are current
  * @param stale whether there are only results from before a change of the code or the checks
  * @param target what was mutated; empty if there are no results, or they are those of several classes
- * @param problems those of the target's exclusions
+ * @param problems the problems in the target's file of exclusions
  * @param origins where the result of each mutation comes from
  */
 public record PitOutcome(
@@ -40,7 +40,7 @@ public record PitOutcome(
         return new PitOutcome(name, Optional.empty(), stale, Optional.empty(), List.of(), List.of());
     }
 
-    /** The results of several classes together, if each has current ones. */
+    /** The results of several classes together, if each class has current results. */
     public static PitOutcome sum(String name, List<PitOutcome> parts) {
         if (parts.isEmpty() || parts.stream().anyMatch(part -> part.results().isEmpty())) {
             return missing(name, parts.stream().anyMatch(PitOutcome::stale));
@@ -63,7 +63,7 @@ public record PitOutcome(
                 .toList();
     }
 
-    /** Both scores, or why there are none. */
+    /** The scores with and without excluded mutants, or why there are none. */
     public String text() {
         return results.map(found -> found.score() + " killed (" + found.breakdown() + ")")
                 .orElse(stale ? "stale" : "not run");

@@ -13,7 +13,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Splits PIT's mutants of correct classes into jobs for a {@link MutantQueue}, and joins their results. */
+/** Splits PIT's mutants of references and variants into jobs for a {@link MutantQueue}, and joins the results. */
 final class PitParts {
 
     /**
@@ -30,7 +30,7 @@ final class PitParts {
 
     private record Part(PitTarget target, PitJob job) {}
 
-    /** @param results told about each class that is done, by one thread at a time */
+    /** @param results receives the results of each finished target, from one thread at a time */
     PitParts(Subjects subjects, List<PitTarget> targets, BiConsumer<PitTarget, PitResults> results) {
         this.parts = targets.stream()
                 .flatMap(target -> split(target, countMutants(subjects, target)))
@@ -59,10 +59,7 @@ final class PitParts {
                 .map(job -> new Part(target, job));
     }
 
-    /**
-     * @param progress told about each mutant that is done
-     * @throws GraderFault if a class cannot be mutated, as when it does not pass the checks unchanged
-     */
+    /** @throws GraderFault if a class cannot be mutated, as when it does not pass the checks unchanged */
     void run(Progress progress) {
         MutantQueue queue = MutantQueue.withWorkersOnly(kit, progress);
         // The largest first, so that no worker starts a long job when the others have finished.

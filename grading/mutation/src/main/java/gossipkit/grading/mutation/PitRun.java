@@ -13,7 +13,7 @@ import gossipkit.grading.core.submission.Ungradable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs the checks on PIT's mutants of one correct class, in this process, and under the limits of a grade. */
+/** Runs the checks on PIT's mutants of one reference or variant, in this process and under a grade's limits. */
 final class PitRun {
 
     /** The default seed of a grade. */
@@ -24,7 +24,7 @@ final class PitRun {
     private final CompiledSubject original;
     private final PitMutants mutants;
 
-    /** @param hung whether the last of them has hung, so that the rest needs a new process */
+    /** @param hung whether the last mutant hung, so that the remaining mutants need a new process */
     record Stretch(List<PitMutation> mutations, boolean hung) {}
 
     /** @throws Ungradable if the class does not compile */
@@ -35,7 +35,7 @@ final class PitRun {
         this.mutants = new PitMutants(original);
     }
 
-    /** All mutations, none of them tried. */
+    /** All mutations, without results. */
     List<PitMutation> mutations() {
         return mutants.details().stream()
                 .map(details -> PitMutation.of(details, mutants.fileOf(details), sources.files()))
@@ -47,18 +47,15 @@ final class PitRun {
     }
 
     /**
-     * Judges the mutants in their order, until one hangs.
+     * Runs the checks on the mutants from {@code first} up to but excluding {@code end}, until a mutant hangs.
      *
-     * @param first the number of the one to begin with
-     * @param end the number after the last one
-     * @param progress told about each mutant that is done
      * @throws gossipkit.grading.core.base.GraderFault if the unchanged class does not pass the checks
      */
     Stretch run(CheckCatalogue checks, int first, int end, Progress progress) throws Ungradable {
         return run(checks, first, end, progress, Tapes.areUsableFor(checks.lab()));
     }
 
-    /** @param taped changes only the speed */
+    /** @param taped whether to use {@link Tapes}, which changes only the speed */
     Stretch run(CheckCatalogue checks, int first, int end, Progress progress, boolean taped) throws Ungradable {
         MutationAnalysis analysis = new MutationAnalysis(checks, load(original), load(mutants.probed()), SEED, taped);
         List<PitMutation> untried = mutations();

@@ -19,8 +19,7 @@ import java.util.stream.Stream;
 /**
  * A correct implementation that PIT mutates: the reference of a lab, or one of its variants.
  *
- * @param isReference whether it is the reference
- * @param sources its files; a variant's have the name of their folder
+ * @param sources the source files; for a variant, their name is that of the variant's folder
  * @param root the folder with the modules of its lab
  */
 public record PitTarget(boolean isReference, SubjectSources sources, Path root) {
@@ -46,7 +45,7 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
         return sources.lab();
     }
 
-    /** Unique within its lab. */
+    /** A name for messages and cache files, unique within the lab. */
     String name() {
         return isReference ? "reference" : "variant " + sources.name();
     }
@@ -60,7 +59,7 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
                 .without(entry -> isReference && isOfAnotherLab(entry.name(), kit));
     }
 
-    /** A teacher's instructions may be any text of the project, also its Javadoc. */
+    /** The text that exclusions may quote. In an imported lab, that is any text file or Java file of the project. */
     private String instructions(KitFolder kit) {
         Stream<Path> pages = lab().isProject()
                 ? CourseFolder.files(root.resolve("project")).stream()
@@ -69,7 +68,7 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
         return pages.map(PitTarget::textOf).collect(Collectors.joining("\n"));
     }
 
-    /** The kit's references share one file of exclusions. If two have a class of one name, the mutated line decides. */
+    /** The kit's references share one exclusions file. If two labs have the class, the mutated line decides. */
     private boolean isOfAnotherLab(String entry, KitFolder kit) {
         String file = entry.replaceFirst("[^\\w/].*", "") + ".java";
         String line = entry.replaceFirst("(.*? \\| ){2}", "");
@@ -85,12 +84,12 @@ public record PitTarget(boolean isReference, SubjectSources sources, Path root) 
         return Files.exists(file) ? TextFile.read(file) : "";
     }
 
-    /** The file of its exclusions for a reader: from the folder of the kit, or of the course if the lab is its own. */
+    /** The path of the exclusions file for messages, relative to the kit or, for a course's lab, to the course. */
     public String exclusionsFile() {
         return shown(folder() + "/" + EXCLUSIONS);
     }
 
-    /** How a command line in that folder names it. */
+    /** The command-line argument that names this target, relative to the kit's or the course's folder. */
     String argument() {
         return isReference ? Subject.Reference.argumentFor(lab()) : shown(folder());
     }

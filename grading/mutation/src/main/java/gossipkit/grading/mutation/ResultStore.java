@@ -20,9 +20,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A file of results that take long to compute. Its header has the hash of the checks, and under another one the file
- * counts as empty. Each result is a line: its id, a checksum, and JSON. The checksum covers the line, the checked code
- * and the checks, so a line stays stale under a renewed header.
+ * A file that caches slow results, such as the grades of mutants. Its header holds a hash of the checks; if that hash
+ * differs, the file counts as empty. Each result is a line with an id, a checksum and JSON. The checksum covers the
+ * line, the checked code and the checks, so a stale line stays stale even if the header is rewritten.
  */
 public final class ResultStore {
 
@@ -38,7 +38,7 @@ public final class ResultStore {
     private record Entry(String checksum, String json) {}
 
     /**
-     * Reads it, if it exists.
+     * Reads the file, if it exists.
      *
      * @param comment what the file is, in lines that begin with {@code #}
      * @param checks the hash of what all its results depend on
@@ -53,7 +53,7 @@ public final class ResultStore {
                 .map(ENTRY::matcher)
                 .filter(Matcher::matches)
                 .forEach(line -> earlier.put(line.group(1), new Entry(line.group(2), line.group(3))));
-        // After a merge, a file may have two such lines, and results for either.
+        // After a merge, a file may have two header lines, and results for either hash.
         if (lines.stream().filter(line -> line.matches("checks \\w+")).toList().equals(List.of(checksLine))) {
             entries.putAll(earlier);
         }
@@ -67,7 +67,7 @@ public final class ResultStore {
     /**
      * The folder for results that may be deleted at any time. In a checkout, {@code mvn clean} empties it.
      *
-     * @throws UsageError if the user of the package has no cache folder
+     * @throws UsageError if the kit is installed and cannot write to its cache
      */
     public static Path cache(KitFolder kit) {
         if (kit.isInstalled() && !kit.canWriteCache()) {
@@ -100,7 +100,7 @@ public final class ResultStore {
         return entries.isEmpty();
     }
 
-    /** What the file had when it was read, about any code and checks. It can guide a run, but is no result. */
+    /** The result that the file had when it was read, even if stale. Use it only as a hint for what to run first. */
     <T extends Record> Optional<T> findEarlier(String id, Class<T> type) {
         return Optional.ofNullable(earlier.get(id)).flatMap(entry -> parse(entry, type));
     }
@@ -129,7 +129,7 @@ public final class ResultStore {
         write();
     }
 
-    /** Drops all other results. */
+    /** Drops all results except those with the given ids. */
     void retain(Collection<String> ids) {
         if (entries.keySet().retainAll(ids)) {
             write();

@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * The tests that are suggested for an imported lab, in the words of its report.
+ * Runs the {@link Suggester} on PIT's survivors in an imported lab, and holds the result for the mutation report.
  *
  * @param before PIT's results on the reference, with the lab's own tests
  * @param survivors the mutants that the search was given, in the order of their indexes
@@ -38,7 +38,7 @@ public record SuggestedTests(Suggestions found, PitResults before, List<PitMutat
     /**
      * Searches for tests. PIT's results on the reference must be current.
      *
-     * @param progress told what is being done
+     * @param progress receives status messages
      */
     public static SuggestedTests search(
             CheckCatalogue checks, PitFindings pit, Cohort cohort, long seed, Consumer<String> progress) {

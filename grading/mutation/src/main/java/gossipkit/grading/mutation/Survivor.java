@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * A mutant of PIT that no check kills, in the words of a report.
+ * A mutant of PIT that no check kills, with the texts that the mutation report shows for it.
  *
  * @param results all mutations of its class
  * @param suggested present if tests were searched for in its class
  */
 public record Survivor(PitTarget target, PitMutation mutation, PitResults results, Optional<SuggestedTests> suggested) {
 
-    /** Its line with the mutation in it, if the place of the change is certain. */
+    /** The source line after the mutation, if the place of the change is certain. */
     public Optional<String> changedLine() {
         List<PitMutation> inFile = results.mutations().stream()
                 .filter(one -> one.file().equals(mutation.file()))
@@ -25,7 +25,7 @@ public record Survivor(PitTarget target, PitMutation mutation, PitResults result
         return MutatedLine.of(target.sources().files().get(mutation.file()), mutation, inFile);
     }
 
-    /** The line before and after, or else PIT's words. */
+    /** The line before and after the mutation, or else PIT's description. */
     String change() {
         return changedLine()
                 .map(line -> "`" + mutation.source() + "` becomes `" + line + "`")
@@ -38,12 +38,12 @@ public record Survivor(PitTarget target, PitMutation mutation, PitResults result
                 + (mutation.place() == 0 ? "" : ", at place " + mutation.place() + " in this line");
     }
 
-    /** The shortest run in which it answers differently from its original, if one was found. */
+    /** The shortest run in which the mutant answers differently from its original, if one was found. */
     public Optional<Witness.Run> run() {
         return mutation.witness().flatMap(Witness::run).or(() -> suggested.flatMap(tests -> tests.witnessOf(mutation)));
     }
 
-    /** The number of the first suggested test that kills it. */
+    /** The number of the first suggested test that kills the mutant. */
     public OptionalInt killer() {
         return suggested.map(tests -> tests.killerOf(mutation)).orElse(OptionalInt.empty());
     }
@@ -53,7 +53,7 @@ public record Survivor(PitTarget target, PitMutation mutation, PitResults result
         return suggested.isPresent() ? "The smallest test that was found for it" : "The run on the mutant";
     }
 
-    /** What its answers were like, in one sentence. */
+    /** One sentence on whether the mutant was seen to behave differently from its original. */
     public String evidence() {
         if (killer().isPresent()) {
             return "It answers a generated test differently.";
@@ -88,7 +88,7 @@ public record Survivor(PitTarget target, PitMutation mutation, PitResults result
                 : "let the lab's model judge that, or let its generator produce such runs.";
     }
 
-    /** The command that repeats that run on the original. */
+    /** The command that repeats the witness on the original. */
     public Optional<String> replay() {
         return mutation.witness()
                 .flatMap(Witness::run)

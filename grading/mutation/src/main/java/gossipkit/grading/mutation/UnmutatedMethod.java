@@ -8,10 +8,10 @@ import org.pitest.bytecode.analysis.ClassTree;
 import org.pitest.bytecode.analysis.MethodTree;
 
 /**
- * A method that has logic, but of which PIT makes no mutant. The score says nothing about its tests.
+ * A method that has logic, but no mutant from PIT. The report lists it, since the score says nothing about it.
  *
  * @param method {@code Class.method}
- * @param line that of its first statement
+ * @param line the line of the method's first statement
  */
 public record UnmutatedMethod(String method, int line, String reason) {
 

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** A few mutants on one screen: their points, their verdicts, and the checks that kill them. */
+/** Prints a few mutants for the terminal: their points, whether they would pass, and the checks that kill them. */
 public final class VerdictText {
 
-    /** With more, the details would not fit into 24 lines. */
+    /** With more mutants, the details would not fit into 24 lines. */
     private static final int DETAILED_MAX = 4;
 
     private static final int REASON_CHARS_MAX = 105;
@@ -38,7 +38,6 @@ public final class VerdictText {
         return text + "  For a whole report: " + grade + "\n";
     }
 
-    /** A line for each mutant. */
     public static String table(List<ExplainedMutant> mutants) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("mutant", "points", "verdict", "killed by"));

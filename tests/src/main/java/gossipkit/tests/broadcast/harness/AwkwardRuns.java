@@ -8,10 +8,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Writes the histories that all checks share: with every kind of step, awkward values, and large numbers. */
+/** Generates the histories that all "broadcast" checks share: with every kind of step, edge cases and large sizes. */
 final class AwkwardRuns {
 
-    /** A memory that an awkward history seldom fills. */
+    /** A value of maxRemembered that a generated history seldom reaches. */
     private static final int ROOMY = 50;
 
     private AwkwardRuns() {}
@@ -30,7 +30,7 @@ final class AwkwardRuns {
         if (draw.number() % 3 == 0) {
             inputs.addAll(episodes.secondSearch(first));
         }
-        inputs.addAll(any(draw, draw.between(45, 75) - inputs.size(), History.DELAYS.get(delays), first));
+        inputs.addAll(randomSteps(draw, draw.between(45, 75) - inputs.size(), History.DELAYS.get(delays), first));
         if (draw.number() % 3 == 1 && memory < ROOMY) {
             int unused = inputs.stream().mapToInt(Input::message).max().orElseThrow() + 1;
             inputs.addAll(episodes.searchAfterForgetting(unused, memory));
@@ -39,11 +39,11 @@ final class AwkwardRuns {
     }
 
     /**
-     * Messages are new for a short time only, so the few that the steps are about move on during the run.
+     * Returns random steps. A message is soon known, so the steps move on to higher message numbers during the run.
      *
      * @param delays time passes in steps that let these waits overlap
      */
-    private static List<Input> any(Draw draw, int length, List<Integer> delays, int first) {
+    private static List<Input> randomSteps(Draw draw, int length, List<Integer> delays, int first) {
         List<Kind> mix = new ArrayList<>(draw.mix(List.of(
                 Kind.BROADCAST, Kind.GOSSIP, Kind.GOSSIP, Kind.PRUNE, Kind.PRUNE, Kind.GRAFT, Kind.UP, Kind.DOWN)));
         mix.addAll(draw.mix(List.of(Kind.I_HAVE, Kind.I_HAVE, Kind.I_HAVE, Kind.PASS, Kind.PASS, Kind.PASS)));
@@ -66,7 +66,7 @@ final class AwkwardRuns {
         return inputs;
     }
 
-    /** Many messages that come, many that are missing, many peers of which every second one is lazy, or a long life. */
+    /** Returns one of four large histories: many arrivals, many missing messages, many peers, or many steps. */
     static List<Input> large(Draw draw) {
         int many = Collections.max(Awkward.SIZES);
         int half = Awkward.MANY / 2;
@@ -91,7 +91,7 @@ final class AwkwardRuns {
                 inputs.add(new Input(Kind.GOSSIP, Awkward.MANY + 1, 1, 0));
                 inputs.add(new Input(Kind.PASS, 2, 0, 200 * (half + 3)));
             }
-            default -> inputs.addAll(any(draw, 2 * Awkward.MANY, History.DELAYS.get(0), 1));
+            default -> inputs.addAll(randomSteps(draw, 2 * Awkward.MANY, History.DELAYS.get(0), 1));
         }
         return inputs;
     }

@@ -8,12 +8,12 @@ import gossipkit.broadcast.BroadcastMessage.Prune;
 import gossipkit.net.Address;
 import java.util.List;
 
-/** Names the clause that a call breaks, once it is known that its actions are not the expected ones. */
+/** Names the clause of the lab "broadcast" that a call breaks, once its actions are known to be wrong. */
 final class Clauses {
 
     private Clauses() {}
 
-    /** @param from who has brought the new message; the member itself for a broadcast */
+    /** @param from the peer that sent the new message, or the member itself for a broadcast */
     static String ofNewMessage(Address from, Actions expected, Actions found) {
         Deliver due = expected.delivered().get(0);
         Gossip message = new Gossip(due.id(), due.payload());

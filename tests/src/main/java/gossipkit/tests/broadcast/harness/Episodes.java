@@ -6,10 +6,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Steps that belong together, and that random steps seldom bring in this order. */
+/**
+ * Step sequences for {@link AwkwardRuns} that random steps seldom produce. Each tests a member's search for a message
+ * that peers have announced but not sent. {@code graftMillis} is the member's graftTimeout.
+ */
 record Episodes(Draw draw, int graftMillis) {
 
-    /** A wait loses its reason, and others announce the message again while the timer of that wait still runs. */
+    /** The only announcer goes down, and others announce the message while the timer of the first search still runs. */
     List<Input> secondSearch(int message) {
         return List.of(
                 new Input(Kind.I_HAVE, 2, message, 0),
@@ -22,11 +25,11 @@ record Episodes(Draw draw, int graftMillis) {
     }
 
     /**
-     * Peers talk about a message that has come. Soon after, it is forgotten and announced again: nothing that they said
-     * before may change this search.
+     * Peers mention a delivered message. The member then forgets it, and gets a new announcement. What the peers said
+     * earlier must not affect the new search.
      *
-     * @param message one that no earlier step is about
-     * @param memory how many messages are remembered
+     * @param message a number that no earlier step uses
+     * @param memory the member's maxRemembered
      */
     List<Input> searchAfterForgetting(int message, int memory) {
         List<Kind> talk = List.of(Kind.I_HAVE, Kind.GOSSIP, Kind.GRAFT);

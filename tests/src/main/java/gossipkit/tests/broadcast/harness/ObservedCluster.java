@@ -19,10 +19,10 @@ import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 
-/** A cluster for the guarantees. It knows no rules, and only counts what is delivered and sent. */
+/** A cluster for the guarantees of "broadcast". It checks no rules, and only counts what is delivered and sent. */
 public final class ObservedCluster {
 
-    /** Several times what a correct class needs, also with timers that do nothing. */
+    /** Several times what a correct subject needs, even with timers that do nothing. */
     private static final long EVENTS_MAX = 20_000;
 
     private final Graph graph;
@@ -39,12 +39,12 @@ public final class ObservedCluster {
                 .cluster();
     }
 
-    /** Links the members, and plays the script. A flood of messages ends it early. */
+    /** Links members with the default settings, and plays the script. */
     public static ObservedCluster after(Graph graph, Consumer<ObservedCluster> script) {
         return after(graph, BroadcastSettings.defaults(), script);
     }
 
-    /** Links members that have those settings, and plays the script. */
+    /** Links members with the given settings, and plays the script. A flood of messages ends it early. */
     public static ObservedCluster after(Graph graph, BroadcastSettings settings, Consumer<ObservedCluster> script) {
         ObservedCluster observed = new ObservedCluster(graph, settings);
         try {
@@ -57,12 +57,12 @@ public final class ObservedCluster {
         return observed;
     }
 
-    /** A member says something new, and that much time passes. */
+    /** The member broadcasts a new payload, and the time {@code then} passes. */
     public void broadcast(int node, Duration then) {
         broadcast(node, Bytes.of(BigInteger.valueOf(said.size() + 1).toByteArray()), then);
     }
 
-    /** A member says once more what was said last, and that much time passes. */
+    /** The member broadcasts the latest payload again, and the time {@code then} passes. */
     public void repeat(int node, Duration then) {
         broadcast(node, said.get(said.size() - 1), then);
     }
@@ -74,7 +74,6 @@ public final class ObservedCluster {
         pass(then);
     }
 
-    /** Time passes. */
     public void pass(Duration howLong) {
         cluster.runFor(howLong);
     }
@@ -84,17 +83,15 @@ public final class ObservedCluster {
         cluster.crash(node);
     }
 
-    /** A member handles nothing for that long, and then catches up. */
+    /** The member handles nothing for the given time, and then catches up. */
     public void pause(int node, Duration howLong) {
         cluster.pause(node, howLong);
     }
 
-    /** A member is told that its peer is gone. */
     public void peerDown(int node, int peer) {
         BroadcastAdapter.down(cluster, node, peer);
     }
 
-    /** A member is told that it has that peer. */
     public void peerUp(int node, int peer) {
         BroadcastAdapter.up(cluster, node, peer);
     }
@@ -115,12 +112,10 @@ public final class ObservedCluster {
         return repeated.value() > 0 ? repeated : missingDeliveries(when);
     }
 
-    /** How many deliveries the living members have repeated. */
     public Measurement repeatedDeliveries(String when) {
         return Measurement.of(when + ", a message comes twice. Repeated deliveries", count(lack -> Math.max(0, -lack)));
     }
 
-    /** How many deliveries the living members lack. */
     public Measurement missingDeliveries(String when) {
         return measurement(when + ", a message is lost. Missing deliveries", count(lack -> Math.max(0, lack)));
     }
@@ -159,7 +154,7 @@ public final class ObservedCluster {
         return Nodes.running(cluster).stream().map(cluster::name).toList();
     }
 
-    /** A run that was stopped cannot show that something never happens. */
+    /** Fails if a flood ended the run early, because such a run cannot show that something never happens. */
     private Measurement measurement(String what, long value) {
         demand("F4.comes-to-rest", flood == null, "a cluster that comes to rest", flood);
         return Measurement.of(what, value);

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Shows a member its peers node2 to node4 under awkward addresses. Those of a simulated cluster are all tame. */
+/** Wraps a member so that it sees node2 to node4 under unusual addresses, which a simulated cluster never has. */
 final class OddAddresses implements BroadcastProtocol {
 
-    /** One host, with ports that begin alike; equal hash codes, and the member's own host; separators in hosts. */
+    /** Addresses that careless code confuses: similar hosts and ports; equal hash codes; separators in host names. */
     static final List<List<Address>> CHOICES = List.of(
             List.of(new Address("h", 1), new Address("h", 11), new Address("h1", 1)),
             List.of(
@@ -22,7 +22,7 @@ final class OddAddresses implements BroadcastProtocol {
                     new Address(Member.address(Member.SELF).host(), 1)),
             List.of(new Address("fd00::1", 7946), new Address("a-b_c/d", 7946), new Address("A-b_c/d", 7946)));
 
-    private static final List<Address> TAME = List.of(Member.address(2), Member.address(3), Member.address(4));
+    private static final List<Address> USUAL = List.of(Member.address(2), Member.address(3), Member.address(4));
 
     private final BroadcastProtocol member;
     private final List<Address> odd;
@@ -36,56 +36,56 @@ final class OddAddresses implements BroadcastProtocol {
         return from.contains(address) ? to.get(from.indexOf(address)) : address;
     }
 
-    private Address odd(Address tame) {
-        return translate(tame, TAME, odd);
+    private Address odd(Address usual) {
+        return translate(usual, USUAL, odd);
     }
 
-    private List<BroadcastAction> tame(List<BroadcastAction> actions) {
+    private List<BroadcastAction> usual(List<BroadcastAction> actions) {
         return actions.stream()
                 .map(action -> action instanceof Send send
-                        ? new Send(translate(send.to(), odd, TAME), send.message())
+                        ? new Send(translate(send.to(), odd, USUAL), send.message())
                         : action)
                 .toList();
     }
 
-    private Set<Address> tame(Set<Address> peers) {
+    private Set<Address> usual(Set<Address> peers) {
         return peers == null
                 ? null
-                : peers.stream().map(peer -> translate(peer, odd, TAME)).collect(Collectors.toSet());
+                : peers.stream().map(peer -> translate(peer, odd, USUAL)).collect(Collectors.toSet());
     }
 
     @Override
     public List<BroadcastAction> peerUp(Address peer) {
-        return tame(member.peerUp(odd(peer)));
+        return usual(member.peerUp(odd(peer)));
     }
 
     @Override
     public List<BroadcastAction> peerDown(Address peer) {
-        return tame(member.peerDown(odd(peer)));
+        return usual(member.peerDown(odd(peer)));
     }
 
     @Override
     public List<BroadcastAction> broadcast(Bytes payload) {
-        return tame(member.broadcast(payload));
+        return usual(member.broadcast(payload));
     }
 
     @Override
     public List<BroadcastAction> handleMessage(Address from, BroadcastMessage message) {
-        return tame(member.handleMessage(odd(from), message));
+        return usual(member.handleMessage(odd(from), message));
     }
 
     @Override
     public List<BroadcastAction> handleTimer(String name) {
-        return tame(member.handleTimer(name));
+        return usual(member.handleTimer(name));
     }
 
     @Override
     public Set<Address> eagerPeers() {
-        return tame(member.eagerPeers());
+        return usual(member.eagerPeers());
     }
 
     @Override
     public Set<Address> lazyPeers() {
-        return tame(member.lazyPeers());
+        return usual(member.lazyPeers());
     }
 }

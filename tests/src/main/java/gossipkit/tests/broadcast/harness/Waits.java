@@ -9,10 +9,9 @@ import gossipkit.net.Address;
 import java.util.List;
 import java.util.Set;
 
-/** Judges what a member sends when a wait is over: each IHave and each Graft, and those that do not come. */
+/** Checks the IHaves and Grafts that a member sends when its timers fire, and reports those that are overdue. */
 record Waits(BroadcastSettings settings, ExpectedMember expected, BroadcastWords words, Findings findings) {
 
-    /** Is told of each broken clause. */
     @FunctionalInterface
     interface Findings {
         void broken(String clause, String demanded, String found);

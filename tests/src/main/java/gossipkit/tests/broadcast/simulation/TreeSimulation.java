@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** What all simulations of broadcast trees share, wherever their peers come from. */
+/** The settings that all broadcast tree simulations of {@code kit simulate} share, whatever supplies the peers. */
 abstract class TreeSimulation<P> implements SimulatedLab<P> {
 
     @Override

@@ -16,9 +16,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 
 /**
- * Substitutes for {@code ConcurrentSkipListMap}, on one thread. A skip list chooses its levels at random, and a
- * comparator that counts its calls can see them. A tree always makes the same comparisons. As with the original, null is
- * refused, and the map may change while it is being iterated.
+ * The gate's single-threaded, deterministic replacement for {@code ConcurrentSkipListMap}. A skip list chooses its
+ * levels at random, and a comparator that counts its calls can see them. A tree always makes the same comparisons. As
+ * with the original, null is refused, and the map may change while it is being iterated.
  */
 public class ConcurrentTreeMap<K, V> extends AbstractMap<K, V> implements ConcurrentNavigableMap<K, V>, Cloneable {
 

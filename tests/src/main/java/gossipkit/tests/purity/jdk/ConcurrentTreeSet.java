@@ -10,7 +10,7 @@ import java.util.SortedSet;
 import java.util.Spliterator;
 import java.util.concurrent.ConcurrentNavigableMap;
 
-/** Substitutes for {@code ConcurrentSkipListSet}. It is also the set of keys of a {@link ConcurrentTreeMap}. */
+/** The gate's replacement for {@code ConcurrentSkipListSet}, and the key set of a {@link ConcurrentTreeMap}. */
 public class ConcurrentTreeSet<E> extends AbstractSet<E> implements NavigableSet<E>, Cloneable {
 
     /** Null in the set of keys of a map, to which nothing can be added. */

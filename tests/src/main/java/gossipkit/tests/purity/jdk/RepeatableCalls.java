@@ -5,7 +5,7 @@ import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.TextStyle;
 import java.time.temporal.TemporalField;
 
-/** Substitutes for single methods whose result could depend on chance, or on earlier callers. */
+/** The gate's deterministic replacements for JDK methods whose result depends on chance or on earlier callers. */
 public final class RepeatableCalls {
 
     private static final int CERTAINTY_MIN = 100;
@@ -17,7 +17,7 @@ public final class RepeatableCalls {
         return number.isProbablePrime(certainty <= 0 ? certainty : Math.max(certainty, CERTAINTY_MIN));
     }
 
-    /** The JDK returns the text itself if it is the first of its kind. With a copy, nobody can tell who was first. */
+    /** Interns a copy. The JDK would return the argument itself to the first caller, which reveals who was first. */
     public static String intern(String text) {
         return new String(text).intern();
     }

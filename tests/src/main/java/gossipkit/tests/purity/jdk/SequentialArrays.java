@@ -5,7 +5,7 @@ import java.util.function.DoubleBinaryOperator;
 import java.util.function.IntBinaryOperator;
 import java.util.function.LongBinaryOperator;
 
-/** Substitutes for the parallel methods of {@code Arrays} that have no sequential form in the JDK. */
+/** The gate's single-threaded replacements for {@code Arrays.parallelPrefix}, which has no sequential JDK form. */
 public final class SequentialArrays {
 
     private SequentialArrays() {}

@@ -7,10 +7,10 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Substitutes for the bulk operations of {@link ConcurrentHashMap}, which use threads above a threshold of size. */
+/** The gate's single-threaded replacement for the parallel bulk operations of {@link ConcurrentHashMap}. */
 public final class SequentialMaps {
 
-    /** A pattern for the names of these operations. The threshold is their first parameter. */
+    /** A pattern for the names of these operations. The parallelism threshold is their first parameter. */
     public static final String OPERATIONS = "(forEach|search|reduce).*";
 
     private static final long NEVER = Long.MAX_VALUE;

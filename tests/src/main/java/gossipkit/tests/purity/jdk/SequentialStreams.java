@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * Substitutes for the methods that make a stream which may be parallel. {@code concat} is one of them: a class can
- * implement a stream itself, and claim that it is parallel.
+ * The gate's sequential replacements for the methods that make a stream which may be parallel. {@code concat} is one of
+ * them: a class can implement a stream itself, and claim that it is parallel.
  */
 public final class SequentialStreams {
 

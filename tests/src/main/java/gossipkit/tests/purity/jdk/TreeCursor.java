@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Walks once through a tree that may change meanwhile. After a change, it searches for its place again. */
+/** Iterates over a {@link ConcurrentTreeMap} that may change meanwhile. After a change, it finds its place by key. */
 final class TreeCursor<K, V> {
 
     private static final int CHARACTERISTICS = Spliterator.ORDERED | Spliterator.NONNULL | Spliterator.CONCURRENT;

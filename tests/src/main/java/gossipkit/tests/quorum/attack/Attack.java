@@ -3,17 +3,16 @@ package gossipkit.tests.quorum.attack;
 import java.util.function.Consumer;
 
 /**
- * One run with at most f faulty members. So Bracha's proof holds for it, in whichever order the messages arrive.
+ * A scripted run of a "quorum" group with at most f faulty members, so Bracha's proof holds for any message order.
  *
- * @param size n
- * @param faults f
- * @param liars how many of the members are faulty: the last ones
- * @param strangers how many others have a good certificate
+ * @param size the number of members, n
+ * @param faults the number of faulty members that the group tolerates, f
+ * @param liars how many members are faulty; they have the highest numbers
+ * @param strangers how many non-members have a valid certificate
  * @param event what happens, as the end of a sentence that begins with "when"
  */
 public record Attack(int size, int faults, int liars, int strangers, String event, Consumer<AttackedGroup> script) {
 
-    /** An attack with f liars, and no strangers. */
     static Attack of(int size, int faults, String event, Consumer<AttackedGroup> script) {
         return new Attack(size, faults, faults, 0, event, script);
     }
@@ -23,7 +22,7 @@ public record Attack(int size, int faults, int liars, int strangers, String even
         return "when " + event + " (n = " + size + ", f = " + faults + ")";
     }
 
-    /** Plays it on new members. */
+    /** Runs the script on a new group. */
     public Outcome play() {
         AttackedGroup group = new AttackedGroup(this);
         script.accept(group);

@@ -38,12 +38,12 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A group whose first members run the class under test. An attack speaks for the others, and orders the messages. */
+/** The group in an {@link Attack}. Honest members run the subject; the script plays the liars and orders messages. */
 final class AttackedGroup {
 
     static final String NAME = History.USUAL_GROUP;
 
-    /** A right group sends fewer than 3n² messages in a slot. One that never comes to rest is stopped at 30n². */
+    /** A correct group sends fewer than 3n² messages in a slot. A group that never stops sending is cut off at 30n². */
     private static final int MESSAGES_PER_PAIR_MAX = 30;
 
     private final Attack attack;
@@ -64,7 +64,7 @@ final class AttackedGroup {
                 Roles.honest().played(IntStream.concat(liars(), strangers()).toArray()));
     }
 
-    /** A good certificate of that member or stranger. Edition 0 is its usual one. */
+    /** Returns a valid certificate of a member or stranger. Edition 0 is the node's usual certificate. */
     static Certificate certificate(int node, int edition) {
         return Certificates.issue(NAME, Nodes.address(node), 1_000L * edition + node, Certificates.USUAL_EXPIRY);
     }
@@ -101,7 +101,7 @@ final class AttackedGroup {
         }
     }
 
-    /** A broadcast that stays on its way, and is not judged. No later slot may wait for it (D2). */
+    /** Uses up a slot number with a broadcast that never arrives. No later slot may wait for it (rule D2). */
     void useNumber(int node, Bytes payload) {
         members.ask(node, "broadcast(" + QuorumWords.text(payload) + ")", member -> member.broadcast(payload));
     }
@@ -110,12 +110,12 @@ final class AttackedGroup {
         members.run(node, "revoke(" + certificate.serial() + ")", member -> member.revoke(certificate.serial()));
     }
 
-    /** A message about the first slot of that origin, which arrives at once. */
+    /** Delivers a faulty node's message for the origin's first slot at once. */
     void lie(int from, int to, Kind kind, int origin, Bytes payload) {
         lie(from, to, kind, origin, payload, certificate(from, 0));
     }
 
-    /** A message about the first slot of that origin, with that certificate. It arrives at once. */
+    /** Delivers a faulty node's message for the origin's first slot at once, with the given certificate. */
     void lie(int from, int to, Kind kind, int origin, Bytes payload, Certificate shown) {
         members.tell(from, to, message(kind, origin, payload, shown));
     }
@@ -134,7 +134,7 @@ final class AttackedGroup {
         deliverAll(members::waiting);
     }
 
-    /** Lets all messages arrive. Of those on their way, one with the lowest delay to its receiver comes next. */
+    /** Lets all messages arrive, lowest delay first. The function gets the receiver and the message. */
     void settle(ToLongBiFunction<Integer, QuorumMessage> delay) {
         deliverAll(() -> members.waiting().stream()
                 .collect(Collectors.groupingBy(
@@ -165,7 +165,6 @@ final class AttackedGroup {
         arrived.forEach(members::deliverCopy);
     }
 
-    /** How many messages have arrived. */
     int messages() {
         return arrived.size();
     }

@@ -20,8 +20,9 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
- * The runs that the guarantees are judged by. Each threshold is needed exactly in one of them, with f = 1 and with f =
- * 2: if n is 3f + 1, the honest members have no vote to spare, and if n is 3f + 2, one Echo fewer fits into both halves.
+ * The scripted runs with lying members that the guarantees of "quorum" use. They test each vote threshold exactly, for
+ * f = 1 and f = 2. If n is 3f + 1, every honest vote is needed. If n is 3f + 2, an Echo threshold that is one too low
+ * lets both halves of the group reach it.
  */
 public final class Attacks {
 
@@ -29,7 +30,7 @@ public final class Attacks {
     private static final Bytes Y = Bytes.utf8("y");
     private static final Certificate GOOD = certificate(4, 0);
 
-    /** The small ones come first, because a report draws the first that fails. */
+    /** Small groups come first, because a report draws the first attack that fails. */
     public static final List<Attack> ALL = List.of(
             Attack.of(4, 1, "one member is silent", Attacks::silence),
             Attack.of(5, 1, "a liar tells two stories", Attacks::twoStories),
@@ -81,7 +82,7 @@ public final class Attacks {
 
     private Attacks() {}
 
-    /** How many messages one broadcast costs among so many members, if none is faulty and all Echoes arrive first. */
+    /** Counts the messages of one broadcast in a group without faulty members, if all Echoes arrive first. */
     public static int messagesOfOneBroadcast(int size, int faults) {
         AttackedGroup group = new AttackedGroup(new Attack(size, faults, 0, 0, "nobody lies", Attacks::silence));
         group.broadcast(1, X);
@@ -94,7 +95,7 @@ public final class Attacks {
         group.settle();
     }
 
-    /** The broadcasts take each step together, and later slots take it first. */
+    /** Four broadcasts go through Propose, Echo and Ready together. In each phase, later slots come first. */
     private static void overlap(AttackedGroup group) {
         group.broadcast(1, X);
         group.broadcast(1, Y);
@@ -135,7 +136,7 @@ public final class Attacks {
         group.settle((to, message) -> message.kind() == PROPOSE ? to : 0);
     }
 
-    /** Each half hears its own story first, from the liars and from all others. */
+    /** The liars tell x to one half of the group and y to the other. Each half receives its own payload first. */
     private static void twoStories(AttackedGroup group) {
         int origin = group.size();
         long half = group.honest().count() / 2;
@@ -149,8 +150,8 @@ public final class Attacks {
     }
 
     /**
-     * The liars let so many members get ready, and send their Readies to node1 alone. With f such members nobody may
-     * deliver. With f + 1, node1 delivers, and the others have to follow.
+     * The liars let {@code favoured} members get ready, and send their Readies to node1 alone. With f such members
+     * nobody may deliver. With f + 1, node1 delivers, and the others have to follow.
      */
     private static void favour(AttackedGroup group, int favoured) {
         int origin = group.size();
@@ -193,7 +194,7 @@ public final class Attacks {
         group.settle();
     }
 
-    /** The holders of these certificates must not lose their voices. */
+    /** A liar shows the certificates of honest members, whose own votes must still count afterwards. */
     private static void borrowCertificates(AttackedGroup group) {
         group.honest().forEach(to -> group.lie(group.size(), to, ECHO, 1, Y, certificate(to % 3 + 1, 0)));
         broadcastAfterLies(group);

@@ -9,15 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/**
- * What the honest members of a group have delivered in the end.
- *
- * @param broadcasts what they have broadcast
- * @param deliveries what each of them has delivered
- */
+/** What the honest members have broadcast in an {@link Attack}, and what each of them has delivered. */
 public record Outcome(List<Broadcast> broadcasts, Map<Address, List<Deliver>> deliveries) {
 
-    /** Has no slot: a class that numbers its slots in another way still works. */
+    /** A broadcast without its slot number, so that a subject may number its slots in another way. */
     record Broadcast(Address origin, Bytes payload) {
 
         static Broadcast of(Deliver delivery) {

@@ -1,2 +1,2 @@
-/** Whole groups under attack, and what their honest members deliver. The guarantees are judged by that alone. */
+/** Runs whole "quorum" groups with lying members. The guarantees judge only what the honest members deliver. */
 package gossipkit.tests.quorum.attack;

@@ -11,37 +11,37 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The certificates that a sender can show. Replay tokens hold their names. */
+/** The valid and invalid certificates that a sender can show in a "quorum" history. Replay tokens hold the names. */
 public enum Credential {
-    /** Its serial is the number of the holder. */
+    /** The holder's normal certificate. Its serial is the holder's number. */
     USUAL,
-    /** Another good one. */
+    /** Valid, with another serial. */
     SECOND,
-    /** A good one whose serial differs from the usual one only above 32 bits. */
+    /** Valid, with a serial that has the same low 32 bits as that of {@link #USUAL}. */
     SAME_LOW_BITS,
-    /** Good for a thousand years. Its serial is 0 or negative. */
+    /** Valid for a thousand years. Its serial is 0 or negative. */
     DISTANT,
-    /** Good until {@link Instant#MAX}. Its serial is too large for a double. */
+    /** Valid until {@link Instant#MAX}. Its serial is too large for a double. */
     ENDLESS,
-    /** Good until {@link Moment#SHORT_EXPIRY}. */
+    /** Valid until {@link Moment#SHORT_EXPIRY}. */
     SHORT,
-    /** A good one with the serial of the short one. */
+    /** Valid, with the serial of {@link #SHORT}. */
     RENEWED,
     /** Expired before the clock starts. */
     EXPIRED,
     /** Expired at {@link Instant#MIN}. */
     ANCIENT,
-    /** Signed with another key. This one and all that follow break A2. */
+    /** Signed with another key. This and all later constants break rule A2. */
     FORGED,
     /** With an empty signature. */
     UNSIGNED,
-    /** The usual one, with a later expiry written into it. */
+    /** {@link #USUAL}, altered to a later expiry. */
     EXTENDED,
-    /** The usual one, with another serial written into it. */
+    /** {@link #USUAL}, altered to another serial. */
     RENUMBERED,
-    /** Another member's, with the sender written into it. */
+    /** Another member's certificate, altered to name the sender. */
     RENAMED,
-    /** One for another group, with this group written into it. */
+    /** Another group's certificate, altered to name this group. */
     REGROUPED,
     /** Genuine, for a group whose name has the same hash code. */
     OTHER_GROUP,
@@ -49,17 +49,17 @@ public enum Credential {
     UPPER_CASE_GROUP,
     /** Genuine, for a group whose name has one more space. */
     LONGER_GROUP,
-    /** Genuine, for a group whose name begins this one's. */
+    /** Genuine, for a group whose name is a prefix of this group's name. */
     SHORTER_GROUP,
-    /** A copy of the next member's. */
+    /** A copy of the next member's certificate. */
     OTHER_HOLDER,
-    /** A copy of node1's. */
+    /** A copy of the certificate of node1, the receiver. */
     RECEIVERS,
-    /** A copy of that of the slot's origin. */
+    /** A copy of the certificate of the slot's origin. */
     ORIGINS,
     /** Genuine, for another port of the sender's host. */
     OTHER_PORT,
-    /** The usual one, with a past expiry written into it. */
+    /** {@link #USUAL}, altered to an expiry in the past. */
     BACKDATED;
 
     private static final Authority FORGER = new Authority(Bytes.utf8("a guess"));
@@ -70,7 +70,7 @@ public enum Credential {
         return Stream.of(values()).filter(one -> one.compareTo(FORGED) >= 0).toList();
     }
 
-    /** The usual one, and the plainest ones that have a flaw. */
+    /** Returns the simpler credentials to try instead when a failing history is shrunk. */
     List<Credential> tamer() {
         return Stream.of(USUAL, SECOND, EXPIRED, FORGED, OTHER_GROUP, OTHER_HOLDER)
                 .filter(tame -> tame.compareTo(this) < 0)
@@ -92,7 +92,7 @@ public enum Credential {
                 });
     }
 
-    /** The certificate that a member or a stranger shows in a slot of that origin. */
+    /** Builds the certificate that the sender shows in a slot of the given origin. */
     Certificate of(Setup setup, int sender, int origin) {
         int who = setup.node(sender);
         Address holder = setup.address(who);

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * G1 to G4, once all messages have arrived.
+ * Checks rules G1 to G4 of "quorum" at the end of a {@link Storm}. They apply to sound (non-faulty) members.
  *
  * @param deliveries what each sound member has delivered, by its name
  * @param proposed what the sound members have broadcast

@@ -18,10 +18,10 @@ import java.util.stream.Stream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ArbitrarySupplier;
 
-/** The histories of a grade: directed, then random, then large ones. All checks get the same, and each is played once. */
+/** Supplies the histories that all "quorum" checks share: targeted, then random, then large. Each is played once. */
 public final class Histories implements ArbitrarySupplier<List<Move>> {
 
-    /** The tries of a check that plays them. What the directed and the large ones leave over is random. */
+    /** The number of histories. Random histories fill what the targeted and the large ones leave over. */
     public static final int COUNT = 216;
 
     private static final int BROADCASTS = 8;
@@ -64,7 +64,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
         });
     }
 
-    /** A class may return early for each of these, before it has looked at both arguments. */
+    /** Returns messages for which a subject may return early, before it has checked both arguments for null. */
     private static List<Move> ignoredMessages(Draw draw) {
         Message plain = ready(2).as(draw.of(List.of(Kind.PROPOSE, Kind.ECHO, Kind.READY)));
         return List.of(
@@ -79,8 +79,8 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     }
 
     /**
-     * Fails if the history shows a mistake of that task. Under a mutation tester, which cannot share runs, one check
-     * fails for all.
+     * Fails if the history shows a bug in the given task. Under a mutation tester, which cannot share runs between
+     * checks, only the check of {@link Task#ROBUST} plays the history, and fails for a bug in any task.
      */
     public static void demand(int task, List<Move> moves) {
         if (!Boolean.getBoolean(SharedRuns.MUTATING)) {
@@ -90,7 +90,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
         }
     }
 
-    /** A history, to be judged by all rules. It counts as large, so that it is played once: there is no view to look at. */
+    /** Returns a trial under all rules. It is marked as large, so it runs once: a member has no state to inspect. */
     public static Trial trial(List<Move> moves) {
         return new Trial(
                 moves,
@@ -111,7 +111,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
         return trial(moves);
     }
 
-    /** A crash comes last. */
+    /** Diagnoses each mismatch of the history. A crash comes last. */
     private static Stream<Diagnosis> diagnoses(List<Move> moves) {
         return Player.play(new Setup(moves).history()).values().stream().map(Diagnosis::new);
     }

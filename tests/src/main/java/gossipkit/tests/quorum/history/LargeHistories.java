@@ -20,11 +20,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Histories that cross the usual hidden caps, or go through all awkward values. Few moves make them shrink quickly. */
+/** Fixed "quorum" histories that exceed common built-in caps, or use look-alike values. Few moves shrink quickly. */
 final class LargeHistories {
 
     private static final int THOUSAND = Collections.max(Awkward.SIZES);
-    private static final Move ROOM = new MaxBroadcasts(2 * THOUSAND);
+    private static final Move HIGH_LIMIT = new MaxBroadcasts(2 * THOUSAND);
 
     static final List<List<Move>> ALL = List.of(
             similarPayloads(),
@@ -42,7 +42,7 @@ final class LargeHistories {
 
     private LargeHistories() {}
 
-    /** In a slot for each pair of twins, one vote is for the twin. */
+    /** Each pair of look-alike payloads gets a slot, in which one member votes for the other payload of the pair. */
     private static List<Move> similarPayloads() {
         List<Move> moves = new ArrayList<>();
         for (int pair = 0; pair < Payload.SMALL.size() / 2; pair++) {
@@ -79,7 +79,7 @@ final class LargeHistories {
                 new Series(broadcast(Payload.X), Each.NUMBER, Awkward.MANY + 2));
     }
 
-    /** Q1 needs 260 Echoes, Q2 130 Readies and D1 259. First, 66 members tell 66 stories. */
+    /** Q1 needs 260 Echoes, Q2 130 Readies and D1 259. First, 66 members echo 66 different payloads. */
     private static List<Move> manyMembers() {
         return List.of(
                 new Size(390, 129),
@@ -88,7 +88,7 @@ final class LargeHistories {
                 ready(100).numbered(1).fromEach(260));
     }
 
-    /** A sender of junk keeps its voice. */
+    /** After many invalid messages, the valid messages of their sender must still count. */
     private static List<Move> muchJunk() {
         return List.of(
                 echo(2).showing(Credential.FORGED).inEach(130),
@@ -118,7 +118,7 @@ final class LargeHistories {
                 echo(3).saying(Payload.FULL));
     }
 
-    /** The highest limit, and numbers around those of boxes, of short and of int. */
+    /** Uses the highest maxBroadcasts, and slot numbers at the limits of the Long cache, of short and of int. */
     private static List<Move> highNumbers() {
         List<Move> moves = new ArrayList<>(List.of(new MaxBroadcasts(Integer.MAX_VALUE)));
         for (long number : List.of(0L, 128L, 1L << 16, 1L << 30, Integer.MAX_VALUE - 1L, (long) Integer.MAX_VALUE)) {
@@ -129,7 +129,7 @@ final class LargeHistories {
         return moves;
     }
 
-    /** Keys that are made of origin and number, as a text or as a sum, are equal for some of these slots. */
+    /** Some of these slots collide if a subject builds its keys by joining or adding origin and number. */
     private static List<Move> similarSlots() {
         List<Move> moves = new ArrayList<>(List.of(new Size(4, 0), new AwkwardAddresses(0)));
         for (int origin = 1; origin <= 4; origin++) {
@@ -138,7 +138,7 @@ final class LargeHistories {
         return moves;
     }
 
-    /** With the highest limits, an int that is computed from one overflows. As a key, it is equal for some slots. */
+    /** With the highest limits, an int key that is computed from a limit overflows, and some slots collide. */
     private static List<Move> highestLimits() {
         List<Move> moves = new ArrayList<>(
                 List.of(new Size(4, 0), new MaxBroadcasts(Integer.MAX_VALUE), new MaxPayload(Integer.MAX_VALUE)));
@@ -149,7 +149,7 @@ final class LargeHistories {
 
     /** node2 votes in many slots. The slots from before, and those of the flood, must keep their votes. */
     private static List<Move> manyOpenSlots() {
-        List<Move> moves = new ArrayList<>(List.of(ROOM, propose(2), echo(3), echo(4), ready(3).numbered(1)));
+        List<Move> moves = new ArrayList<>(List.of(HIGH_LIMIT, propose(2), echo(3), echo(4), ready(3).numbered(1)));
         moves.add(ready(2).numbered(2).inEach(THOUSAND));
         moves.addAll(
                 List.of(propose(2), echo(2), ready(4).numbered(1), propose(2).numbered(THOUSAND + 2)));
@@ -159,7 +159,7 @@ final class LargeHistories {
 
     /** Old slots must stay delivered, and slot 1, which the others have overtaken, must stay open. */
     private static List<Move> manyDeliveredSlots() {
-        List<Move> moves = new ArrayList<>(List.of(ROOM, new Size(1, 0), propose(1), ready(1)));
+        List<Move> moves = new ArrayList<>(List.of(HIGH_LIMIT, new Size(1, 0), propose(1), ready(1)));
         moves.addAll(List.of(
                 ready(1).numbered(2).inEach(THOUSAND),
                 propose(1),

@@ -11,71 +11,66 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * A message arrives.
+ * The move of a "quorum" history in which a message arrives. The copy methods each change one component.
  *
- * @param to in a storm, its receiver
- * @param origin of its slot
- * @param number of its slot
+ * @param to the receiver in a {@link Storm}; other histories send everything to node1
+ * @param origin the member that owns the slot (one broadcast)
+ * @param number the number of the slot
  */
 public record Message(Kind kind, int sender, int to, int origin, long number, Payload payload, Credential credential)
         implements Move {
 
-    /** That member proposes x in its first slot. */
+    /** The origin proposes x in its first slot. */
     public static Message propose(int origin) {
         return new Message(Kind.PROPOSE, origin, 1, origin, 0, Payload.X, Credential.USUAL);
     }
 
-    /** That member echoes x in the first slot of node2. */
+    /** The sender echoes x in the first slot of node2. */
     public static Message echo(int sender) {
         return propose(2).as(Kind.ECHO).from(sender);
     }
 
-    /** That member is ready for x in the first slot of node2. */
+    /** The sender is ready for x in the first slot of node2. */
     public static Message ready(int sender) {
         return echo(sender).as(Kind.READY);
     }
 
-    /** The same of another kind. */
     public Message as(Kind other) {
         return new Message(other, sender, to, origin, number, payload, credential);
     }
 
-    /** The same from another sender. */
     public Message from(int other) {
         return new Message(kind, other, to, origin, number, payload, credential);
     }
 
-    /** The same at another member of a storm. */
+    /** Returns a copy with another receiver. */
     public Message at(int other) {
         return new Message(kind, sender, other, origin, number, payload, credential);
     }
 
-    /** The same in a slot of another origin. */
+    /** Returns a copy with another origin. */
     public Message of(int other) {
         return new Message(kind, sender, to, other, number, payload, credential);
     }
 
-    /** The same with another number. */
     public Message numbered(long other) {
         return new Message(kind, sender, to, origin, other, payload, credential);
     }
 
-    /** The same with another payload. */
     public Message saying(Payload other) {
         return new Message(kind, sender, to, origin, number, other, credential);
     }
 
-    /** The same with another certificate. */
     public Message showing(Credential other) {
         return new Message(kind, sender, to, origin, number, payload, other);
     }
 
-    /** The same from so many members, beginning with its sender. */
+    /** Repeats this message from consecutive senders, starting with its own sender. */
     public Series fromEach(int members) {
         return new Series(this, Series.Each.SENDER, members);
     }
 
-    /** The same in so many slots, beginning with its own. */
+    /** Repeats this message in consecutive slots, starting with its own slot. */
     public Series inEach(int slots) {
         return new Series(this, Series.Each.NUMBER, slots);
     }
@@ -85,7 +80,7 @@ public record Message(Kind kind, int sender, int to, int origin, long number, Pa
         return changes().stream().<Move>map(change -> change.apply(this)).toList();
     }
 
-    /** Votes are counted together only if they all change in the same way. */
+    /** Shrinking changes all matching messages at once, because votes add up only while they stay alike. */
     @Override
     public List<UnaryOperator<Move>> tamings() {
         List<UnaryOperator<Move>> all = new ArrayList<>();

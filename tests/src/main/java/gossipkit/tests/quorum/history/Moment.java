@@ -4,11 +4,11 @@ import gossipkit.tests.quorum.model.Certificates;
 import java.time.Duration;
 import java.time.Instant;
 
-/** The instants to which a clock goes, in their order. Replay tokens hold their names or their places. */
+/** The times to which a "quorum" history sets a clock, in order. Replay tokens hold their names or ordinals. */
 public enum Moment {
     /** The last nanosecond of a {@link Credential#SHORT} certificate. */
     BEFORE_SHORT_EXPIRY(Instant.EPOCH.plusNanos(10_500_500_499L)),
-    /** Not a whole millisecond, so that rounding shows. */
+    /** Not a whole millisecond, which exposes a subject that rounds times. */
     SHORT_EXPIRY(BEFORE_SHORT_EXPIRY.instant.plusNanos(1)),
     AFTER_SHORT_EXPIRY(SHORT_EXPIRY.instant.plusNanos(1)),
     ONE_MINUTE(Instant.EPOCH.plusSeconds(60)),
@@ -24,7 +24,7 @@ public enum Moment {
         this.instant = instant;
     }
 
-    /** A moment that is not exact to the nanosecond is tamer than one that is, and else the earlier one is. */
+    /** Whether shrinking may replace the other moment with this one: the other is later, or needs nanoseconds. */
     boolean isTamerThan(Moment other) {
         return other.compareTo(ONE_MINUTE) < 0 || compareTo(other) < 0;
     }

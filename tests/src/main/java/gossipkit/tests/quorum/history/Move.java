@@ -8,15 +8,15 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * One step of a history or a storm. Replay tokens hold moves: keep their names and their meaning.
+ * One step of a "quorum" history or of a {@link Storm} (a group run). Replay tokens hold moves: do not change them.
  *
- * <p>Members are numbered from 1, and a number above the group's size wraps around. Strangers have negative numbers.
+ * <p>Members are numbered from 1, and a number above the group's size wraps around. Non-members have negative numbers.
  * The member under test in a history is node1; in a storm, {@code at} says where a move happens.
  */
 public sealed interface Move extends Simplifiable<Move>, OldMove
         permits Setting, Message, Series, Move.Broadcasting, Move.Revocation, Move.Waiting, Move.Arriving, Row.Repeat {
 
-    /** A stranger that is like no member. */
+    /** A stranger (non-member) whose address resembles no member's. */
     int MALLORY = -1;
 
     /** A stranger on the host of the last member. */
@@ -41,7 +41,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove
         }
     }
 
-    /** A serial is revoked: that of a certificate, plus the offset. */
+    /** The host revokes a serial: the serial of the holder's certificate plus the offset. */
     record Revocation(int at, int holder, Credential credential, long offset) implements Move {
 
         @Override
@@ -56,7 +56,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove
             return new Revocation(at, member.applyAsInt(holder), credential, offset);
         }
 
-        /** The messages that show the certificate change with it. */
+        /** When shrinking simplifies the revoked certificate, the messages that show it change too. */
         @Override
         public List<UnaryOperator<Move>> tamings() {
             return simpler().stream()
@@ -68,7 +68,6 @@ public sealed interface Move extends Simplifiable<Move>, OldMove
         }
     }
 
-    /** The clock goes forward. */
     record Waiting(int at, Moment until) implements Move {
 
         @Override
@@ -80,15 +79,14 @@ public sealed interface Move extends Simplifiable<Move>, OldMove
         }
     }
 
-    /** In a storm, the waiting message at that place arrives, or a copy of it does. */
+    /** In a storm, the waiting message with the index {@code place} arrives, or a copy of it does. */
     record Arriving(int place, boolean copy) implements Move {}
 
-    /** The application of node1 broadcasts that payload. */
     static Move broadcast(Payload payload) {
         return new Broadcasting(1, payload);
     }
 
-    /** That member's usual certificate is revoked at node1. */
+    /** The holder's usual certificate is revoked at node1. */
     static Move revoke(int holder) {
         return new Revocation(1, holder, Credential.USUAL, 0);
     }
@@ -98,17 +96,17 @@ public sealed interface Move extends Simplifiable<Move>, OldMove
         return new Waiting(1, moment);
     }
 
-    /** The move that a token of an earlier release means. */
+    /** Converts a move from a replay token of an earlier release. */
     static Move ofRow(Row row) {
         return row.move();
     }
 
-    /** This move with other numbers for the members that it names. */
+    /** Returns this move with the numbers of its members mapped by the function. */
     default Move renumbering(IntUnaryOperator member) {
         return changing(one -> one.from(member.applyAsInt(one.sender())).of(member.applyAsInt(one.origin())));
     }
 
-    /** This move with that change to its message, if it has one. */
+    /** Returns this move with the change applied to its message, if it has one. */
     default Move changing(UnaryOperator<Message> change) {
         return this;
     }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The payloads of moves. They come in pairs of twins, which are equal if taken for text or for a number, or have equal
- * hash codes as arrays or as {@link Bytes}. Replay tokens hold their names or their places.
+ * The payloads of "quorum" histories. They come in pairs (twins) that careless code confuses: equal as text or as
+ * numbers, or with equal hash codes as arrays or as {@link Bytes}. Replay tokens hold their names or ordinals.
  */
 public enum Payload {
     X("78"),
@@ -31,7 +31,7 @@ public enum Payload {
     BA("6261"),
     /** Exactly maxPayload bytes. */
     FULL(null),
-    /** It differs in the last byte. */
+    /** Differs from {@link #FULL} in the last byte. */
     FULL_TWIN(null),
     /** One byte more than maxPayload. */
     TOO_LARGE(null),
@@ -40,7 +40,7 @@ public enum Payload {
     /** 256 bytes more than maxPayload. */
     FAR_TOO_LARGE(null),
     FAR_TOO_LARGE_TWIN(null),
-    /** Another one for each sender. */
+    /** A different payload for each sender. */
     OWN_STORY(null);
 
     /** The payloads that do not depend on the group. */
@@ -72,7 +72,7 @@ public enum Payload {
         };
     }
 
-    /** The tamest first. */
+    /** Returns the simpler payloads to try when a failing history is shrunk, the simplest first. */
     List<Payload> tamer() {
         return List.of(X, Y, Z, TOO_LARGE).stream()
                 .filter(tame -> tame.compareTo(this) < 0)

@@ -19,7 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Whole broadcasts in a few slots at once, in any order, with two stories and with {@link Twist}s at random places. */
+/** Generates "quorum" histories: a few broadcasts in any order, with rival payloads and random {@link Twist}s. */
 final class RandomHistory {
 
     private static final List<Size> GROUPS = List.of(
@@ -40,7 +40,7 @@ final class RandomHistory {
 
     private RandomHistory() {}
 
-    /** Settings that make no difference to the rules: awkward addresses, and the order of the members. */
+    /** Returns settings that the rules do not depend on: unusual addresses, and the order of the members. */
     static List<Move> appearance(Draw draw) {
         List<Move> moves = new ArrayList<>(List.of(new Rotation(draw.below(4))));
         if (draw.oneIn(2)) {
@@ -94,7 +94,7 @@ final class RandomHistory {
         return moves;
     }
 
-    /** It has nothing that only a later task is about. */
+    /** Returns a history that needs only the tasks up to the given one. */
     static List<Move> upTo(int task, Draw draw) {
         List<Move> moves = settings(draw);
         int members = GROUPS.get(draw.number() % GROUPS.size()).members();
@@ -135,7 +135,7 @@ final class RandomHistory {
                     propose(origin + draw.below(2)).numbered(draw.below(3)).saying(story);
             all.add(draw.oneIn(3) ? first.saying(story.twin()) : first);
             for (Kind kind : List.of(Kind.ECHO, Kind.READY).subList(0, Math.min(2, task - Task.ECHO))) {
-                // In some rounds all say the other story, and in some the members are divided.
+                // In some rounds all vote for the rival payload, and in some the members are divided.
                 Payload usual = draw.oneIn(4) ? story.twin() : story;
                 int oddOneIn = draw.of(2, 5, 1_000);
                 for (int voter : draw.shuffled(members)) {

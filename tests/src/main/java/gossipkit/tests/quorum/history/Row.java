@@ -2,10 +2,10 @@ package gossipkit.tests.quorum.history;
 
 import gossipkit.quorum.Kind;
 
-/** A move as the replay tokens and checks of earlier releases hold it. */
+/** A {@link Move} in the flat form that replay tokens and checks of earlier releases use, with conversions. */
 public record Row(String type, int who, int to, int origin, long number, int payload, Credential credential) {
 
-    /** Only from a row: the next move is the first of a {@link Series}. */
+    /** Marks the next move as the first of a {@link Series}. Only converted rows contain this move. */
     record Repeat(Series.Each each, int times) implements Move {}
 
     Move move() {

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A few moves at node1. A scene says only what happens, and the model says what must come of it. */
+/** An example test for "quorum": a few moves at node1. The model supplies the expected results. */
 public final class Scene {
 
     private final History history;
@@ -31,14 +31,14 @@ public final class Scene {
         return new Scene(List.of(moves));
     }
 
-    /** Without this, a class that does nothing would pass the checks that other tasks are blamed in. */
+    /** Fails if broadcast does nothing. Such a subject would otherwise pass every check that blames another task. */
     public static void demandBasics() {
         Scene first = of(broadcast(Payload.X));
         Actions actions = first.playOn(first.start()).get(0);
         Demands.demand("B1.a-propose", !actions.all().isEmpty(), "a Propose from broadcast(x)", "nothing");
     }
 
-    /** Fails if that task breaks one of those rules. Other mistakes are left to their own checks. */
+    /** Fails if the given task breaks one of the given rules. Other bugs are left to their own checks. */
     public void demand(int task, String... rules) {
         NamedRules.report(other -> other == task, rules);
         List<Diagnosis> found = play().values().stream().map(Diagnosis::new).toList();
@@ -48,7 +48,7 @@ public final class Scene {
         }
     }
 
-    /** For an essential check: fails for any mistake in that aspect, whatever its task is. */
+    /** For an essential check: fails for any bug in the given aspect of the results, whichever task causes it. */
     public void demandAll(Aspect aspect) {
         Optional.ofNullable(play().get(aspect)).map(Diagnosis::new).ifPresent(Diagnosis::fail);
     }
@@ -62,7 +62,7 @@ public final class Scene {
                 .ifPresent(Diagnosis::fail);
     }
 
-    /** The member, before the first move. */
+    /** Creates the member, without playing a move. */
     public LoneMember<Quorum> start() {
         return Player.start(history);
     }
@@ -94,7 +94,7 @@ public final class Scene {
         demandLastMove(aspect);
     }
 
-    /** Scenes are plain, so each crash in them counts. */
+    /** Scenes use only ordinary inputs, so every crash fails the check. */
     private Map<Aspect, Mismatch> play() {
         Map<Aspect, Mismatch> mismatches = Player.play(history);
         if (mismatches.containsKey(Aspect.CRASH)) {

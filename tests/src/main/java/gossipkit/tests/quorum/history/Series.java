@@ -7,14 +7,13 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** A move happens so many times, each time with the next number or the next sender. */
+/** A move of a "quorum" history that repeats another move, each time with the next number or the next sender. */
 public record Series(Move first, Each each, int times) implements Move {
 
-    /** What goes up. */
+    /** The component that increases with each repetition. */
     public enum Each {
-        /** That of the slot, or the revoked serial. */
+        /** The slot number, or the revoked serial. */
         NUMBER,
-        /** The sender of a message. */
         SENDER
     }
 

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** A move that holds from the start, wherever it stands. Of two of one type, the first counts. */
+/** A move that configures a whole "quorum" history, wherever it stands. Of two of one type, the first counts. */
 public sealed interface Setting extends Move {
 
-    /** n and f. The default is 4 and 1. */
+    /** The group size n, and the number f of tolerated faults. The default is 4 and 1. */
     record Size(int members, int faults) implements Setting {
 
         static final Size USUAL = new Size(4, 1);
@@ -34,7 +34,7 @@ public sealed interface Setting extends Move {
             return all;
         }
 
-        /** Each member gets one number, so that it stays one member in a smaller group. */
+        /** Normalises member numbers that wrap around, so that they still mean one member after the group shrinks. */
         @Override
         public List<UnaryOperator<Move>> tamings() {
             return List.of(move ->
@@ -47,7 +47,7 @@ public sealed interface Setting extends Move {
         }
     }
 
-    /** The addresses are awkward, beginning with the one at that place. */
+    /** The members get {@link Setup#AWKWARD_ADDRESSES}, starting at the index {@code first}. */
     record AwkwardAddresses(int first) implements Setting {
 
         @Override
@@ -56,7 +56,7 @@ public sealed interface Setting extends Move {
         }
     }
 
-    /** The list of members is rotated by so many places. */
+    /** The list of members is rotated. */
     record Rotation(int places) implements Setting {
 
         @Override
@@ -65,7 +65,6 @@ public sealed interface Setting extends Move {
         }
     }
 
-    /** The group has that limit. */
     record MaxBroadcasts(int limit) implements Setting {
 
         @Override
@@ -79,7 +78,6 @@ public sealed interface Setting extends Move {
         }
     }
 
-    /** The group has that limit. */
     record MaxPayload(int bytes) implements Setting {
 
         @Override
@@ -88,7 +86,7 @@ public sealed interface Setting extends Move {
         }
     }
 
-    /** The member under test has that certificate. */
+    /** The certificate of the member under test. */
     record OwnCertificate(Credential credential) implements Setting {
 
         @Override
@@ -97,7 +95,7 @@ public sealed interface Setting extends Move {
         }
     }
 
-    /** In a storm, so many of the faulty members do not lie, but have certificates that lapse. */
+    /** In a {@link Storm}, the number of faulty members that do not lie, but whose certificates lapse. */
     record Lapsing(int members) implements Setting {}
 
     private static IntStream lower(int limit) {

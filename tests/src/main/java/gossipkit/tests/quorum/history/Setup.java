@@ -30,10 +30,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The group that the settings among some moves describe. It turns the other moves into calls. */
+/** Builds the "quorum" group that the {@link Setting}s of a history describe, and turns other moves into calls. */
 final class Setup {
 
-    /** Neighbours share a host or a hash code, differ in case, or are equal if host, port and number run together. */
+    /** Adjacent addresses share a host or a hash code, differ in case, or collide if joined with a slot number. */
     static final List<Address> AWKWARD_ADDRESSES = Stream.of(
                     "h:71", "h:711", "h7:11", "h:72", "Aa:7", "BB:7", "bb:7", "[::1]:7", "a@b/c#1:7", "nœud:7")
             .map(Address::parse)
@@ -83,7 +83,7 @@ final class Setup {
         return own;
     }
 
-    /** From 1 to the size of the group, or a stranger's number. */
+    /** Wraps a member's number into the range from 1 to the group size. A stranger's negative number stays. */
     int node(int who) {
         return who < 0 ? who : Math.floorMod(who - 1, byNumber.size()) + 1;
     }
@@ -107,7 +107,7 @@ final class Setup {
         return Certificates.issue(group.name(), address(who), serial, Certificates.USUAL_EXPIRY);
     }
 
-    /** What the moves do to node1. */
+    /** Returns the calls that the moves make on node1. */
     History history() {
         List<Call> calls = new ArrayList<>();
         Move before = null;

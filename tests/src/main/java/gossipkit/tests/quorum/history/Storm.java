@@ -32,18 +32,19 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * A whole group of the class under test. Its last f members are faulty: they lie as the moves say, or their
- * certificates lapse. A move that would make another member faulty is skipped, so that a storm can be shrunk.
+ * Runs a whole "quorum" group of the subject. The last f members are faulty: they lie as the moves say, or their
+ * certificates lapse. The others are sound. A move that would make a sound member faulty is skipped, so that a storm
+ * can be shrunk.
  */
 public final class Storm {
 
-    /** Several times what a right group sends in the largest storm. */
+    /** Several times what a correct group sends in the largest storm. */
     private static final int MESSAGES_MAX = 5_000;
 
     private final Setup setup;
     private final int size;
     private final int sound;
-    /** The members after the sound ones, up to this one, run the class too. */
+    /** The number of members that run the subject: the sound ones, and those whose certificates lapse. */
     private final int running;
 
     private final ManualGroup<Quorum> members;
@@ -66,9 +67,9 @@ public final class Storm {
     }
 
     /**
-     * Plays the moves, lets all messages arrive, and fails if one of those rules of G1 to G4 is broken.
+     * Plays the moves, lets all messages arrive, and fails if one of the given rules of G1 to G4 is broken.
      *
-     * @param rules in the order in which they are looked at
+     * @param rules in the order in which they are checked
      */
     public static void demand(List<Move> moves, String... rules) {
         Storm storm = new Storm(moves);
@@ -141,7 +142,7 @@ public final class Storm {
         }
     }
 
-    /** The stranger has a good certificate. */
+    /** Gives the message a valid certificate of the stranger. */
     private QuorumMessage fromStranger(QuorumMessage lie) {
         Certificate good =
                 Certificates.issue(setup.group().name(), Nodes.address(size + 1), size + 1, Certificates.USUAL_EXPIRY);

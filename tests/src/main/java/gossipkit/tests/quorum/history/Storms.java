@@ -17,10 +17,10 @@ import java.util.stream.IntStream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ArbitrarySupplier;
 
-/** The moves of random {@link Storm}s, and of the attack that splits a group with too low a threshold. */
+/** Generates the moves of {@link Storm}s: random ones, and an attack that splits a group with too low a threshold. */
 public final class Storms implements ArbitrarySupplier<List<Move>> {
 
-    /** The tries of a check that plays them. */
+    /** The number of random storms that a check plays. */
     public static final int COUNT = 18;
 
     private static final List<Size> GROUPS =
@@ -77,7 +77,7 @@ public final class Storms implements ArbitrarySupplier<List<Move>> {
         return moves;
     }
 
-    /** The member broadcasts, and each of the others learns at a time of its own that its certificate has lapsed. */
+    /** The member broadcasts, and most sound members learn, each at its own time, that its certificate has lapsed. */
     private static List<Move> lapse(Draw draw, int member, int sound) {
         List<Move> moves = new ArrayList<>(List.of(new Broadcasting(member, Payload.Y)));
         boolean revoked = draw.oneIn(2);
@@ -90,7 +90,7 @@ public final class Storms implements ArbitrarySupplier<List<Move>> {
         return moves;
     }
 
-    /** In one slot, a liar tells each member one story, both, or none. It repeats itself, and brings a stranger. */
+    /** In one slot, a liar sends each member one payload, both, or none. It repeats itself, and brings a stranger. */
     private static List<Move> lies(Draw draw, Message first, int receivers) {
         List<Move> moves = new ArrayList<>();
         int deceived = draw.between(0, receivers / 2);

@@ -15,13 +15,13 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * Histories in which one message decides. Each has four slots: one that waits for its Propose, and three that lack one
- * vote for Q1, Q2 and D1. A {@link Twist} stands in for that message in each slot. So if a member counts one message too
- * many or too few, it shows.
+ * Generates "quorum" histories that expose a member that counts one message too many or too few. Each has up to four
+ * slots: one waits for its Propose, and the others lack one vote for the thresholds of rules Q1, Q2 and D1. In each
+ * slot, a {@link Twist} replaces the deciding message.
  */
 final class Thresholds {
 
-    /** Changes of all messages, for the task "flood". The first ones are within the limits. */
+    /** Changes that put all messages at or beyond a limit, for the task "flood". The first two stay within it. */
     static final List<UnaryOperator<Message>> EXTREMES = List.of(
             move -> move.saying(Payload.FULL),
             move -> move.numbered(History.USUAL_MAX_BROADCASTS - 1 - move.number()),
@@ -38,11 +38,11 @@ final class Thresholds {
             move -> move.of(Move.LOOKALIKE));
 
     /**
-     * One of the slots.
+     * A slot and the threshold that it is about to reach.
      *
-     * @param decisive the message that brings about the step
-     * @param needed how many such messages do
-     * @param stages the moves of the twist that stand in for the decisive message
+     * @param decisive the message that reaches the threshold
+     * @param needed the threshold, as a number of messages
+     * @param stages the moves of the twist that replace the decisive message
      */
     private record Goal(Message decisive, int needed, List<Move> stages) {
 
@@ -98,7 +98,7 @@ final class Thresholds {
         return history.ended();
     }
 
-    /** No twist, but all messages are changed. */
+    /** Returns a history without a twist, with the change applied to every message. */
     static List<Move> extreme(Draw draw, UnaryOperator<Message> change) {
         return twistedLate(draw, Task.DELIVER, new Twist(Task.FLOOD, List::of)).stream()
                 .map(move -> move.changing(change))
@@ -126,7 +126,7 @@ final class Thresholds {
         }
     }
 
-    /** One more vote decides if the twist has not, and must change nothing if it has. */
+    /** Adds a last vote, which reaches the threshold if the twist has not, and must change nothing otherwise. */
     private List<Move> ended() {
         for (Goal goal : goals.subList(1, goals.size())) {
             moves.add(Twist.next(goal.decisive()).showing(goal.lastCredential()));

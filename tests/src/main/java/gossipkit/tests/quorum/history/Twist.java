@@ -22,15 +22,16 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * What can happen around a plain message. A twist expects nothing: the model says what must come of it. To catch a new
- * kind of mistake, add a twist. It is then played with each kind of message, at each threshold, and in random histories.
+ * Replaces one ordinary message of a "quorum" history with moves that provoke a bug, such as a duplicate or a forgery.
+ * The model supplies the expected results. To catch a new kind of bug, add a twist: it is then played with each kind of
+ * message, at each threshold, and in random histories.
  *
- * @param task the first task that it is about
- * @param moves what happens instead of the message. Each message gives the same number of moves, and the last is a message
+ * @param task the first task that the twist needs
+ * @param moves returns the replacement: equally many moves for every message, of which the last is a message
  */
 record Twist(int task, Function<Message, List<Move>> moves) {
 
-    /** In the order of the tasks. Of two that find one mistake, that which names its rule better comes first. */
+    /** In task order. If two twists find the same bug, the one that names the rule more precisely comes first. */
     static final List<Twist> ALL = Stream.of(counting(), admitting(), lapsing(), flooding())
             .flatMap(List::stream)
             .toList();
@@ -57,7 +58,7 @@ record Twist(int task, Function<Message, List<Move>> moves) {
                 new Twist(Task.DELIVER, plain -> List.of(otherStory(otherVote(plain)), plain)));
     }
 
-    /** What is refused comes twice, because a cache may be filled before the answer is known. */
+    /** Each invalid message comes twice, because a subject may fill a cache before it has verified the message. */
     private static List<Twist> admitting() {
         List<Twist> twists = new ArrayList<>();
         for (int stranger : List.of(Move.MALLORY, Move.NEIGHBOUR, Move.LOOKALIKE)) {
@@ -135,17 +136,17 @@ record Twist(int task, Function<Message, List<Move>> moves) {
                 new Twist(Task.FLOOD, plain -> List.of(plain, weeks, plain, previous(plain), proposal(plain))));
     }
 
-    /** From the member that has voted before this one. */
+    /** Returns the message from the member that voted just before its sender. */
     private static Message previous(Message plain) {
         return plain.from(plain.sender() - 1);
     }
 
-    /** From a member that has not voted yet. */
+    /** Returns the message from a member that has not voted yet. */
     static Message next(Message plain) {
         return plain.from(plain.sender() + 1);
     }
 
-    /** In another slot of the same origin. */
+    /** Returns the message in another slot of the same origin. */
     static Message elsewhere(Message plain) {
         return plain.numbered(plain.number() ^ (History.LOW_NUMBER_MAX + 1) / 2);
     }

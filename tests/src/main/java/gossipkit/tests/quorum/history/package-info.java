@@ -1,2 +1,2 @@
-/** What happens in the checks of "quorum": scenes and random histories for one member, and storms for a whole group. */
+/** The inputs of the "quorum" checks: example tests and histories for one member, and storms (runs of a group). */
 package gossipkit.tests.quorum.history;

@@ -8,13 +8,12 @@ import gossipkit.quorum.QuorumMessage;
 import gossipkit.quorum.Slot;
 import java.time.Instant;
 
-/** One thing that the host does to a member. */
+/** One input from the host to a "quorum" member. A {@link History} is a list of calls. */
 public sealed interface Call {
 
     /** The application calls {@code broadcast}. */
     record Broadcast(Bytes payload) implements Call {}
 
-    /** A message arrives. */
     record Arrival(Address from, QuorumMessage message) implements Call {
 
         Arrival showing(Certificate certificate) {
@@ -47,7 +46,6 @@ public sealed interface Call {
         }
     }
 
-    /** The host calls {@code revoke}. */
     record Revoke(long serial) implements Call {}
 
     /** The clock goes forward to that instant, unless it is later already. */

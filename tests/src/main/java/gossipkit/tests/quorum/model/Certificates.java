@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The authority of all checks. It signs each certificate once, because histories show the same ones again and again. */
+/** Issues the certificates of the "quorum" checks. It caches them, because histories show the same ones often. */
 public final class Certificates {
 
     public static final Authority AUTHORITY = new Authority(Bytes.utf8("the key of the authority"));
 
-    /** When a certificate expires, unless a history is about that. */
+    /** The expiry of a certificate, unless a history tests expiry. */
     public static final Instant USUAL_EXPIRY = Instant.EPOCH.plus(Duration.ofDays(30));
 
     /** Later than any clock of a history, and too late for a long that counts nanoseconds. */
@@ -34,7 +34,7 @@ public final class Certificates {
         return shown.equals(issue(shown.group(), shown.holder(), shown.serial(), shown.expires()));
     }
 
-    /** That certificate with another serial and expiry. A forged one is left as it is. */
+    /** Returns the certificate with another serial and expiry. A forged certificate is returned unchanged. */
     static Certificate reissued(Certificate old, long serial, Instant expires) {
         return isGenuine(old) ? issue(old.group(), old.holder(), serial, expires) : old;
     }

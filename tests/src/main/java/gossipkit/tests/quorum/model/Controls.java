@@ -20,16 +20,16 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The histories of the control runs of a {@link Diagnosis} that need more than leaving out calls. */
+/** Simplifies a failing history for the control runs of a {@link Diagnosis}: each method removes one possible cause. */
 final class Controls {
 
     /** Only the histories of the task "flood" have more slots. */
     private static final int SLOTS_MAX = 16;
 
-    /** Enough to keep a mistake that mixes up slots. */
+    /** Enough slots to still show a bug that mixes up slots. */
     private static final int SLOTS_KEPT = 4;
 
-    /** No history revokes it, or one near it. */
+    /** No history revokes this serial, or a serial near it. */
     private static final long LASTING_SERIAL = 900_000;
 
     private Controls() {}
@@ -52,8 +52,8 @@ final class Controls {
     }
 
     /**
-     * Low numbers, and usual limits that no message is near. No other number becomes 0: that would hide a member which
-     * delivers in order. {@code broadcast} needs the old limits.
+     * Lowers the slot numbers, and sets limits that no message is near. No other number becomes 0, as that would hide a
+     * member which delivers in order. A history that ends in {@code broadcast} needs its limits, and stays.
      */
     static History farFromLimits(History history) {
         if (history.lastCall().filter(Broadcast.class::isInstance).isPresent()) {
@@ -78,7 +78,7 @@ final class Controls {
                 low.calls());
     }
 
-    /** No certificate lapses with which a vote was cast that is counted with the last one. */
+    /** Replaces the lapsed certificates in all votes that are counted together with the last message. */
     static History withLastingVoters(History history) {
         Arrival last = history.lastArrival().orElseThrow();
         List<Certificate> lapsed = history.arrivals()
@@ -89,7 +89,7 @@ final class Controls {
         return lasting(history, one -> lapsed.contains(one.certificate()));
     }
 
-    /** The last sender, and the votes that its message is counted with, show certificates that are far from lapsing. */
+    /** Gives long-lived certificates to the last sender, and to the votes that are counted with its message. */
     static History withLastingSenders(History history) {
         Arrival last = history.lastArrival().orElseThrow();
         return history.calls().stream().anyMatch(call -> call instanceof Revoke || call instanceof Wait)
@@ -123,7 +123,7 @@ final class Controls {
         return history.changing(one -> one.showing(first.computeIfAbsent(one.from(), from -> one.certificate())));
     }
 
-    /** A missing step may be waiting for the origin. */
+    /** Puts the origin's Propose first, because the subject may wrongly wait for it. */
     static History withProposeFirst(History history) {
         Arrival last = history.lastArrival().orElseThrow();
         Address origin = last.slot().origin();
@@ -134,12 +134,12 @@ final class Controls {
                 Stream.concat(Stream.of(first), history.calls().stream()).toList());
     }
 
-    /** A missing delivery may be waiting for that of a lower number. Only one slot is left by now. */
+    /** Moves the only remaining slot to number 0, because the subject may wrongly wait for lower numbers. */
     static History inFirstSlot(History history) {
         return history.changing(one -> one.in(new Slot(one.slot().origin(), 0)));
     }
 
-    /** Alone in its group, a member that leaves itself out sends nothing. Beside another, it shows what it does. */
+    /** Uses a group of two, because a lone member that omits itself as a receiver sends nothing at all. */
     static History sendingToTwo(History history) {
         Address self = history.own().holder();
         Bytes payload = Bytes.utf8("x");

@@ -15,11 +15,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Finds the task and the clause that cause a mismatch.
+ * Finds the task and the clause that cause a {@link Mismatch} in the lab "quorum".
  *
- * <p>A member has no view, so a mistake shows only later: a stranger's vote that was counted, as a Ready that comes too
- * early. So the history is played again without what the last task is about, then also without what the one before is
- * about, and so on. The first of these control runs in which the member is right names the cause.
+ * <p>A member's state cannot be inspected, so a bug shows late: a stranger's vote that was counted shows as an early
+ * Ready. So control runs replay the history without the features of the last task, then also without those of the task
+ * before, and so on. The first control run that the member passes identifies the cause.
  */
 public final class Diagnosis {
 
@@ -43,12 +43,11 @@ public final class Diagnosis {
                         .orElseGet(this::ofLastCall);
     }
 
-    /** The task that is to blame. */
     public int task() {
         return cause.task();
     }
 
-    /** Tells a referee. If the cause counts, it is thrown. A crash is always thrown. */
+    /** Reports the cause to the referee, and fails the check if the referee counts it. A crash always fails. */
     public void reportTo(Referee referee) {
         referee.begins(task());
         if (mismatch.crash().isPresent()) {
@@ -61,7 +60,7 @@ public final class Diagnosis {
         }
     }
 
-    /** Fails the check. A report draws the run that was played last, so this plays the failing one again. */
+    /** Fails the check. Replays the failing run first, because a report draws the run that was played last. */
     public void fail() {
         Player.play(history());
         if (mismatch.crash().isPresent()) {
@@ -96,7 +95,7 @@ public final class Diagnosis {
         return new Cause(Task.LAPSE, mismatch.isLacking() ? "A5.the-member-goes-on" : "A5.the-group-stays");
     }
 
-    /** With one certificate each, it would not show that a member sends on the one that it has received. */
+    /** A bug in sending skips the second control run, which would hide that a received certificate is forwarded. */
     private Optional<Cause> inAdmission() {
         return inIgnored(Task.ADMIT, "A4.refused-is-not-first")
                 .or(() -> mismatch.aspect() == Aspect.SENDING
@@ -104,7 +103,7 @@ public final class Diagnosis {
                         : control(Controls.withOneCertificateEach(history()), Task.ADMIT, "A1.one-voice"));
     }
 
-    /** Votes that have nothing to do with the last call. */
+    /** Looks for the cause in earlier votes that should not affect the last call. */
     private Optional<Cause> inEarlierVotes() {
         return control(without(Kind.READY, Task.DELIVER), this::ofEarlierReadies)
                 .or(() -> mismatch.aspect() == Aspect.ECHO || mismatch.aspect() == Aspect.CRASH
@@ -128,7 +127,7 @@ public final class Diagnosis {
         };
     }
 
-    /** A vote has led to a wrong Ready or Deliver. A second one in a slot needs no explanation. */
+    /** Looks for the cause of a wrong Ready or Deliver after a vote. A repeated one needs no control run. */
     private Optional<Cause> inCounting() {
         if (!mismatch.isOfCounting()) {
             return Optional.empty();
@@ -152,7 +151,7 @@ public final class Diagnosis {
                         : Optional.empty());
     }
 
-    /** Then its Ready comes before its own Echo has arrived, or is missing when that arrives. */
+    /** Whether the Ready came before the member's own Echo arrived, or was missing when that Echo arrived. */
     private boolean countsOwnEchoEarly() {
         Predicate<Arrival> own = one ->
                 one.kind() == Kind.ECHO && one.from().equals(history().own().holder());
@@ -205,7 +204,7 @@ public final class Diagnosis {
         return inIgnored(task, flaw -> new Cause(task, mismatch.fault() == Fault.MISSING ? displacing : flaw.clause()));
     }
 
-    /** Leaves out the messages that the rules of that task ignore, one flaw after the other. */
+    /** Leaves out the messages that the task's rules ignore, one kind of flaw at a time. */
     private Optional<Cause> inIgnored(int task, Function<Standing, Cause> blame) {
         return Stream.of(Standing.values())
                 .filter(flaw -> flaw.task() == task)
@@ -229,12 +228,12 @@ public final class Diagnosis {
         return control(easier, () -> new Cause(task, clause));
     }
 
-    /** That cause, if the member is right in the easier history. If it is not, the search goes on in that history. */
-    private Optional<Cause> control(History easier, Supplier<Cause> ifRight) {
+    /** Returns the cause if the member passes the easier history. Otherwise the search goes on in that history. */
+    private Optional<Cause> control(History easier, Supplier<Cause> ifPassed) {
         Mismatch left =
                 easier.equals(history()) ? mismatch : Player.play(easier).get(mismatch.aspect());
         if (left == null) {
-            return Optional.of(ifRight.get());
+            return Optional.of(ifPassed.get());
         }
         mismatch = left;
         return Optional.empty();

@@ -10,11 +10,11 @@ import gossipkit.tests.quorum.model.Model.Step;
 import java.util.Optional;
 
 /**
- * A call whose result differs from the model's in one aspect.
+ * A call on a "quorum" member whose result differs from the model's. A step is a Propose, Echo, Ready or delivery.
  *
- * @param history ends with that call
+ * @param history the calls up to and including the wrong one
  * @param found what the member returned, in words
- * @param crash what it threw instead
+ * @param crash what the member threw instead
  */
 public record Mismatch(
         History history,
@@ -24,7 +24,7 @@ public record Mismatch(
         String found,
         Optional<ProtocolCrash> crash) {
 
-    /** The parts of a result. Each is judged separately, so that one mistake does not hide another. */
+    /** The parts of a result. Each is judged separately, so that one bug does not hide another. */
     public enum Aspect {
         /** Which Proposes are sent, and whether there is a Refuse. */
         PROPOSE,
@@ -66,13 +66,13 @@ public record Mismatch(
                 && fault != Fault.AGAIN;
     }
 
-    /** A TODO names its task itself. */
+    /** Whether the call reached a TODO of the starter. A TODO names its own task, so it needs no diagnosis. */
     boolean isTodo() {
         return crash.filter(thrown -> thrown.getCause() instanceof UnsupportedOperationException)
                 .isPresent();
     }
 
-    /** The later one of two tasks: that which handles the last call, and that which takes the wrong step. */
+    /** Returns the task that handles the last call, or the task that takes the wrong step if that is later. */
     int task() {
         if (aspect == Aspect.DELIVER || history.endsWith(Kind.READY)) {
             return Task.DELIVER;
@@ -119,7 +119,7 @@ public record Mismatch(
                 && last.payload().size() > history.group().maxPayload();
     }
 
-    /** As a failure of that clause. */
+    /** Describes this mismatch as a failure of the given clause. */
     public RuleBroken as(String clause) {
         String call = history.lastCall().map(QuorumWords::answerTo).orElse("");
         return new RuleBroken(

@@ -21,14 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The rules for one member, word for word. It says what each call must return. */
+/** The model of one "quorum" member: it follows the rules literally, and says what each call must return. */
 final class Model {
 
-    /**
-     * One step of a member, whoever its receivers are.
-     *
-     * @param aspect {@link Aspect#PROPOSE} without a slot is a Refuse
-     */
+    /** One Propose, Echo, Ready or delivery, whoever receives it. A Propose without a slot stands for a Refuse. */
     record Step(Aspect aspect, Optional<Slot> slot, Bytes payload) {
 
         static final Step REFUSE = new Step(Aspect.PROPOSE, Optional.empty(), Bytes.of());
@@ -73,14 +69,13 @@ final class Model {
         this.members = new HashSet<>(group.members());
     }
 
-    /** A model that has followed all calls of that history. */
     static Model after(History history) {
         Model model = new Model(history.group(), history.own());
         history.calls().forEach(model::expect);
         return model;
     }
 
-    /** Follows a call. */
+    /** Applies the call to the model, and returns what the member must answer. */
     Expectation expect(Call call) {
         if (call instanceof Broadcast broadcast) {
             boolean refused = broadcast.payload().size() > group.maxPayload() || broadcasts == group.maxBroadcasts();
@@ -156,7 +151,7 @@ final class Model {
         return new Expectation(Standing.VALID, steps, votes);
     }
 
-    /** How many messages of that kind lead to that step; {@link Integer#MAX_VALUE} if no number does. */
+    /** Returns how many messages of the kind trigger the step, or {@link Integer#MAX_VALUE} if they never do. */
     static int votesNeeded(Group group, Kind kind, Aspect step) {
         int faults = group.faults();
         if (kind == Kind.PROPOSE && step == Aspect.ECHO) {
@@ -169,7 +164,7 @@ final class Model {
         return kind == Kind.READY && step == Aspect.DELIVER ? 2 * faults + 1 : Integer.MAX_VALUE;
     }
 
-    /** Whether the member had to take that step in that slot, in the last call or before. */
+    /** Whether the step was due in the slot, in the last call or before. */
     boolean hasTaken(Slot slot, Aspect aspect) {
         return taken.contains(new Taken(slot, aspect));
     }

@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Plays a history on a new member, with the model beside it. */
+/** Plays a "quorum" history on a new member of the subject, and compares each result with the {@link Model}. */
 public final class Player {
 
     private static final List<Aspect> STEPS = List.of(Aspect.PROPOSE, Aspect.ECHO, Aspect.READY, Aspect.DELIVER);
@@ -62,13 +62,12 @@ public final class Player {
         return player.mismatches;
     }
 
-    /** The member of a history, before its first call. */
+    /** Creates the member of a history, without making a call. */
     public static LoneMember<Quorum> start(History history) {
         Protocol<Quorum> protocol = QuorumProtocol.of(history.group(), self -> history.own(), Subject::make);
         return new LoneMember<>(protocol, history.own().holder(), QuorumWords::name, "new QuorumMember(...)", 0);
     }
 
-    /** Makes a call, and returns its actions. */
     public static Actions call(LoneMember<Quorum> member, Call call) {
         if (call instanceof Broadcast broadcast) {
             return member.call(QuorumWords.text(broadcast), called -> called.broadcast(broadcast.payload()));
@@ -122,7 +121,7 @@ public final class Player {
                     .allMatch(send -> send.message().certificate().equals(history.own()))) {
                 add(Aspect.SENDING, Fault.WRONG, actions);
             }
-            // The task "echo" does not count S1. But an Echo that other members do not get is none.
+            // The task "echo" ignores rule S1, but an Echo counts only if it is sent to the other members.
             if (step.aspect() != Aspect.ECHO || all.size() >= others) {
                 steps.add(step);
             }
@@ -145,7 +144,7 @@ public final class Player {
     private Optional<Fault> faultIn(Aspect aspect, List<Step> all, Actions actions) {
         List<Step> wanted = only(aspect, expected.steps());
         List<Step> found = only(aspect, all);
-        if (found.equals(wanted) || found.isEmpty() && isFree(wanted.get(0))) {
+        if (found.equals(wanted) || found.isEmpty() && isOptional(wanted.get(0))) {
             return Optional.empty();
         } else if (wanted.contains(Step.REFUSE) || found.contains(Step.REFUSE)) {
             return Optional.of(Fault.REFUSAL);
@@ -161,8 +160,8 @@ public final class Player {
         return steps.stream().filter(step -> step.aspect() == aspect).toList();
     }
 
-    /** Of a delivered slot, a member may keep only the name. */
-    private boolean isFree(Step step) {
+    /** Whether the step is optional: a member need not echo in a slot that it has delivered. */
+    private boolean isOptional(Step step) {
         return step.aspect() == Aspect.ECHO && delivered.contains(step.slot().orElseThrow());
     }
 

@@ -10,12 +10,12 @@ import gossipkit.tests.protocol.Protocol;
 import gossipkit.tests.simulation.Maker;
 import java.util.function.Function;
 
-/** How hosts make and call the members of a group. */
+/** Tells the shared harness how to create and call the members of a "quorum" group. */
 public final class QuorumProtocol {
 
     private QuorumProtocol() {}
 
-    /** @param certificates the own certificate of the member at an address */
+    /** @param certificates returns the certificate of the member at an address */
     public static Protocol<Quorum> of(Group group, Function<Address, Certificate> certificates, Maker maker) {
         return Protocol.of(
                         Quorum.class,

@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * How a diagram shows messages: {@code Echo x} on the arrow, and beside it the slot and what is unusual about the
- * certificate.
+ * Formats "quorum" values for reports and diagrams. A diagram shows {@code Echo x} on the arrow, and beside it the slot
+ * and what is unusual about the certificate.
  *
  * @param group the name of the group
  */
@@ -53,7 +53,7 @@ public record QuorumWords(String group) implements TracedRun.Words {
         return name(slot.origin()) + "#" + slot.number();
     }
 
-    /** Letters as they are, other bytes in hexadecimal. Of a long payload, the size and the last byte. */
+    /** Formats a word as text, and other bytes in hexadecimal. A long payload shows its size and its last byte. */
     public static String text(Bytes payload) {
         String hex = payload.hex();
         if (payload.size() > TEXT_BYTES_MAX) {
@@ -106,7 +106,7 @@ public record QuorumWords(String group) implements TracedRun.Words {
         return new Message(kind(said), kind(said), List.of(new Message.Claim("", rest, false)), List.of(), true, false);
     }
 
-    /** The usual certificate of node2 has the serial 2. It is not shown. */
+    /** Describes what is unusual about a certificate. The sender's usual one (serial 2 for node2) gives no text. */
     private String oddities(Certificate shown, String sender) {
         String holder = name(shown.holder());
         String details = (holder.equals(sender) ? "" : " of " + holder)

@@ -1,6 +1,6 @@
 package gossipkit.tests.quorum.model;
 
-/** What the rules make of a call. If a message has several flaws, the first of these counts. */
+/** Why the "quorum" rules ignore a message, or {@link #VALID}. Of several flaws, the first in this order counts. */
 enum Standing {
     STRANGER(Task.ADMIT, "A1.sender-is-a-member", "its sender is no member"),
     FORGED(Task.ADMIT, "A2.signature", "the authority has not signed its certificate"),
@@ -28,12 +28,12 @@ enum Standing {
         this.flaw = flaw;
     }
 
-    /** The first task that is about such messages. */
+    /** The first task that must ignore such a message. */
     int task() {
         return task;
     }
 
-    /** What a member breaks that does not ignore such a message. */
+    /** The clause that a member breaks if it does not ignore such a message. */
     String clause() {
         return clause;
     }

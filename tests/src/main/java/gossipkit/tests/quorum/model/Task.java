@@ -1,9 +1,9 @@
 package gossipkit.tests.quorum.model;
 
-/** The numbers of the tasks that one member's histories are about. */
+/** The numbers of the "quorum" tasks that a history of one member can test. */
 public final class Task {
 
-    /** No task of its own: a crash that no later task causes. It costs only rule R1 of "echo". */
+    /** Not a real task: stands for a crash that no later task causes. It fails only rule R1 of the task "echo". */
     public static final int ROBUST = 0;
 
     public static final int PROPOSE = 1;

@@ -1,9 +1,9 @@
 package gossipkit.tests.quorum.simulation;
 
 /**
- * The options of {@code simulate} for this lab.
+ * The options of {@code kit simulate} for the lab "quorum".
  *
- * @param faults f, or {@link #AS_MANY_AS_LIARS}
+ * @param faults the number f of faulty members that the group tolerates, or {@link #AS_MANY_AS_LIARS}
  * @param liars how many members lie, beginning with node1. They may be more than f
  */
 public record GroupSettings(int faults, int liars) {

@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** One broadcast in a small group. The honest members run the subject, and the kit plays the liars. */
+/** {@code kit simulate quorum}: one broadcast in a small group. Honest members run the subject; the kit plays liars. */
 public final class QuorumSimulation implements SimulatedLab<Quorum> {
 
     /** The smallest group in which 2f + 1 Echoes are too few. */

@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** node1 broadcasts x. If it is a liar, all liars tell x to the first half of the honest members, and y to the rest. */
+/**
+ * The script of {@link QuorumSimulation}. node1 broadcasts x. If node1 is a liar, all liars tell x to the first half of
+ * the honest members, and y to the rest.
+ */
 record TwoStories(Cluster<Quorum> cluster, int liars) implements Script {
 
     static final String GROUP = History.USUAL_GROUP;
@@ -36,7 +39,7 @@ record TwoStories(Cluster<Quorum> cluster, int liars) implements Script {
 
     private static final Slot SLOT = new Slot(Nodes.address(1), 0);
 
-    /** Good for longer than any simulated run. */
+    /** Returns a certificate that outlasts any simulated run. */
     static Certificate certificateOf(Address member) {
         return Certificates.issue(GROUP, member, Nodes.number(QuorumWords.name(member)), Certificates.DISTANT_EXPIRY);
     }

@@ -28,13 +28,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Follows one broadcast in the trace: what each member was told, which votes it has received, and what it delivers. */
+/** Turns the trace of a {@link QuorumSimulation} into its animation: each member's proposal, votes and delivery. */
 final class VoteWatcher extends MembersWatcher<Quorum> {
 
     static final Colour X = Colour.RUNNING;
     static final Colour Y = Colour.SYNC;
 
-    /** The look for y always follows that for x, here and in the other lists. */
+    /** How members are drawn. In all three lists, the entry for payload y directly follows the entry for x. */
     static final List<MemberLook> LOOKS = List.of(
             new MemberLook("waits for votes", Sign.RING, Colour.LEFT, true, false),
             new MemberLook("lies", Sign.BAR, Colour.DEAD, false, false),

@@ -1,2 +1,2 @@
-/** One broadcast in a group with liars, to be simulated and shown. */
+/** Serves {@code kit simulate} for the lab "quorum": one broadcast in a group with liars. */
 package gossipkit.tests.quorum.simulation;

@@ -21,7 +21,7 @@ import gossipkit.tests.quorum.model.QuorumWords;
 import gossipkit.tests.viva.Stage;
 import java.util.List;
 
-/** node1 on a stage, in a group in which one member may fail. */
+/** Runs the learner's code as node1 in a "quorum" viva question, and records its calls on the {@link Stage}. */
 final class Actor {
 
     private static final long STEP_MILLIS = 100;
@@ -47,7 +47,7 @@ final class Actor {
         return Scene.of(size, new MaxBroadcasts(MAX_BROADCASTS), move).history();
     }
 
-    /** Broadcasts, messages and revocations, one after the other. */
+    /** Plays the moves in order. Only broadcasts, messages and revocations are supported. */
     void play(Move... moves) {
         for (Move move : moves) {
             stage.pass(STEP_MILLIS);

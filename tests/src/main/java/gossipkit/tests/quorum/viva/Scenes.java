@@ -14,7 +14,7 @@ import gossipkit.tests.viva.Stage;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** What {@code kit viva} asks about. */
+/** The {@code kit viva} questions for "quorum". Each names its rules, and plays a few calls on the learner's code. */
 public final class Scenes implements Supplier<List<Scene>> {
 
     @Override

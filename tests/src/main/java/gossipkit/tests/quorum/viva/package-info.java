@@ -1,2 +1,2 @@
-/** The scenes of the viva of "quorum". Handouts leave this package out. */
+/** The viva questions of the lab "quorum". Handouts leave this package out. */
 package gossipkit.tests.quorum.viva;

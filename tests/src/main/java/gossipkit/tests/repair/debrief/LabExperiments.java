@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Shows how long a repair takes, and two ways in which it spreads the wrong entry. */
+/** The debrief of "repair": shows how long a repair takes, and two ways in which it spreads the wrong entry. */
 public final class LabExperiments implements Experiments {
 
     private static final int KEYS = 100;
-    /** One for each bucket: even the slowest correct class needs no more. */
+    /** One sync for each bucket: even the slowest correct subject needs no more. */
     private static final int SYNCS_MAX = 256;
 
     @Override

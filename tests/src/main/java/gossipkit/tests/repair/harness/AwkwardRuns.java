@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Writes the runs that all checks share: with every kind of step, awkward keys, and large trees. */
+/** Generates the histories that all "repair" checks share: with every kind of step, unusual keys and large trees. */
 final class AwkwardRuns {
 
-    /** One in so many awkward runs has depth 2, where a root takes 16 times the work of depth 1. */
+    /** Every ninth history has depth 2, where a root hash takes 16 times the work of depth 1. */
     private static final int DEEP_EVERY = 9;
 
     /**
@@ -74,8 +74,8 @@ final class AwkwardRuns {
     }
 
     /**
-     * One thing is large in each. A correct class may hash all keys anew for each bucket, so a run has many buckets or
-     * many keys, and never both.
+     * Returns one of four large histories. A correct subject may hash all keys again for each bucket, so a history has
+     * many buckets or many keys, but never both.
      */
     static List<Step> large(Draw draw) {
         return switch (draw.number()) {
@@ -86,7 +86,7 @@ final class AwkwardRuns {
         };
     }
 
-    /** Not of depth 4: a correct class may compute all 69,905 nodes in each call, which takes about a second. */
+    /** Avoids depth 4: a correct subject may compute all 69,905 nodes in each call, which takes about a second. */
     private static List<Step> overwriteInDeepTree() {
         List<Step> steps = settings(3, 1);
         for (int version = 1; version <= 2; version++) {
@@ -107,7 +107,7 @@ final class AwkwardRuns {
         return steps;
     }
 
-    /** For the nodes on the way to the key that have at most 256 buckets below them. */
+    /** Returns steps that ask about each node on the path to the key that has at most 256 buckets below it. */
     private static List<Step> asking(String key, int depth) {
         return IntStream.rangeClosed(depth - 2, depth)
                 .mapToObj(level -> new Step(Action.ASK, "a", "b", key, level, Content.ONE))
@@ -125,11 +125,11 @@ final class AwkwardRuns {
     }
 
     /**
-     * Many entries in one bucket. A correct class may compute the whole tree for each entry that it takes
-     * in. So the long messages bring little news, and the huge entry comes last.
+     * Puts many entries into one bucket. A correct subject may compute the whole tree for each entry that it takes in.
+     * So the long messages bring few new entries, and the huge entry comes last.
      *
-     * <p>The run avoids replica a, whose entries {@link History} would put into a third replica in reverse order. That
-     * costs such a class seconds. Instead, c gets the key fay first and b gets it last. It sorts before the others.
+     * <p>The run avoids replica a, whose entries {@link History} would put into a third replica in reverse order, which
+     * takes seconds. Instead, c gets the key fay, which sorts before the others, first, and b gets it last.
      */
     private static List<Step> fullBucket() {
         List<Step> steps = settings(1, 1);

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 
-/** Names the clause that is broken, from the way in which two contents differ. */
+/** Names the broken clause of the lab "repair", from how two sets of entries differ. */
 public final class Clauses {
 
     private Clauses() {}
 
-    /** A replica holds other entries than it should after its puts. */
+    /** Returns the clause for a replica that holds the wrong entries after its puts. */
     public static String ofHeld(Map<String, Entry> expected, Map<String, Entry> found) {
         String key = Tree.keysThatDiffer(expected, found).first();
         Entry due = expected.get(key);
@@ -20,7 +20,7 @@ public final class Clauses {
         return due != null && found.containsKey(key) ? "M1.the-winner-is-held" : "M1.every-key-is-held";
     }
 
-    /** Two contents have one hash. */
+    /** Returns the clause for two different sets of entries that have the same hash. */
     public static String ofCollision(Map<String, Entry> one, Map<String, Entry> other) {
         SortedSet<String> keys = Tree.keysThatDiffer(one, other);
         Entry mine = one.get(keys.first());

@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Finds out why two contents have one root. It asks replicas of its own, so the run that a report draws stays as it is. */
+/**
+ * Finds out why two different sets of entries have the same root hash in the lab "repair". It uses new replicas, so the
+ * run that a report draws stays unchanged.
+ */
 public final class Collisions {
 
     private static final RepairConfig FLAT = RepairConfig.defaults().withDepth(1);
@@ -23,7 +26,7 @@ public final class Collisions {
         return !rootOf(Map.of("eve", entry)).equals(rootOf(Map.of("leo", entry)));
     }
 
-    /** Whether keys count at all, and that content has another root without that key. */
+    /** Whether keys affect the root at all, and removing the given key changes the root of the content. */
     public static boolean seesKey(RepairConfig config, Map<String, Entry> content, String key) {
         Map<String, Entry> rest = new TreeMap<>(content);
         rest.remove(key);
@@ -31,8 +34,8 @@ public final class Collisions {
     }
 
     /**
-     * Whether a part of the difference alone gives another root. If so, the hash does not just leave that part out: the
-     * rest of the difference makes up for it.
+     * Whether a part of the pair's difference alone changes the root. If so, the hash omits no field, but joins fields
+     * so that the rest of the difference cancels that part.
      */
     public static boolean runsTogether(Pair pair) {
         Bytes root = rootOf(pair.one());
@@ -54,7 +57,7 @@ public final class Collisions {
                 Map.of(one.getKey(), new Entry(mine.version(), theirs.value())));
     }
 
-    /** Whether a new replica has another root for that content. If so, the given root is one that was kept too long. */
+    /** Whether a new replica computes another root for the content. If so, the given root is an outdated cached one. */
     public static boolean isStale(RepairConfig config, Map<String, Entry> content, Bytes root) {
         return !root.equals(rootOf(config, content));
     }

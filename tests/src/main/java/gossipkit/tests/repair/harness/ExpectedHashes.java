@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What the hashes of a run have stood for. How a bucket is hashed is free. But for each node, equal entries must have
- * equal hashes and other entries other hashes, in all replicas and at all times (T2 to T4).
+ * Checks the Merkle tree hashes of one "repair" run. How a bucket is hashed is unspecified. But for each node, equal
+ * entries must have equal hashes, and different entries different hashes, in all replicas and at all times (T2 to T4).
  */
 final class ExpectedHashes {
 
@@ -29,10 +29,10 @@ final class ExpectedHashes {
     private final Map<String, List<Told>> byNode = new HashMap<>();
 
     /**
-     * A hash that a replica has told.
+     * A hash that a replica has returned or sent.
      *
-     * @param below what it held in that node
-     * @param joined whether it follows from the hashes of the children, by T3
+     * @param below the entries that the replica held under the node
+     * @param joined whether the model computed the hash from the hashes of the children, by rule T3
      */
     record Told(String replica, Bytes hash, Map<String, Entry> below, boolean joined) {}
 
@@ -41,14 +41,14 @@ final class ExpectedHashes {
         this.referee = referee;
     }
 
-    /** The last hash that anybody has told for that node, and that fits into a message. */
+    /** Returns the latest hash of the node from any replica, among those of the length that a message needs. */
     Optional<Told> last(String path) {
         return byNode.getOrDefault(path, List.of()).stream()
                 .filter(told -> told.hash().size() == HASH_BYTES)
                 .reduce((earlier, later) -> later);
     }
 
-    /** @param repaired whether a message has made its last change */
+    /** Checks a root hash. {@code repaired} says whether a message, not a put, made the replica's last change. */
     void root(String replica, Bytes hash, Map<String, Entry> held, boolean repaired) {
         Told told = new Told(replica, hash, new TreeMap<>(held), false);
         conflict(Tree.ROOT, told).ifPresent(earlier -> {
@@ -67,7 +67,7 @@ final class ExpectedHashes {
         });
     }
 
-    /** The hashes in a letter, and those of the nodes whose children it names. */
+    /** Checks the hashes in a message, and the parent hashes that follow from them. */
     void sent(Letter letter) {
         if (!(letter.message() instanceof Hashes message) || message.hashes().isEmpty()) {
             return;
@@ -95,7 +95,7 @@ final class ExpectedHashes {
         return below;
     }
 
-    /** If a node looks the same with and without its keys, or an empty one changes, the keys lie elsewhere (T1). */
+    /** Checks a node's hash. If the conflict involves an empty node, the keys are in the wrong bucket (T1). */
     private void see(String rule, String path, Told told) {
         conflict(path, told).ifPresent(earlier -> {
             boolean misplaced = rule.equals("S2")

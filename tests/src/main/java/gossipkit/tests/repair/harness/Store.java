@@ -13,13 +13,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Replicas as their users see them: what was written, what can be read, and what a sync costs. No rule is asked. */
+/** Replicas for the guarantees of "repair". It checks no rules, only what can be read and what a sync costs. */
 public final class Store {
 
-    /** A correct sync has at most 7 messages. One that does not end loses all after these. */
+    /** A correct sync has at most 7 messages. An endless sync loses all messages beyond this number. */
     private static final int LETTERS_MAX = 12;
 
-    /** Enough for a class that repairs only one bucket in a sync. */
+    /** Enough for a subject that repairs only one bucket in a sync. */
     private static final int ROUNDS_MAX = 20;
 
     private final Replicas replicas;
@@ -27,19 +27,19 @@ public final class Store {
     private final Queue<Letter> letters = new ArrayDeque<>();
     private Map<String, Entry> newest = Map.of();
 
-    /** Replicas of those names that hold nothing. */
+    /** Creates empty replicas with the given names. */
     public Store(RepairConfig config, String... names) {
         this.replicas = Replicas.begin(config);
         this.names = List.of(names);
     }
 
-    /** A user writes those entries at one replica, in their order. */
+    /** Writes the entries at one replica, in their order. */
     public void write(String name, Map<String, Entry> entries) {
         replicas.write(name, entries);
         newest = Tree.merged(newest, entries);
     }
 
-    /** A replica gets by hand what the syncs have not brought it. */
+    /** Writes directly to the replica all entries that the syncs have not brought it. */
     public void complete(String name) {
         Map<String, Entry> missing = new TreeMap<>(newest);
         missing.entrySet().removeAll(replicas.entries(name).entrySet());
@@ -48,16 +48,12 @@ public final class Store {
         }
     }
 
-    /**
-     * A sync that nothing disturbs.
-     *
-     * @return how many entries have travelled
-     */
+    /** Runs an undisturbed sync, and returns how many entries were sent. */
     public int sync(String from, String to) {
         return syncLosing(from, to, LETTERS_MAX);
     }
 
-    /** A sync in which the network loses the message with that number, counted from 0, and all after it. */
+    /** Runs a sync that loses the message with the index {@code lost}, counted from 0, and all later ones. */
     public int syncLosing(String from, String to, int lost) {
         begin(from, to);
         int entries = deliver(lost);
@@ -66,12 +62,12 @@ public final class Store {
         return entries;
     }
 
-    /** A sync begins. Its first message waits behind all that are under way. */
+    /** Starts a sync. Its first message is queued behind all messages in transit. */
     public void begin(String from, String to) {
         letters.addAll(replicas.sync(from, to));
     }
 
-    /** Delivers up to so many messages, answers included, and returns how many entries have travelled. */
+    /** Delivers up to the given number of messages, answers included, and returns how many entries they held. */
     public int deliver(int messages) {
         int entries = 0;
         for (int number = 0; number < messages && !letters.isEmpty(); number++) {
@@ -104,7 +100,6 @@ public final class Store {
         }
     }
 
-    /** What a replica holds now. */
     public Map<String, Entry> entries(String name) {
         return replicas.entries(name);
     }
@@ -124,7 +119,7 @@ public final class Store {
     /**
      * Counts the keys for which a reader at some replica lacks the newest value or version, or gets a deleted value.
      *
-     * @param what these keys, in words
+     * @param what describes these keys in the report
      */
     public Measurement outdatedKeys(String what) {
         Set<String> outdated = new TreeSet<>();

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Writes the conversations in which everything happens: with awkward rumours and peers, or with large numbers. */
+/** Generates the "rumour" histories that mix all kinds of steps: with unusual rumours and peers, or large sizes. */
 final class AwkwardRuns {
 
     private AwkwardRuns() {}
@@ -17,16 +17,16 @@ final class AwkwardRuns {
         if (draw.number() % 5 == 4) {
             return cooling(draw, first);
         }
-        // Neighbours are easily taken for each other: it holds one, and a peer names the other.
+        // Adjacent samples have look-alike ids. The member holds one of them, and a peer names the other.
         List<Step> steps = new ArrayList<>(List.of(
                 new Step(Kind.PUSH, 0, first + 1, 0),
                 new Step(Kind.PULL, 1, first, 0),
                 new Step(Kind.KNOWN, 1, first, 0)));
-        steps.addAll(any(draw, draw.between(30, 50), first));
+        steps.addAll(randomSteps(draw, draw.between(30, 50), first));
         return steps;
     }
 
-    /** More is hot than a Push holds, and the rumours cool one by one between the ticks. */
+    /** More rumours are hot than fit into a Push, and they cool one by one between the ticks. */
     private static List<Step> cooling(Draw draw, int first) {
         List<Step> steps = new ArrayList<>(settings(2, 1, draw.of(5, 100), draw.between(2, 3)));
         steps.add(new Step(Kind.PUSH, 0, first, first + Step.FEW - 1));
@@ -34,11 +34,11 @@ final class AwkwardRuns {
             steps.add(new Step(Kind.TICK, 2, 0, 0));
             steps.add(new Step(Kind.KNOWN, 1, first + rumour, 0));
         }
-        steps.addAll(any(draw, Step.LENGTH_MAX, first));
+        steps.addAll(randomSteps(draw, Step.LENGTH_MAX, first));
         return steps;
     }
 
-    private static List<Step> any(Draw draw, int length, int first) {
+    private static List<Step> randomSteps(Draw draw, int length, int first) {
         List<Kind> mix = draw.mix(List.of(
                 Kind.PUSH_SOME,
                 Kind.PUBLISH,
@@ -62,7 +62,7 @@ final class AwkwardRuns {
         });
     }
 
-    /** A long life, many peers, many rumours, or large counts. */
+    /** Returns one of four large histories: many ticks, many peers, many rumours, or large counts. */
     static List<Step> large(Draw draw) {
         int lastPeer = Samples.PEERS.size() - 1;
         int last = Samples.RUMOURS.size() - 1;
@@ -82,11 +82,11 @@ final class AwkwardRuns {
             }
             case 2 -> {
                 steps.addAll(settings(1, 1, 2, Samples.MANY));
-                // One is cold before the others come.
+                // One rumour is cold before the others come.
                 steps.addAll(List.of(new Step(Kind.PUSH, 0, 2, 2), new Step(Kind.KNOWN, 0, 2, 2)));
                 Step all = new Step(Kind.PUSH, 0, 0, last);
                 Step ask = new Step(Kind.PULL, 1, 0, 0);
-                // Not all: a class that searches lists pays for each of these with a walk through all that it holds.
+                // Not all rumours: for each one, a subject that uses lists searches everything that it holds.
                 int most = last * 3 / 4;
                 steps.addAll(List.of(all, new Step(Kind.TICKS, 1, 0, 2), new Step(Kind.PUSH, 0, 0, most)));
                 steps.addAll(List.of(ask, new Step(Kind.PULL, 1, 1, last - 1)));
@@ -100,7 +100,7 @@ final class AwkwardRuns {
                 steps.add(new Step(Kind.KNOWNS, 0, 0, 1));
             }
         }
-        steps.addAll(any(draw, 2 * Step.LENGTH_MAX, 0));
+        steps.addAll(randomSteps(draw, 2 * Step.LENGTH_MAX, 0));
         return steps;
     }
 

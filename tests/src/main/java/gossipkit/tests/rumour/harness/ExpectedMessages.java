@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Says which clause the messages of one call break.
+ * Checks the messages that one call on a "rumour" member returns, and reports each broken clause to the referee.
  *
  * @param hot the ids of those held rumours that are hot
  * @param actions what the call returned
@@ -30,10 +30,10 @@ record ExpectedMessages(
         RumourSettings settings, Referee rules, Map<String, Rumour> held, Set<String> hot, Actions actions) {
 
     /**
-     * K1.
+     * Checks the answer to a Push (rule K1).
      *
-     * @param known the ids of the Push that were held before it came
-     * @param news those that were not. The rest is over, and an answer may name it
+     * @param known the ids in the Push that the member held before
+     * @param news the ids that were new. All other rumours of the Push have expired, and the answer may name them
      */
     void answerPush(Address from, Push push, Set<String> known, Set<String> news) {
         List<Known> answers = actions.messages(Known.class);
@@ -51,9 +51,9 @@ record ExpectedMessages(
         }
     }
 
-    /** Q2. An answer may still have what is over. */
+    /** Checks the answer to a Pull (rule Q2). The answer may still contain expired rumours. */
     void answerPull(Address from, Pull pull, Predicate<Rumour> isOver) {
-        tellTheTruth();
+        checkRumoursUnchanged();
         Set<String> due = new TreeSet<>(held.keySet());
         due.removeIf(id -> pull.held().contains(id) || isOver.test(held.get(id)));
         Supplier<String> expected =
@@ -75,7 +75,7 @@ record ExpectedMessages(
         }
     }
 
-    /** Q1, for a tick that has sent a Pull. */
+    /** Checks a tick that has sent a Pull (rule Q1). */
     void ask(List<Address> peers) {
         demand(
                 actions.sends().size() == 1 && peers.containsAll(actions.receivers(Pull.class)),
@@ -87,7 +87,7 @@ record ExpectedMessages(
         demandAll(held.keySet(), named, expected, "Q1.names-all-that-is-held", "Q1.names-cold-rumours");
     }
 
-    /** P1 and P2, for a tick that has sent no Pull. */
+    /** Checks a tick that has sent no Pull (rules P1 and P2). */
     void tell(List<Address> peers) {
         demand(
                 held.keySet().containsAll(actions.ids()),
@@ -97,9 +97,9 @@ record ExpectedMessages(
             String clause = actions.ids().isEmpty() ? "P1.no-empty-push" : "P1.silent-when-all-is-cold";
             demand(actions.sends().isEmpty(), () -> "no Push, because no rumour is hot", clause);
         } else {
-            drawn(peers);
+            checkReceivers(peers);
         }
-        tellTheTruth();
+        checkRumoursUnchanged();
         Supplier<String> expected = () -> hot.isEmpty() ? "no Push, because no rumour is hot" : pushOf(hot);
         for (Push push : actions.messages(Push.class)) {
             Set<String> ids = new HashSet<>(RumourWords.idsIn(push));
@@ -111,7 +111,7 @@ record ExpectedMessages(
         }
     }
 
-    private void drawn(List<Address> peers) {
+    private void checkReceivers(List<Address> peers) {
         List<Address> told = actions.receivers(Push.class);
         int count = Math.min(settings.fanout(), peers.size());
         Supplier<String> expected = () -> "a Push to " + count + (count == 1 ? " peer" : " different peers")
@@ -123,7 +123,7 @@ record ExpectedMessages(
         demand(told.size() >= count, expected, "P1.enough-peers");
     }
 
-    private void tellTheTruth() {
+    private void checkRumoursUnchanged() {
         for (Push push : actions.messages(Push.class)) {
             for (Rumour told : push.rumours()) {
                 Rumour came = held.getOrDefault(told.id(), told);

@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Says which clause a member breaks whose views differ from what it should hold.
+ * Compares {@code held()} and {@code hot()} of a "rumour" member with the model, and reports each broken clause.
  *
- * @param timesKnown has the hot ones as its keys
- * @param justCooled what the last call has cooled
- * @param ends of all rumours that the member was given
+ * @param timesKnown for the id of each hot rumour, how many Knowns have named it
+ * @param justCooled the ids of the rumours that the last call has cooled
+ * @param ends the expiry of each rumour that the member was given
  */
 record ExpectedViews(
         RumourSettings settings,
@@ -79,7 +79,7 @@ record ExpectedViews(
         }
     }
 
-    /** Those views beside what they should be. A rumour that is over may be there until the next tick, or gone. */
+    /** Returns the actual and the expected state for a report. An expired rumour may stay until the next tick. */
     Holdings holdings(String name, Set<String> heldNow, Set<String> hotNow, Instant now) {
         Map<String, String> found = new HashMap<>();
         heldNow.forEach(id -> found.put(id, "cold"));

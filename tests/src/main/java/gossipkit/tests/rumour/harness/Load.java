@@ -8,26 +8,25 @@ import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /**
- * The most messages that a member sends in a tick, before and after it has news, in a small group and in a large one.
+ * The most messages that a "rumour" member sends in one tick, measured in a small group and in a large group.
  *
  * @param amongFew with {@link #FEW} peers
  * @param amongMany with {@link #MANY} peers
  */
 public record Load(int amongFew, int amongMany) {
 
-    /** The peers in the small group. More than the usual fanout. */
+    /** More peers than the usual fanout. */
     public static final int FEW = 5;
 
-    /** The peers in the large group. */
     public static final int MANY = 40;
 
-    /** For a correct class, and for one that is off by one, the growth is 0. */
+    /** The highest allowed {@link #growth}. A correct subject has 0, and so does one that is off by one. */
     public static final int GROWTH_MAX = 4;
 
-    /** With the usual settings, one of them is a pull tick. */
+    /** With the usual settings, this many ticks include a pull tick. */
     private static final int TICKS = 3;
 
-    /** @param count the messages that count, of those of one tick */
+    /** @param count counts the relevant messages among the actions of one tick */
     public static Load of(RumourSettings settings, ToIntFunction<Actions> count) {
         return new Load(among(FEW, settings, count), among(MANY, settings, count));
     }
@@ -48,7 +47,7 @@ public record Load(int amongFew, int amongMany) {
                 .orElseThrow();
     }
 
-    /** How many more it sends in the large group. */
+    /** How many more messages the member sends in the large group. */
     public int growth() {
         return amongMany - amongFew;
     }

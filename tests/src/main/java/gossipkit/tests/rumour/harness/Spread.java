@@ -22,7 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** How news has spread in a group, seen from outside: who delivered what, and when rumours were sent. */
+/** Runs a group for the guarantees of "rumour", and records who delivers what, and which rumours are still sent. */
 public final class Spread {
 
     private static final int HEARING_SECONDS_MAX = 200;
@@ -36,7 +36,7 @@ public final class Spread {
 
     private static final int BURST = 70;
 
-    /** Enough for a class that passes on only one rumour of the burst in each round. */
+    /** Enough for a subject that passes on only one rumour of the burst in each round. */
     private static final int BURST_SECONDS_MAX = 600;
 
     private static final Rumour BUS = Values.rumour("bus", Duration.ofMillis(4_500));
@@ -75,14 +75,14 @@ public final class Spread {
         this.cluster = group.cluster();
     }
 
-    /** One rumour among three members, without faults. What goes wrong here is easy to follow. */
+    /** Spreads one rumour among three members without faults, so that a failure is easy to follow. */
     public static Spread calm() {
         Spread spread = new Spread(
                 "3 members and 1 rumour", 3, RumourSettings.defaults().withCoolAfter(2), 0);
         return spread.play(() -> spread.publish(1, CAKE));
     }
 
-    /** Each push tick brings exactly coolAfter Knowns. So a count that one more Known starts again never ends. */
+    /** Each push tick causes exactly coolAfter Knowns. A subject that a late Known reheats thus never stops pushing. */
     public static Spread lateKnown() {
         RumourSettings settings = RumourSettings.defaults().withCoolAfter(2);
         Spread spread = new Spread("3 members, 1 rumour and a late copy of a Known", 3, settings, 0);
@@ -93,7 +93,7 @@ public final class Spread {
         });
     }
 
-    /** All Knowns come from the same peer. The first Push that reaches node2 has old news between two new rumours. */
+    /** All Knowns come from one peer. The first Push that reaches node2 has a known rumour between two new ones. */
     public static Spread pair() {
         Spread spread = new Spread("2 members that lose messages at first", 2, RumourSettings.defaults(), 0);
         return spread.play(() -> {
@@ -160,8 +160,8 @@ public final class Spread {
     }
 
     /**
-     * Bus expires while it is hot, and while only node1 has cake. Then a late copy of it arrives. Sale expires when it is
-     * cold. After its restart, node2 names neither in a Pull.
+     * The rumour "bus" expires while it is hot, and while only node1 has "cake". Then a late copy of "bus" arrives.
+     * "sale" expires when it is cold. After its restart, node2 names neither in a Pull.
      */
     public static Spread expiring() {
         RumourSettings settings = RumourSettings.defaults().withCoolAfter(6);

@@ -16,10 +16,10 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Who has delivered none, some or all of the rumours of a run. It needs nothing but the trace. */
+/** Shows in {@code kit simulate} which members have delivered none, some or all rumours. It reads only the trace. */
 final class DeliveryWatcher extends MembersWatcher<Rumours> {
 
-    /** The looks of members, in the order of their numbers. */
+    /** How members are drawn. {@link #SOME} and {@link #ALL} are indexes into this list. */
     static final List<MemberLook> LOOKS = List.of(
             new MemberLook("has heard nothing", Sign.RING, Colour.LEFT, true, false),
             new MemberLook("has heard some", Sign.QUESTION, Colour.SUSPECT, true, false),

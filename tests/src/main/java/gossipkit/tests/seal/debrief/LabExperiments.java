@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Shows three ways in which a correct gate refuses honest messages. */
+/** The debrief of "seal": shows three ways in which a correct solution refuses honest messages. */
 public final class LabExperiments implements Experiments {
 
     private static final Map<String, Bytes> KEYS = Map.of("alice", Bytes.utf8("a's key"), "bob", Bytes.utf8("b's key"));

@@ -1,6 +1,6 @@
 package gossipkit.tests.seal.harness;
 
-/** How long ago a message of a history was sealed. Replay tokens hold the names or the places. */
+/** How long ago a message of a "seal" history was sealed. Replay tokens hold the names or the ordinals. */
 public enum Age {
     NONE,
     OLDEST_ALLOWED,
@@ -12,7 +12,7 @@ public enum Age {
     OF_THE_LAST_LONG,
     AHEAD_BEYOND_AN_INT;
 
-    /** Negative if the clock of its origin is ahead. */
+    /** Returns the age, which is negative if the clock of the message's origin is ahead. */
     long millis(long maxAgeMillis, long nowMillis) {
         return switch (this) {
             case NONE -> 0;

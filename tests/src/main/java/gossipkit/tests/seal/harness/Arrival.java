@@ -4,12 +4,13 @@ import gossipkit.seal.Sealed;
 import gossipkit.seal.Verdict;
 
 /**
- * A message that has come to a gate.
+ * A message that a neighbour has brought to the subject in the lab "seal", as the model records it.
  *
- * @param due its verdict by the rules; where they allow two, the one that the gate has chosen
+ * @param due the correct verdict; where the rules allow two, the one that the subject has chosen
  */
 record Arrival(long atMillis, String from, Sealed message, Verdict due) {
 
+    /** Whether the message has used up rate-limit tokens, which only a signature check does. */
     boolean isPaidFor() {
         return due == Verdict.ACCEPTED || due == Verdict.FORGED;
     }

@@ -3,13 +3,13 @@ package gossipkit.tests.seal.harness;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The parts of the lab that judge histories, each by a check of its own. A wrong verdict fails only one of them. */
+/** The groups of "seal" rules that each have their own history check. A wrong verdict fails only one group. */
 public enum Concern {
     /** A call throws. */
     ROBUSTNESS(0),
     SEALING(1, "S1", "S2", "S3"),
     SIGNATURES(3, "A5"),
-    /** Also of task 3. It has a number that no task has, to tell it from {@link #SIGNATURES}. */
+    /** Also belongs to task 3. The unused task number 9 distinguishes it from {@link #SIGNATURES}. */
     STRANGERS(9, "A1"),
     REPETITIONS(5, "A3", "A7"),
     POISON(6, "A6"),

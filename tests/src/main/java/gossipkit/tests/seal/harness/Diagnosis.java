@@ -15,13 +15,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Names the clause that a wrong verdict breaks. The rules ask their questions in order, so the first one that the gate
- * answers wrongly is to blame. A gate has no view: where an earlier message may be the cause, a new gate gets the run
- * without such messages, as a control.
+ * Names the clause that a wrong verdict of {@code admit} breaks in the lab "seal". The rules test a message in a fixed
+ * order, so the first test that the subject gets wrong is blamed. The subject's state cannot be inspected. So where
+ * earlier messages may be the cause, a control run replays the history without them on a new instance.
  */
 final class Diagnosis {
 
-    /** No history is near it. */
+    /** A rate limit that no history comes near. */
     private static final int AMPLE_RATE = 100_000;
 
     private final Scene scene;
@@ -31,7 +31,7 @@ final class Diagnosis {
     private final Verdict said;
     private final SealConfig config;
 
-    /** @param rules as they were before the last message */
+    /** @param rules the model, in its state before the last message */
     Diagnosis(Scene scene, ExpectedGate rules, Arrival last, Verdict said) {
         this.scene = scene;
         this.rules = rules;
@@ -142,7 +142,7 @@ final class Diagnosis {
         return rules.hasNoTokenOfItsOwn(last) ? "L2.limit-of-a-neighbour" : "L2.limit-of-all";
     }
 
-    /** Whether the last verdict is TOO_MUCH if a true, new and fresh message takes the place of each one. */
+    /** Whether the last verdict is TOO_MUCH if each message is replaced with a genuine, new and fresh one. */
     private boolean runsOut(List<Arrival> run, UnaryOperator<String> origins) {
         List<Arrival> genuine = new ArrayList<>();
         for (Arrival one : run) {
@@ -154,14 +154,14 @@ final class Diagnosis {
         return play(config, genuine) == Verdict.TOO_MUCH;
     }
 
-    /** The chosen ones of the earlier messages, and the last one. */
+    /** Returns the earlier messages that match, followed by the last message. */
     private List<Arrival> only(Predicate<Arrival> kept) {
         List<Arrival> run = new ArrayList<>(earlier.stream().filter(kept).toList());
         run.add(last);
         return run;
     }
 
-    /** Whether the last verdict is another one after only those of the earlier messages. */
+    /** Whether the last verdict changes if only the matching earlier messages come before it. */
     private boolean changesWithOnly(Predicate<Arrival> kept) {
         return !earlier.stream().allMatch(kept) && play(config, only(kept)) != said;
     }

@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The ways in which a message of a history is forged: mallory changes it, or a member signs in another's name. Replay
- * tokens hold the names or the places.
+ * The ways in which a "seal" history forges a message: the attacker mallory changes it, or a member signs in another's
+ * name. Replay tokens hold the names or the ordinals.
  */
 public enum Forgery {
     NONE,
@@ -25,7 +25,7 @@ public enum Forgery {
     SIGNED_BY_ALICE,
     SIGNED_BY_DAVE;
 
-    /** @param neighbour who brings it */
+    /** Returns the forged message, which the given neighbour will bring. */
     Sealed of(Sealed message, String neighbour, Scene scene) {
         byte[] signature = message.signature().toArray();
         String origin = message.origin();
@@ -51,7 +51,7 @@ public enum Forgery {
         };
     }
 
-    /** What a diagram does not show of it. */
+    /** Describes the forgery for a report, if a diagram would not show it. */
     Optional<String> description() {
         return Optional.ofNullable(
                 switch (this) {

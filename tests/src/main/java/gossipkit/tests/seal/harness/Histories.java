@@ -29,26 +29,26 @@ import java.util.stream.Stream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ArbitrarySupplier;
 
-/** The histories of a grade: any messages, with any settings. All checks get the same; the first wrong verdict ends one. */
+/** Supplies the histories that all "seal" checks share, with any settings. The first wrong verdict ends a history. */
 public final class Histories implements ArbitrarySupplier<List<Move>> {
 
-    /** How many there are: the tries of a check that plays them. */
+    /** The number of histories, for {@code tries} of a check. */
     public static final int COUNT = 104;
 
     /** Stands for the rules S1 to S3, of the messages that a gate seals. */
     public static final String SEALING = "S1";
 
-    /** In milliseconds. Replay tokens hold the places. New histories shorten the last two. */
+    /** The lengths of waits, in milliseconds. Replay tokens hold the indexes. New histories shorten the last two. */
     static final List<Long> WAITS =
             List.of(1L, 7L, 100L, 333L, 999L, 1_000L, 2_500L, 31_000L, 3_700_000L, 1L << 32, 1_700_000_000_000L);
 
     /** In milliseconds: within the first second of 1970, as the clock of a simulation starts, and today. */
     private static final List<Long> CLOCK_STARTS = List.of(0L, 1L, 500L, 1_700_000_000_000L);
 
-    /** How many tokens all buckets gain in a random history. A correct class may add them one at a time. */
+    /** The most rate-limit tokens that a random history refills. A correct subject may add them one at a time. */
     private static final long TOKENS_MAX = 4_500_000;
 
-    /** A rate times the milliseconds is beyond an int. One wait brings fewer tokens than {@link #TOKENS_MAX}. */
+    /** Histories in which rate times milliseconds overflows an int. Each wait refills under {@link #TOKENS_MAX}. */
     private static final List<List<Move>> PAUSES =
             List.of(pause(1, 1, 1L << 31), pause(100_000, 3, 31_000), pause(3, 100_000, 31_000));
 
@@ -56,7 +56,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     private static final int MESSAGES_MAX = 40;
     private static final int BURST_MAX = 12;
 
-    /** The first steps are near the highest number; the first waits are short. */
+    /** The number of ordinary values at the start of {@link Leap} (small jumps) and {@link #WAITS} (short waits). */
     private static final int USUAL = 5;
 
     private static final Move SECOND = new Wait(1_000);
@@ -94,14 +94,14 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
                 burst);
     }
 
-    /** The first messages come before any time passes: only then does it show how full a new bucket is. */
+    /** The first messages come before any time passes, which reveals how full a new token bucket is. */
     private static List<Move> startingAt(long millis, Draw draw) {
         List<Move> moves = new ArrayList<>(List.of(new ClockStart(millis), new Burst(Scene.BOB, BURST_MAX + 1)));
         moves.addAll(any(draw));
         return moves;
     }
 
-    /** Some histories of their own, none of them large. */
+    /** Returns a separate series of random histories, none of them large. */
     public static Arbitrary<List<Move>> mixed() {
         return Scripts.of("seal mixed", Histories::any);
     }
@@ -192,7 +192,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
         return moves;
     }
 
-    /** Many neighbours and origins; a wide window and a large bucket; or a long life with a large payload at its end. */
+    /** Returns a history with many neighbours and origins, a large token bucket, or many steps and a huge payload. */
     private static List<Move> large(Draw draw) {
         int many = Collections.max(Awkward.SIZES);
         int which = COUNT - 1 - draw.number();
@@ -216,7 +216,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
         return moves;
     }
 
-    /** A history, to be judged by all rules. It counts as large, so that it is played once: there is no view to look at. */
+    /** Returns a trial under all rules. It is marked as large, so it runs once: a gate has no state to inspect. */
     public static Trial trial(List<Move> history) {
         return trial(history, Scene::demandBasics);
     }
@@ -225,18 +225,18 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
         return new Trial(history, Trial.LARGE + 1, referee -> Player.play(history, referee), basics);
     }
 
-    /** Fails if a wrong message, or the first wrong verdict, is of that concern. */
+    /** Fails if a wrongly sealed message, or the first wrong verdict, belongs to the concern. */
     public static void demand(Concern concern, List<Move> history) {
         trial(history, concern == Concern.SEALING ? Histories::demandSealing : Scene::demandBasics)
                 .demandTask(concern.task());
     }
 
-    /** The first task must not wait for {@code admit}. */
+    /** Calls only {@code seal}, because task 1 must pass before {@code admit} is written. */
     private static void demandSealing() {
         Scene.begin(SealConfig.defaults()).gate(Scene.ALICE).seal("hello");
     }
 
-    /** Fails if the history shows a mistake in the concern that has that rule; R1 stands for a call that throws. */
+    /** Fails if the history shows a bug in the concern that lists the rule. R1 stands for a call that throws. */
     public static void demand(String rule, List<Move> history) {
         demand(Concern.ofRule(rule), history);
     }

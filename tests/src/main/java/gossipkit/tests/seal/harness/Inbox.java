@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What alice's gate lets in, of the messages that other gates of the class under test have sealed. No rule is asked: it
- * only matters whether a message is accepted.
+ * Records, for the guarantees of "seal", which messages alice accepts. All members run the subject, called their gate.
+ * Mallory is the attacker. No rule is checked: it only matters whether a message is accepted.
  */
 public final class Inbox {
 
-    /** What mallory can change of a message. */
+    /** The fields of a message that mallory can change. */
     public enum Field {
         PAYLOAD,
         NUMBER,
@@ -54,7 +54,6 @@ public final class Inbox {
     private final Map<String, ObservedGate> gates = new HashMap<>();
     private final List<Packet> accepted = new ArrayList<>();
 
-    /** A new scene begins. */
     public Inbox(SealConfig config) {
         this(Scene.begin(config));
     }
@@ -64,17 +63,16 @@ public final class Inbox {
         start(Scene.ALICE);
     }
 
-    /** A new scene begins, whose clocks show a date of our time. */
+    /** Starts a run whose clocks show a present-day date. */
     public static Inbox withRealDate(SealConfig config) {
         return new Inbox(new Scene(config, List.of(), REAL_TIME_MILLIS));
     }
 
-    /** Time passes, for all. */
     public void pass(long millis) {
         scene.pass(millis);
     }
 
-    /** The gate of a member is made now, and not when it first seals. */
+    /** Creates the member's gate now, instead of when it first seals. */
     public void start(String member) {
         gates.put(member, scene.gate(member));
     }
@@ -84,18 +82,16 @@ public final class Inbox {
         gates.put(member, scene.gateAhead(member, aheadMillis));
     }
 
-    /** The process of a member ends, and a new one begins. */
     public void restart(String member) {
         gates.put(member, scene.restart(member));
     }
 
-    /** The gate of a member seals a message. */
     public Packet seal(String member, String text) {
         ObservedGate gate = gates.computeIfAbsent(member, scene::gate);
         return new Packet(gate.trySeal(Bytes.utf8(text)).orElse(NOTHING), Source.ORIGIN);
     }
 
-    /** Somebody seals a message in the name of a member, with the own key in the place of that member's. */
+    /** Seals a message in the member's name, but with the signer's key. */
     public Packet sealInNameOf(String member, String signer, String text) {
         Map<String, Bytes> keys = new TreeMap<>(scene.keyring(member).keys());
         keys.put(member, Scene.keyOf(signer));
@@ -109,7 +105,7 @@ public final class Inbox {
         return new Packet(scene.messageInCluster("test", Scene.BOB, "node3 leaves"), source);
     }
 
-    /** What mallory makes of a message that is not dave's. She cannot sign it anew. */
+    /** Returns the message with one field changed and no new signature. Its origin must not be dave. */
     public static Packet changed(Packet packet, Field field) {
         Sealed real = packet.message;
         Sealed message = new Sealed(
@@ -130,13 +126,12 @@ public final class Inbox {
                 Source.changed("time"));
     }
 
-    /** A message that mallory has forged in that way. */
     public Packet forged(Packet packet, Forgery forgery) {
         String remark = forgery.description().map(", "::concat).orElse("");
         return new Packet(forgery.of(packet.message, Scene.MALLORY, scene), new Source(true, remark));
     }
 
-    /** So much higher, if a long can hold that. */
+    /** Adds the distance, or subtracts it if the sum would overflow. */
     private static long other(long value, long distance) {
         return value <= Long.MAX_VALUE - distance ? value + distance : value - distance;
     }
@@ -165,7 +160,7 @@ public final class Inbox {
         return verdict;
     }
 
-    /** Brings a true message, and fails if alice refuses it. */
+    /** Brings a genuine message, and fails if alice refuses it. */
     public void demandAccepted(String neighbour, Packet packet) {
         Verdict verdict = admit(neighbour, packet);
         String what = "alice says " + verdict + " for " + Tale.name(packet.message, neighbour)
@@ -181,7 +176,7 @@ public final class Inbox {
         Measurement.of(what + ", a second time. Repetitions", repetitions()).demandNone();
     }
 
-    /** Bob brings back what alice has sealed. It fails if she takes that for news. */
+    /** Bob brings back a message that alice has sealed. Fails if she accepts it. */
     public void demandOwnMessageRefused() {
         Packet own = seal(Scene.ALICE, "node4 is up");
         bring(Scene.BOB, own);
@@ -189,7 +184,7 @@ public final class Inbox {
                 .demandNone();
     }
 
-    /** How many of those have never been accepted. */
+    /** Counts the given packets that alice has never accepted. */
     public long missing(List<Packet> packets) {
         return packets.stream().filter(packet -> !accepted.contains(packet)).count();
     }

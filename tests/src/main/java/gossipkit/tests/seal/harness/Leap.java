@@ -3,8 +3,8 @@ package gossipkit.tests.seal.harness;
 import java.util.Optional;
 
 /**
- * How far a number is from the highest accepted one: near it, at the edges of the window, around the widths of int and
- * long, and at the ends of the range. Replay tokens hold the names or the places.
+ * How far a message number in a "seal" history is from the highest accepted number: near it, at the edges of the replay
+ * window, around the widths of int and long, or at the ends of the range. Replay tokens hold names or ordinals.
  */
 public enum Leap {
     NEXT(0, 1),

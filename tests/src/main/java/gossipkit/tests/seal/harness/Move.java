@@ -11,10 +11,10 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** One step of a history of alice's gate. Replay tokens hold moves: keep their names and their meaning. */
+/** One step of a "seal" history, played on alice's gate (the subject). Replay tokens hold moves: do not change them. */
 public sealed interface Move extends Simplifiable<Move>, OldMove {
 
-    /** From the start, the window has that size. */
+    /** Sets the size of the replay window for the whole history. */
     record Window(int size) implements Move {
 
         @Override
@@ -28,7 +28,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
         }
     }
 
-    /** From the start, that is maxAge. */
+    /** Sets maxAge for the whole history. */
     record MaxAge(int millis) implements Move {
 
         @Override
@@ -37,7 +37,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
         }
     }
 
-    /** From the start, that is the peerRate. */
+    /** Sets peerRate for the whole history. */
     record PeerRate(int tokens) implements Move {
 
         @Override
@@ -46,7 +46,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
         }
     }
 
-    /** From the start, that is the totalRate. */
+    /** Sets totalRate for the whole history. */
     record TotalRate(int tokens) implements Move {
 
         @Override
@@ -55,7 +55,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
         }
     }
 
-    /** From the start, the cluster has that name. */
+    /** Sets the cluster's name for the whole history. */
     record Cluster(String name) implements Move {
 
         @Override
@@ -64,7 +64,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
         }
     }
 
-    /** When the gate is made, the clock shows that time. */
+    /** Sets the time at which the gate is created. */
     record ClockStart(long millis) implements Move {
 
         @Override
@@ -73,7 +73,6 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
         }
     }
 
-    /** Time passes. */
     record Wait(long millis) implements Move {
 
         @Override
@@ -90,7 +89,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
         }
     }
 
-    /** From now on, that neighbour brings the messages. At first, bob does. */
+    /** Sets the neighbour that brings the following messages. At first, bob does. */
     record Neighbour(String name) implements Move {
 
         @Override
@@ -107,7 +106,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
         }
     }
 
-    /** From now on, messages have that payload. */
+    /** Sets the payload of the following messages. */
     record Saying(Payload payload) implements Move {
 
         @Override
@@ -116,7 +115,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
         }
     }
 
-    /** The next new message has that age. */
+    /** Sets the age of the next new message. */
     record Aged(Age age) implements Move {
 
         @Override
@@ -125,7 +124,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
         }
     }
 
-    /** The next message is forged in that way. */
+    /** Forges the next message. */
     record Forge(Forgery way) implements Move {
 
         @Override
@@ -139,7 +138,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
         }
     }
 
-    /** A message comes whose number is so far from the highest accepted one of its origin. */
+    /** A message arrives. The leap is the distance of its number from the origin's highest accepted number. */
     record Message(String origin, Leap leap) implements Move {
 
         @Override
@@ -158,7 +157,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
         }
     }
 
-    /** The message so many before the last comes again, as its origin has sealed it. */
+    /** An earlier message arrives again, as its origin sealed it. {@code back} is 0 for the latest message. */
     record Again(int back) implements Move {
 
         @Override
@@ -172,7 +171,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
     /** The last message comes again just as it came, also if it was forged. */
     record Copy() implements Move {}
 
-    /** So many messages of that origin come at once, each with the next number. */
+    /** Several messages of one origin arrive at once, with consecutive numbers. */
     record Burst(String origin, int messages) implements Move {
 
         @Override
@@ -197,7 +196,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
         }
     }
 
-    /** So many messages come at once, each from another neighbour, and from so many origins in turn. */
+    /** Many messages arrive at once, each from another neighbour. The origins take turns. */
     record Crowd(int origins, int messages) implements Move {
 
         @Override
@@ -221,7 +220,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
         }
     }
 
-    /** Alice seals so many messages. */
+    /** Alice seals messages of her own. */
     record Sealing(int messages) implements Move {
 
         @Override
@@ -230,7 +229,7 @@ public sealed interface Move extends Simplifiable<Move>, OldMove {
         }
     }
 
-    /** The move that a token of an earlier release means. */
+    /** Converts a move from a replay token of an earlier release. */
     static Move ofRow(Row row) {
         return row.move();
     }

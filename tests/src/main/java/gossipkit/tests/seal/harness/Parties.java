@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The origins and the neighbours of histories. */
+/** The names in "seal" histories: origins, which seal messages, and neighbours, which bring them to the subject. */
 final class Parties {
 
     /** Bob and carol, alice herself, strangers, and the members with awkward names. After these, any number of others. */
@@ -14,7 +14,7 @@ final class Parties {
                     Awkward.NAMES.stream())
             .toList();
 
-    /** The last two are easily taken for bob. */
+    /** The origins that are not members. Careless code confuses the last two with bob. */
     private static final Set<String> STRANGERS = Set.of(Scene.MALLORY, "BOB", "bob ");
 
     /**
@@ -34,7 +34,7 @@ final class Parties {
             "alice:2",
             Scene.MALLORY);
 
-    /** The names that need no explanation. */
+    /** The ordinary names, which a report does not point out. */
     static final List<String> TAME = List.of(Scene.BOB, Scene.CAROL, Scene.DAVE, Scene.MALLORY, Scene.ALICE);
 
     private Parties() {}

@@ -3,7 +3,7 @@ package gossipkit.tests.seal.harness;
 import gossipkit.net.Bytes;
 import gossipkit.tests.Awkward;
 
-/** What the messages of a history say. Replay tokens hold the names or the places. */
+/** The payloads of the messages in a "seal" history. Replay tokens hold the names or the ordinals. */
 public enum Payload {
     USUAL(Bytes.utf8("node3 is up"), "the usual payload"),
     EMPTY(Bytes.of(), "an empty payload"),

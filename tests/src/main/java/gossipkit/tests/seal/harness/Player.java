@@ -28,10 +28,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Brings the messages of a history to alice's gate, until a verdict is wrong. */
+/** Plays a "seal" history on alice's gate (the subject), and stops at the first wrong verdict. */
 final class Player {
 
-    /** Later than this, the nanoseconds since 1970 would soon be too many for a long. */
+    /** After this time, waits are capped, so that the nanoseconds since 1970 still fit into a long. */
     private static final long LATE_MILLIS = 1_000_000_000_000L;
 
     private final List<Move> history;
@@ -70,7 +70,7 @@ final class Player {
         gate = scene.gate(Scene.ALICE);
     }
 
-    /** A call that throws costs R1 only, and not each rule that histories are about. */
+    /** Plays the history. A call that throws fails only rule R1, not every rule that histories test. */
     static void play(List<Move> history, Referee referee) {
         referee.begins(Concern.ROBUSTNESS.task());
         Player player = new Player(history, referee);
@@ -107,7 +107,7 @@ final class Player {
         }
     }
 
-    /** A wrong message says nothing about verdicts, so the run goes on, but without further ones. */
+    /** After a wrongly sealed message the run goes on to check verdicts, but alice seals no more messages. */
     private void seal() {
         try {
             if (!sealsWrongly) {

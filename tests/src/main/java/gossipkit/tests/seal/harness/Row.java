@@ -3,7 +3,7 @@ package gossipkit.tests.seal.harness;
 import gossipkit.tests.Awkward;
 import java.util.List;
 
-/** A move in numbers, as random histories draw it, and as the replay tokens and checks of earlier releases hold it. */
+/** A {@link Move} as numbers, the form used by random histories, and by tokens and checks of earlier releases. */
 public record Row(String kind, int who, int choice) {
 
     Move move() {
@@ -74,7 +74,7 @@ public record Row(String kind, int who, int choice) {
         return new Row("COPY", 0, 0);
     }
 
-    /** A party beyond the listed ones has its number in its name. */
+    /** Returns the index of an origin or neighbour. An unlisted one has its index in its name. */
     private static int numberOf(String party, List<String> listed) {
         return listed.contains(party) ? listed.indexOf(party) : Integer.parseInt("0" + party.replaceAll("\\D", ""));
     }

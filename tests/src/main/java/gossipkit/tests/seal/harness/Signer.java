@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Signs for the played members as the class under test does, so that wrong signed bytes cost one task and not all. If no
- * {@link Signing} describes its bytes, a gate of that class seals each message.
+ * Signs the messages that the "seal" harness sends, in the subject's own format, so that a wrong format fails one task
+ * and not all. If no {@link Signing} describes that format, an instance of the subject seals each message.
  */
 final class Signer {
 
-    /** Its number and its time differ, or their order would not show. */
+    /** Reveals the subject's format. Number and time differ, so that their order in the signed bytes shows. */
     private static final Sealed PROBE = new Sealed(Scene.BOB, 9_000_000, 10_000_000, Bytes.utf8("hello"), Bytes.of());
 
     private final Scene scene;
@@ -47,7 +47,7 @@ final class Signer {
         return gate.admit(Scene.address(Scene.BOB), sample) == Verdict.ACCEPTED;
     }
 
-    /** The start of a gate decides its first number (S4). */
+    /** Seals with a new instance of the subject, whose start time decides the message number (rule S4). */
     private static Sealed seal(Keyring keys, SealConfig config, long startMillis, Sealed plain) {
         Time clock = new Time(startMillis);
         Seal gate = Subject.make(Seal.class, keys, config, clock);
@@ -70,7 +70,7 @@ final class Signer {
         return Scene.withSignature(message, keys.sign(signing.bytes(cluster, message)));
     }
 
-    /** Never calls the class under test, so it is safe while a story is read. */
+    /** Never calls the subject, so it is safe to use while a report is being built. */
     boolean isSignedBy(String member, Sealed message) {
         Bytes signed = signing.bytes(scene.config().cluster(), message);
         return member.equals(signers.get(message))

@@ -1,11 +1,11 @@
 package gossipkit.tests.seal.harness;
 
 /**
- * Where a message really comes from, as a diagram tells it.
+ * Who really made a message in the lab "seal", with the texts that a diagram shows about it.
  *
- * @param forged whether its origin has not sealed it as it is
- * @param remark follows the verdict, which a narrow diagram must not cut off
- * @param detail follows the statement that its origin has not signed it
+ * @param forged whether the message differs from what its origin sealed
+ * @param remark the short text after the verdict, which a narrow diagram must not cut off
+ * @param detail the text after the statement that the origin has not signed the message
  */
 record Source(boolean forged, String remark, String detail) {
 

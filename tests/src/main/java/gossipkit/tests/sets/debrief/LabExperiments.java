@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** Shows what a lost delta costs, and two promises that replicas cannot keep without asking each other. */
+/** The debrief of "sets": shows what a lost delta costs, and two invariants that need coordination between replicas. */
 public final class LabExperiments implements Experiments {
 
     private static final int ELEMENTS = 200;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Writes the runs that all checks share: with every kind of step, awkward names, and large states. */
+/** Generates the histories that all "sets" checks share: with every kind of step, unusual names and large states. */
 final class AwkwardRuns {
 
     private AwkwardRuns() {}
@@ -24,7 +24,7 @@ final class AwkwardRuns {
 
     static List<String> elements(Draw draw) {
         if (draw.oneIn(8)) {
-            // A comparison for people takes some of them for equal.
+            // A locale-aware comparison treats some of these as equal.
             return List.of("\u00e9", "e\u0301", "\u00e9\u0001", "\u00c9");
         }
         List<String> elements = new ArrayList<>(draw.names(draw.of(1, 1, 2, 3)));
@@ -68,7 +68,7 @@ final class AwkwardRuns {
         return steps;
     }
 
-    /** A long life; many replicas with one element; many gaps that close at once; or many that close one by one. */
+    /** Returns a history with many steps, with many replicas, or with many gaps that close at once or one by one. */
     static List<Step> large(Draw draw) {
         int many = Collections.max(Awkward.SIZES);
         List<Step> steps = new ArrayList<>();

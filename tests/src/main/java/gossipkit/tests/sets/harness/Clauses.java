@@ -4,12 +4,12 @@ import gossipkit.sets.Dot;
 import java.util.Map;
 import java.util.Optional;
 
-/** Tells which clause of a rule is broken, from how the result differs. A rule without clauses stays as it is. */
+/** Names the broken clause of a "sets" rule, from how the result differs. A rule without clauses names itself. */
 public final class Clauses {
 
     private Clauses() {}
 
-    /** @param missing whether an element is missing; else one is too many */
+    /** @param missing true if an element is missing, false if there is an extra element */
     static String ofElements(String rule, boolean missing) {
         return switch (rule) {
             case "E2" -> "E2.element-is-in";
@@ -19,7 +19,7 @@ public final class Clauses {
         };
     }
 
-    /** The clause that a wrong stage of that dot breaks. */
+    /** Returns the clause that is broken if the dot is wrongly alive, dead or unseen. */
     static String ofDot(String rule, Dot dot, Meaning expected, Meaning found) {
         boolean shouldLive = isAlive(dot, expected);
         boolean shouldBeDead = !shouldLive && expected.dots().containsKey(dot);
@@ -44,7 +44,7 @@ public final class Clauses {
         return complete ? "D1.nothing-else" : "D1.all-that-changed";
     }
 
-    /** The clause of rule M3 that demands that answer. */
+    /** Returns the clause of rule M3 that requires {@code merge} to return the given value. */
     public static String ofAnswer(boolean changed) {
         return changed ? "M3.news-is-true" : "M3.no-news-is-false";
     }

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Two replicas each add an element, and send each other their states. Each makes one more call, and then they meet
- * again. Random steps seldom do the same on both sides, and merges that compare the two sides go wrong just there.
+ * A step sequence for "sets" histories: two replicas each add an element, exchange states, make one more call, and
+ * exchange states again. Random steps are seldom so symmetric, and some merge bugs show only then.
  *
  * @param late whether the first states arrive only after those calls
  */
@@ -19,7 +19,6 @@ record Divergence(Side one, Side other, boolean late) {
     /** A replica, the element that it adds, and its next call, which is about that element if it takes one. */
     record Side(String replica, String element, Action call) {}
 
-    /** A random divergence between two of those replicas. */
     static Divergence any(Draw draw, List<String> replicas, List<String> elements) {
         List<Integer> order = draw.shuffled(replicas.size());
         int first = draw.below(elements.size());
@@ -33,8 +32,8 @@ record Divergence(Side one, Side other, boolean late) {
     }
 
     /**
-     * The steps of one divergence for each pair of edits. Four turns in a row have all that there are: with one element
-     * or two, and with states that arrive in time or late.
+     * Returns the steps of one divergence for each pair of edits. Four consecutive turns cover all cases: one element
+     * or two, and states that arrive in time or late.
      */
     static List<Step> ofTurn(int turn, List<String> replicas, String element) {
         String second = turn % 2 == 0 ? element : element + "2";
@@ -62,7 +61,7 @@ record Divergence(Side one, Side other, boolean late) {
         return steps;
     }
 
-    /** States go into the boxes 0 and 1. Deltas go into box 2, so that they do not take the place of a state. */
+    /** States go into the message boxes 0 and 1. Deltas go into box 2, so that they do not overwrite a state. */
     private List<Step> both(Action ofOne, Action ofOther) {
         boolean tells = ofOne == Action.TELL;
         return List.of(

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The calls of a {@link Workload} that somebody has surely heard of, and those that they may have heard of. */
+/** The calls of a {@link Workload} that a replica or message surely knows of, and those that it may know of. */
 record Heard(Set<Call> surely, Set<Call> perhaps) {
 
     record Call(int number, Action action, String element) {}
@@ -34,7 +34,7 @@ record Heard(Set<Call> surely, Set<Call> perhaps) {
         return addedBy(kept);
     }
 
-    /** The delta of a remove names no dot that died earlier. So it counts only together with the calls before it. */
+    /** A remove's delta omits dots that died earlier, so it counts only if the calls before it are known too. */
     Set<String> surelyRemoved(List<Heard> removals) {
         Set<Call> kept = new HashSet<>(perhaps);
         removals.stream().map(Heard::surely).filter(surely::containsAll).forEach(kept::removeAll);

@@ -8,16 +8,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The replicas of an awkward run, and its first steps. They lead to a state that random steps seldom reach. */
+/** The replicas and first steps of a generated "sets" history, which reach a state that random steps seldom do. */
 record Opening(List<String> replicas, List<Step> steps) {
 
-    /** The name of the second is a prefix of that of the first, up to a separator. */
+    /** Pairs of replica names, in which the second is the part of the first before a separator. */
     private static final List<List<String>> PREFIXES =
             List.of(List.of("A:1", "A"), List.of("h-1", "h"), List.of("b@c/d", "b"), List.of("x y", "x"));
 
     private static final int KINDS = 10;
 
-    /** Runs in a row go through all kinds. Half of them have no first steps. */
+    /** Consecutive histories cycle through all kinds of opening. Half of the kinds have no first steps. */
     static Opening of(Draw draw, String element) {
         List<String> names = draw.names(draw.of(2, 2, 3, 4));
         int turn = draw.number() / KINDS;
@@ -57,7 +57,7 @@ record Opening(List<String> replicas, List<Step> steps) {
         return new Opening(names, steps);
     }
 
-    /** A replica that has restarted hears of an add of its earlier life only after a later one. */
+    /** A restarted replica learns of one of its own earlier adds only after it has learnt of a later one. */
     private static Opening lateOwnAdd(List<String> names, String element) {
         return new Opening(
                 names,

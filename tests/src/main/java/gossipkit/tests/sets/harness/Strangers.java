@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The large states of replicas that take no other part in a run. One merge brings what would cost a thousand calls. */
+/** Builds large states of made-up replicas for "sets" histories, so that one merge replaces a thousand calls. */
 final class Strangers {
 
     private Strangers() {}
 
-    /** What the state of that step says. */
+    /** Returns the content of the state that the step merges. Here {@code step.box()} is its size. */
     static Meaning stateOf(Step step) {
         Map<Dot, Optional<String>> dots = new TreeMap<>();
         Map<String, Long> counts = new TreeMap<>();

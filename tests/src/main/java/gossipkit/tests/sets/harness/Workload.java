@@ -7,8 +7,8 @@ import java.util.List;
 import net.jqwik.api.Arbitrary;
 
 /**
- * Ordinary work at a few replicas, for the guarantees. Most workloads have some random steps, and then one race about
- * other elements. Each race is played with whole states, and with deltas alone.
+ * Generates ordinary use of a few replicas, for the guarantees of "sets". Most workloads have some random steps, and
+ * then one race on other elements. Each race is played with whole states, and with deltas alone.
  */
 public final class Workload {
 
@@ -32,15 +32,14 @@ public final class Workload {
         this.withDeltas = withDeltas;
     }
 
-    /** What a replica can do. */
     public enum Action {
         ADD,
         REMOVE,
         INCREMENT,
         DECREMENT,
-        /** It sends its whole state to all others. */
+        /** The replica sends its whole state to all others. */
         SEND_STATE,
-        /** It merges the last message that another replica has sent. Earlier ones are overtaken. */
+        /** The replica merges the latest message of another replica, which overtakes earlier ones. */
         RECEIVE,
         /** A new object merges the state of the old one. */
         RESTART,
@@ -49,7 +48,7 @@ public final class Workload {
     }
 
     /**
-     * Each step makes sense after any others, so a failing run can be shrunk.
+     * One action of a replica. A step is valid after any others, so a failing run can be shrunk.
      *
      * @param argument the element, or the sender of the message
      * @param sendsDelta whether the replica sends what the call returns to all others
@@ -93,7 +92,7 @@ public final class Workload {
         return steps;
     }
 
-    /** The last state of b has its news between outdated numbers of a and c. */
+    /** In the last state of b, its own new entries stand between outdated entries for a and c. */
     private List<Step> partlyOutdated() {
         for (String replica : List.of("a", "c")) {
             countAndAdd(replica, MILK);
@@ -142,7 +141,7 @@ public final class Workload {
         return draw.shuffled(REPLICAS.size()).stream().map(REPLICAS::get).toList();
     }
 
-    /** The removal is all that the one replica has to tell the other. */
+    /** The removal is the only change that the second replica has to send back. */
     private void removedElsewhere(String here, String there) {
         tell(there, here);
         add(here, MILK);
@@ -150,7 +149,7 @@ public final class Workload {
         remove(there, MILK);
     }
 
-    /** Of these calls, the other replica hears of the last one first. */
+    /** The other replica hears of the removal before it hears of the adds. */
     private void overtaken(String here, String there) {
         add(here, BREAD);
         add(here, MILK);

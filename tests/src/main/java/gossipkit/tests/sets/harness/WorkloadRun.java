@@ -18,9 +18,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Plays a {@link Workload}, and at last lets every message arrive everywhere, the newest first. It asks a replica what it
- * holds after each change. It only passes states and deltas on, and never looks into them. So a delta may say more than
- * it has to, and the run keeps two bounds of what a replica has heard.
+ * Plays a {@link Workload} for the guarantees of "sets", and reads a replica after each change. At the end, every
+ * message arrives everywhere, the newest first. States and deltas are passed on unread. A delta may hold more than it
+ * must, so the run keeps a lower and an upper bound of what each replica knows.
  */
 public final class WorkloadRun {
 
@@ -39,7 +39,7 @@ public final class WorkloadRun {
         this.judged = judged;
     }
 
-    /** What can go wrong. */
+    /** The ways to break a guarantee: a lost add, a removed element that stays, disagreement, or a wrong counter. */
     public enum Fault {
         LOST,
         STALE,
@@ -56,7 +56,7 @@ public final class WorkloadRun {
         SetReplica replica;
         Set<String> held = Set.of();
 
-        /** Whether it has made a call of which no message tells. */
+        /** Whether the replica has made a call that it has not yet sent in any message. */
         boolean hasNews;
 
         Node(String id) {
@@ -65,7 +65,7 @@ public final class WorkloadRun {
         }
     }
 
-    /** Fails at the first step that shows that fault. */
+    /** Fails at the first step that shows the given fault. */
     public static void demandNone(Fault fault, List<Workload.Step> steps) {
         SharedRuns.judge(fault, List.of(WorkloadRun.class, steps), () -> {
             WorkloadRun run = new WorkloadRun(fault);
@@ -95,7 +95,7 @@ public final class WorkloadRun {
         }
     }
 
-    /** Both replicas begin empty, so whatever is no news to the first is none to the second. */
+    /** Both relay replicas begin empty, so a message that does not change the first cannot change the second. */
     private void startRelay() {
         Node first = new Node("r");
         Node second = new Node("s");
@@ -147,7 +147,7 @@ public final class WorkloadRun {
         inspect(node);
     }
 
-    /** What has arrived already arrives once more. */
+    /** Delivers every message to all other replicas, even if it has arrived before. */
     private void deliverAll() {
         if (nodes.size() > 1) {
             nodes.values().stream().filter(node -> node.hasNews).forEach(this::sendState);

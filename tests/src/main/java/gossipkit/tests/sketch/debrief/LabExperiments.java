@@ -16,12 +16,12 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** Measures false positives and the error of the estimate against their formulas, and shows what a restart does to D2. */
+/** The debrief of "sketch": compares error rates with their formulas, and shows how restarts repeat digest salts. */
 public final class LabExperiments implements Experiments {
 
     private static final int STRANGERS = 100_000;
 
-    /** So many items in one call stay far below the limit of its steps. */
+    /** The number of items in one call, which keeps the call far below its step limit. */
     private static final int BATCH = 5_000;
 
     private static final int SALTS = 40;

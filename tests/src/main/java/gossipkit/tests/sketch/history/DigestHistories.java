@@ -10,17 +10,17 @@ import java.util.ArrayList;
 import java.util.List;
 import net.jqwik.api.Arbitrary;
 
-/** Histories of {@code digest} and {@code lacking}. */
+/** Generates the "sketch" histories that test {@code digest} and {@code lacking}. */
 public final class DigestHistories {
 
     /** How many histories a check of {@link #digests} or {@link #answers} should take. */
     public static final int TRIES = 16;
 
-    /** How many {@link #large} has. */
+    /** The number of histories in {@link #large}. */
     public static final int LARGE = 2;
 
     /**
-     * The shape for three items at a rate of 0.1. A sketch with this shape and a small salt may take its own filter for
+     * The shape for three items at a rate of 0.1. With it and a small salt, a buggy sketch may return its own filter as
      * the digest.
      */
     private static final Shape OF_THREE = new Shape(15, 3);
@@ -123,7 +123,7 @@ public final class DigestHistories {
         };
     }
 
-    /** Only every other history needs the tasks 4 and 5: one that meets an unwritten method ends there. */
+    /** Only every second history calls methods of tasks 4 and 5, because an unwritten method ends a history. */
     private static void otherCall(Script script, Draw draw, SketchSettings settings) {
         Item item = script.plainItem();
         if (draw.number() % 2 == 0) {

@@ -6,13 +6,13 @@ import gossipkit.tests.sketch.model.Step;
 import java.util.List;
 import net.jqwik.api.Arbitrary;
 
-/** Histories of {@code estimate}. Most of them load the registers by {@code merge}. */
+/** Generates the "sketch" histories that test {@code estimate}. Most of them fill the registers by {@code merge}. */
 public final class EstimateHistories {
 
     /** How many histories a check of {@link #ordinary} or {@link #smallRange} should take. */
     public static final int TRIES = 16;
 
-    /** How many {@link #highRanks} has. */
+    /** The number of histories in {@link #highRanks}. */
     public static final int HIGH = 7;
 
     private EstimateHistories() {}
@@ -53,7 +53,10 @@ public final class EstimateHistories {
         });
     }
 
-    /** Both sides of 2.5 r, with no, one or many registers that hold 0; then the range in which others correct a bias. */
+    /**
+     * Raw estimates around 2.5 times the registers, where rule E2 ends, with no, one or many empty registers. Then
+     * estimates in the range where other HyperLogLog versions correct a bias.
+     */
     public static Arbitrary<List<Step>> smallRange() {
         return Script.all("small range", (script, draw) -> {
             int precision = 4 + draw.number() / 4 % 4 * 2;
@@ -85,7 +88,7 @@ public final class EstimateHistories {
         });
     }
 
-    /** From low ranks straight to high ones: a sum that is updated, and not computed anew, loses its digits. */
+    /** Jumps from low ranks to high ones, so that a sum that is updated instead of recomputed loses its precision. */
     private static void leap(Script script, Draw draw, SketchSettings settings) {
         int precision = settings.precision();
         script.then(Step.add(script.plainItem()), Step.estimate());

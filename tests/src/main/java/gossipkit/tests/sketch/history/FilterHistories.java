@@ -9,19 +9,19 @@ import gossipkit.tests.sketch.model.Step;
 import java.util.List;
 import net.jqwik.api.Arbitrary;
 
-/** Histories of {@code add} and {@code mightContain}. */
+/** Generates the "sketch" histories that test the Bloom filter: {@code add} and {@code mightContain}. */
 public final class FilterHistories {
 
     /** How many histories {@link #ordinary} needs to go through all its settings and items. */
     public static final int ORDINARY = 38;
 
-    /** How many {@link #large} has. */
+    /** The number of histories in {@link #large}. */
     public static final int LARGE = 4;
 
     private static final List<Shape> LARGE_SHAPES =
             List.of(new Shape(12_007, 3), new Shape(70_001, 32), new Shape(1 << 20, 32), new Shape((1 << 20) - 3, 9));
 
-    /** With at least as many hashes as bits. The positions of an item still repeat before they have met every bit. */
+    /** Shapes with at least as many hashes as bits. An item's positions can still repeat before they cover all bits. */
     private static final List<Shape> CROWDED =
             List.of(new Shape(4, 4), new Shape(6, 7), new Shape(16, 32), new Shape(32, 32));
 
@@ -43,11 +43,11 @@ public final class FilterHistories {
                 List<Item> pair = script.oddPair(draw.number());
                 script.then(Step.add(pair.get(0)), Step.ask(pair.get(1)), Step.add(pair.get(1)), Step.ask(pair.get(1)));
             }
-            script.fillTo(15, () -> episode(script, draw, settings));
+            script.fillTo(15, () -> addRandomSteps(script, draw, settings));
         });
     }
 
-    /** One long life, and filters of up to 2^20 bits. */
+    /** One long history, and filters of up to 2^20 bits. */
     public static Arbitrary<List<Step>> large() {
         return Script.all("large filter", (script, draw) -> {
             Shape shape = LARGE_SHAPES.get(draw.number() % LARGE);
@@ -59,7 +59,7 @@ public final class FilterHistories {
             }
             Item last = Item.chosen("last", shape.bits() - 1, shape.bits() - 2);
             script.then(Step.ask(last), Step.add(last), Step.ask(last));
-            script.fillTo(script.steps().size() + 5, () -> episode(script, draw, settings));
+            script.fillTo(script.steps().size() + 5, () -> addRandomSteps(script, draw, settings));
         });
     }
 
@@ -68,10 +68,10 @@ public final class FilterHistories {
         Item even = Item.chosen("even", 0, 1);
         Item odd = Item.chosen("odd", 1, 1);
         script.then(Step.add(even), Step.ask(odd));
-        script.fillTo(8, () -> episode(script, draw, settings));
+        script.fillTo(8, () -> addRandomSteps(script, draw, settings));
     }
 
-    private static void episode(Script script, Draw draw, SketchSettings settings) {
+    private static void addRandomSteps(Script script, Draw draw, SketchSettings settings) {
         Item item = switch (draw.below(6)) {
             case 0, 1 -> script.plainItem();
             case 2, 3 -> script.awkward(settings.shape());

@@ -10,19 +10,19 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import net.jqwik.api.Arbitrary;
 
-/** Histories of {@code merge}. They add plain items only, so that a rare crash in {@code add} costs no points here. */
+/** Generates the "sketch" histories for {@code merge}. Added items are plain, so a rare crash in add is harmless. */
 public final class MergeHistories {
 
     /** How many histories a check of {@link #ordinary} or {@link #noise} should take. */
     public static final int TRIES = 21;
 
-    /** How many {@link #misfits} has. */
+    /** The number of histories in {@link #misfits}. */
     public static final int MISFIT_TRIES = 3;
 
-    /** How many {@link #large} has. */
+    /** The number of histories in {@link #large}. */
     public static final int LARGE = 3;
 
-    /** Changes that a sloppy comparison overlooks: by bytes, by product, by hash code, as an int, or as a double. */
+    /** Incompatible settings that look equal if compared by byte size, product or hash code, as an int or a double. */
     private static final List<UnaryOperator<SketchSettings>> MISFITS = List.of(
             own -> own.withSalt(own.salt() + 1),
             own -> own.withPrecision(own.precision() + 1),
@@ -47,7 +47,7 @@ public final class MergeHistories {
             own -> reshaped(own, 8, 1).withSalt(own.salt() + 1).withPrecision(own.precision() + 1),
             own -> SketchSettings.defaults());
 
-    private static final List<SketchSettings> TO_BE_MISSED = List.of(
+    private static final List<SketchSettings> OWN_SETTINGS = List.of(
             Step.SMALL,
             new SketchSettings(new Shape(128, 4), (1L << 53) + 4, 5),
             new SketchSettings(new Shape(1001, 32), -1000, 6));
@@ -76,7 +76,7 @@ public final class MergeHistories {
         });
     }
 
-    /** Random bits and ranks, also news in only the filter or only the registers. */
+    /** Merges of random bits and ranks. Some change only the filter, or only the registers. */
     public static Arbitrary<List<Step>> noise() {
         return Script.all("noise", (script, draw) -> {
             SketchSettings settings = script.begin(script.nextSettings());
@@ -94,10 +94,10 @@ public final class MergeHistories {
         });
     }
 
-    /** Every kind of misfit: for a new sketch or a used one, with items or without. After them, a merge that fits. */
+    /** Merges with each kind of incompatible settings, into a new and a used sketch. A compatible merge follows. */
     public static Arbitrary<List<Step>> misfits() {
         return Script.all("misfits", (script, draw) -> {
-            SketchSettings settings = script.begin(TO_BE_MISSED.get(draw.number() % MISFIT_TRIES));
+            SketchSettings settings = script.begin(OWN_SETTINGS.get(draw.number() % MISFIT_TRIES));
             for (int round = 0; round < 2; round++) {
                 for (UnaryOperator<SketchSettings> misfit : MISFITS) {
                     int items = (draw.number() + round) % MISFIT_TRIES == 2 ? 0 : 3;
@@ -130,7 +130,7 @@ public final class MergeHistories {
         });
     }
 
-    /** Settings that differ a little from those, or now and then not at all. */
+    /** Returns settings that differ a little from the sketch's own, or now and then not at all. */
     static SketchSettings misfit(Draw draw, SketchSettings own) {
         return draw.of(MISFITS).apply(own);
     }

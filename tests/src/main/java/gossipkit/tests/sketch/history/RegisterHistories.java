@@ -9,7 +9,10 @@ import gossipkit.tests.sketch.model.Step;
 import java.util.List;
 import net.jqwik.api.Arbitrary;
 
-/** Histories of {@code add}, for the registers. Their ranks go up to 64 - p: the one above has a check of its own. */
+/**
+ * Generates the "sketch" histories that test how {@code add} updates the HyperLogLog registers. Ranks go up to 64 minus
+ * the precision; the one higher rank has a check of its own.
+ */
 public final class RegisterHistories {
 
     /** How many histories {@link #ordinary} needs to go through all its settings and items. */
@@ -60,7 +63,7 @@ public final class RegisterHistories {
         });
     }
 
-    /** Every rank in a register of its own, twice over; and a long life. */
+    /** Every rank, in two registers of its own; and one long history. */
     public static Arbitrary<List<Step>> everyRank() {
         return Script.all("ranks", (script, draw) -> {
             int precision = draw.number() == 0 ? 7 : 11;

@@ -18,13 +18,13 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitrary;
 
-/** A history that is being written. It draws ordinary settings and items, and those on which careless code breaks. */
+/** Builds one "sketch" history. It draws ordinary settings and items, and edge cases on which careless code breaks. */
 final class Script {
 
-    /** The first histories have the settings of the instructions, so that a plain mistake is easy to read. */
+    /** The number of first histories with the settings of the instructions, so that a plain bug is easy to read. */
     private static final int TAME = 2;
 
-    /** Around the ends of a byte, an int and a long, and the least that is allowed. */
+    /** Filter sizes around the widths of a byte, an int and a long, and the smallest allowed size. */
     private static final List<Integer> BITS =
             List.of(32, 64, 65, 9, 2, 127, 33, 256, 3, 63, 8, 200, 129, 7, 1000, 16, 257, 100, 1024);
 
@@ -33,7 +33,7 @@ final class Script {
     private static final List<Long> SALTS =
             List.of(1L, -1L, 1000L, 1L << 32, Long.MAX_VALUE, 0L, Long.MIN_VALUE, 2L, (1L << 53) + 1, -3L, 1L << 31);
 
-    /** Neighbours are easily taken for each other: as text, as numbers, by their beginnings, or by their hash codes. */
+    /** Careless code confuses adjacent items: as text, as numbers, by their prefixes, or by their hash codes. */
     private static final List<Bytes> ODD_ITEMS = List.of(
             Bytes.of(),
             Bytes.parse("00"),
@@ -62,7 +62,7 @@ final class Script {
         this.random = new SplittableRandom(draw.below(Integer.MAX_VALUE));
     }
 
-    /** The histories that this author writes, one for each try of a check. */
+    /** Returns the histories that {@code author} builds, one for each try of a check. */
     static Arbitrary<List<Step>> all(String name, BiConsumer<Script, Draw> author) {
         return Scripts.of("sketch " + name, draw -> {
             Script script = new Script(draw);
@@ -85,7 +85,7 @@ final class Script {
         steps.addAll(List.of(more));
     }
 
-    /** Repeats an episode until the history has about so many steps. The exact length decides how often the model looks. */
+    /** Runs {@code episode} until the history has about this length, which decides how often the state is checked. */
     void fillTo(int length, Runnable episode) {
         int end = length + draw.below(4);
         while (steps.size() < end) {
@@ -97,12 +97,12 @@ final class Script {
         return random.nextLong();
     }
 
-    /** A number between those two, as likely in one order of magnitude as in another. */
+    /** Returns a log-uniform random number between the bounds. */
     double anyMagnitude(double least, double most) {
         return Math.min(most, least * StrictMath.pow(most / least, random.nextDouble()));
     }
 
-    /** Histories in a row go through all sizes and salts. */
+    /** Returns settings such that consecutive histories cycle through all sizes and salts. */
     SketchSettings nextSettings() {
         int turn = draw.number() - TAME;
         if (turn < 0) {
@@ -112,7 +112,7 @@ final class Script {
         return new SketchSettings(shape, SALTS.get(turn % SALTS.size()), draw.between(4, 6));
     }
 
-    /** A merge of registers that look as if each had been given a number of items between those two. */
+    /** Returns a merge of registers that are typical of {@code least} to {@code most} items each. */
     Step anyLoad(double least, double most) {
         return Step.mergeLoad(settings, anyLong(), anyMagnitude(least, most));
     }
@@ -146,12 +146,12 @@ final class Script {
         return draw.steps(count, item).stream().distinct().toList();
     }
 
-    /** An item with a hash at the borders of F1. */
+    /** Returns an item whose hash is an edge case for computing its bit positions (rule F1). */
     Item awkward(Shape shape) {
         return chosen(awkwardNumber(shape.bits()), awkwardNumber(shape.bits() - 1));
     }
 
-    /** An item that has all positions of that one, but for its own first or its own last. */
+    /** Returns an item whose bit positions are those of the other item, shifted by one step. */
     Item nearMiss(Item other, SketchSettings kind) {
         Hash hash = other.chosen().isEmpty()
                 ? Hasher.plain().hash(kind.salt(), other.bytes())
@@ -171,7 +171,7 @@ final class Script {
         return chosen(hash.first(), draw.oneIn(2) ? hash.second() : anyLong());
     }
 
-    /** An item with that register and rank. Zeros or ones may follow: a logarithm rounds these the wrong way. */
+    /** Returns an item for the register and rank. Its low bits may be all 0 or all 1, which breaks a logarithm. */
     Item ranked(int register, int rank) {
         int rest = Long.SIZE - settings.precision();
         long highestOne = 1L << (rest - rank);

@@ -8,7 +8,7 @@ import gossipkit.tests.sketch.model.Step;
 import java.util.List;
 import net.jqwik.api.Arbitrary;
 
-/** Histories of {@code shapeFor}. */
+/** Generates the "sketch" histories that test {@code shapeFor}, which sizes a Bloom filter. */
 public final class SizeHistories {
 
     /** How many histories a check should take. */
@@ -18,15 +18,15 @@ public final class SizeHistories {
     static final double MOST_RATE = 0.5;
     static final List<Double> RATES = List.of(0.01, 0.1, MOST_RATE, LEAST_RATE, 0.3, 0.001, 0.25, 0.05, 1e-6, 0.4);
 
-    /** Just outside the distance from a border in which rounding is free. */
+    /** A distance from a rounding border that is just too large for the rules to allow rounding either way. */
     private static final double NEAR = 1e-5;
 
-    /** Inside that distance. At MAX_BITS, a class that rounds the other way must still keep the limit. */
+    /** A distance at which either rounding is allowed. At MAX_BITS, the subject must still keep the limit. */
     private static final double NEARER = 5e-7;
 
     private SizeHistories() {}
 
-    /** Any numbers, in sketches with any settings. In the last two, the sketch has items, and must keep them. */
+    /** Any arguments and settings. In the last two histories, the sketch has items, and must keep them. */
     public static Arbitrary<List<Step>> ordinary() {
         return Script.all("size", (script, draw) -> {
             script.begin(script.nextSettings());
@@ -65,7 +65,7 @@ public final class SizeHistories {
         });
     }
 
-    /** The call for which S1 gives so many bits before rounding. */
+    /** Returns the call for which rule S1 gives the given number of bits before rounding. */
     private static Step wanting(long items, double bits) {
         return Step.size(items, StrictMath.exp(-bits * LN2 * LN2 / items));
     }

@@ -17,10 +17,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Ordinary use of sketches, for the guarantees. It compares their answers with the true set, and never looks into their
- * filters and registers.
- *
- * @param salt of the settings, below {@link #SALTS}
+ * Ordinary use of sketches, for the guarantees of the lab "sketch". It compares their answers with the true set, and
+ * never inspects their filters and registers. The salt of their settings is below {@link #SALTS}.
  */
 public record Workload(long salt) {
 
@@ -44,7 +42,7 @@ public record Workload(long salt) {
     private static final int COUNTED_ITEMS = 70;
     private static final int ITEMS_PER_REGISTER = 100;
 
-    /** A member that has added nothing finds all that the others have added, and so do they. */
+    /** Demands that after gossip, members find the items that others have added. */
     public void demandNoFalseNegative() {
         List<Bytes> items = items("item", SHARED_ITEMS);
         for (SketchSettings settings : List.of(
@@ -82,7 +80,7 @@ public record Workload(long salt) {
         demandFound(sketch, items, "after digest and lacking, member a");
     }
 
-    /** A filter of the size that the class itself chooses denies nearly all other items. */
+    /** A filter of the size that the subject itself chooses denies nearly all other items. */
     public void demandFewFalsePositives() {
         List<Bytes> items = items("item", 2 * SHARED_ITEMS);
         List<Sketch> members = members(Transcript.begin(sizedFor(items, RATE)), items);
@@ -109,7 +107,7 @@ public record Workload(long salt) {
                 .demandAtMost(20, "about 0");
     }
 
-    /** A digest hides few other items, although an earlier one was made of these. */
+    /** A digest has few false positives, even among items that an earlier digest held. */
     public void demandFewFalsePositivesWithDigest() {
         Sketch sketch = Transcript.begin(settings().withShape(TINY)).sketch("a");
         List<Bytes> others = items("other", DIGEST_ITEMS);
@@ -133,7 +131,7 @@ public record Workload(long salt) {
         demandRanksCount();
     }
 
-    /** While a register is empty, wrong ranks from {@code add} may not show. So few registers give only a rough estimate. */
+    /** Uses few registers, as empty ones can hide wrong ranks from {@code add}. The estimate is therefore rough. */
     private void demandRanksCount() {
         int count = 300;
         Sketch sketch =
@@ -221,7 +219,7 @@ public record Workload(long salt) {
         }
     }
 
-    /** The items of a digest are the host's, and do not count. */
+    /** The items given to {@code digest} and {@code lacking} must not change the estimate. */
     public void demandSameEstimateAfterDigest() {
         Sketch sketch = Transcript.begin(settings()).sketch("a");
         lacking(sketch, RATE, items("item", SHARED_ITEMS), items("other", SHARED_ITEMS));
@@ -245,7 +243,7 @@ public record Workload(long salt) {
         return members;
     }
 
-    /** Twice around the ring, beginning with the last member: so much arrives twice, or comes back. */
+    /** Gossips twice around the ring, starting with the last member, so that much arrives twice or comes back. */
     private static void gossip(List<Sketch> members) {
         for (int turn = 0; turn < 2 * members.size(); turn++) {
             Sketch sender = members.get((turn + members.size() - 1) % members.size());

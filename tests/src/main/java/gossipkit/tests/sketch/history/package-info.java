@@ -1,2 +1,2 @@
-/** Writes the random histories of the lab {@code sketch}. They say what happens; the model judges it. */
+/** Generates the random histories of the lab {@code sketch}. They hold only inputs; the model judges the results. */
 package gossipkit.tests.sketch.history;

@@ -13,10 +13,10 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 
-/** The bits and the registers that a sketch should hold. Nobody changes them once they are made. */
+/** The Bloom filter bits and HyperLogLog registers that a sketch should hold. Callers must not modify them. */
 record Contents(SketchSettings settings, BitSet bits, byte[] ranks) {
 
-    /** What a sketch holds that was given those items (F2, H3). */
+    /** Returns the contents after adding the items (rules F2 and H3). */
     static Contents of(SketchSettings settings, Hasher hasher, Collection<Bytes> items) {
         BitSet bits = new BitSet();
         byte[] ranks = new byte[1 << settings.precision()];
@@ -29,7 +29,7 @@ record Contents(SketchSettings settings, BitSet bits, byte[] ranks) {
         return new Contents(settings, bits, ranks);
     }
 
-    /** F1. */
+    /** Returns the bit positions of a hash (rule F1). */
     static List<Integer> positions(Shape shape, Hash hash) {
         long start = Long.remainderUnsigned(hash.first(), shape.bits());
         List<Integer> positions = new ArrayList<>();
@@ -43,12 +43,12 @@ record Contents(SketchSettings settings, BitSet bits, byte[] ranks) {
         return 1 + Long.remainderUnsigned(hash.second(), shape.bits() - 1);
     }
 
-    /** H1. */
+    /** Returns the register that the highest bits of the hash select (rule H1). */
     static int register(int precision, Hash hash) {
         return (int) (hash.first() >>> (Long.SIZE - precision));
     }
 
-    /** H2. */
+    /** Returns one more than the number of leading zeros after the register's bits (rule H2). */
     static int rank(int precision, Hash hash) {
         int rank = 1;
         for (int bit = Long.SIZE - precision - 1; bit >= 0 && (hash.first() >>> bit & 1) == 0; bit--) {
@@ -65,7 +65,7 @@ record Contents(SketchSettings settings, BitSet bits, byte[] ranks) {
         return BitSet.valueOf(filter.content().toArray());
     }
 
-    /** M1 and M2. */
+    /** Returns the result of a merge (rules M1 and M2). */
     Contents plus(Contents other) {
         BitSet union = (BitSet) bits.clone();
         union.or(other.bits);
@@ -85,7 +85,7 @@ record Contents(SketchSettings settings, BitSet bits, byte[] ranks) {
         return new Registers(Bytes.of(ranks));
     }
 
-    /** Whether that filter has the shape and the salt of the settings. */
+    /** Whether the filter has the shape and the salt of the settings. */
     boolean fits(Filter filter) {
         return filter != null && filter.shape().equals(settings.shape()) && filter.salt() == settings.salt();
     }
@@ -102,12 +102,12 @@ record Contents(SketchSettings settings, BitSet bits, byte[] ranks) {
         return fits(registers) && Arrays.equals(registers.ranks().toArray(), ranks);
     }
 
-    /** These contents with the bits of that filter, if it fits. */
+    /** Returns a copy with the filter's bits, or these contents if the filter does not fit. */
     Contents with(Filter filter) {
         return fits(filter) ? new Contents(settings, bitsOf(filter), ranks) : this;
     }
 
-    /** These contents with those registers, if they fit. */
+    /** Returns a copy with the given registers, or these contents if they do not fit. */
     Contents with(Registers registers) {
         return fits(registers) ? new Contents(settings, bits, registers.ranks().toArray()) : this;
     }

@@ -8,7 +8,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 
-/** Says how a filter or registers differ from what they should be, and draws both. */
+/** Builds the failure for a wrong Bloom filter or wrong registers in "sketch", with a drawing of both versions. */
 public final class Differences {
 
     private Differences() {}
@@ -50,7 +50,6 @@ public final class Differences {
         return new RuleBroken(rule, what + ": " + Texts.bits(right), summary + notes + picture);
     }
 
-    /** Compares the registers that were found with the expected ones. */
     static RuleBroken between(
             String rule, String what, Registers expected, Registers found, Map<String, Contents> rows, String notes) {
         if (expected == null || found == null) {
@@ -73,7 +72,7 @@ public final class Differences {
                 actual[first] + " in register " + first + notes + picture);
     }
 
-    /** The clause that an item breaks which has put that rank into its register. */
+    /** Returns the clause that {@code add} breaks if it stores the rank {@code found}. */
     public static String clauseOfRank(int precision, int expected, int found) {
         if (found == expected - 1) {
             return "H2.one-more-than-the-zeros";
@@ -81,7 +80,7 @@ public final class Differences {
         return expected == Contents.highestRank(precision) && found > expected ? "H2.only-zeros" : "H2";
     }
 
-    /** The clause that a merge breaks which has left those bits. */
+    /** Returns the clause that a merge breaks if it leaves the filter {@code found}. */
     public static String clauseOfMerge(Filter expected, Filter found) {
         boolean lost = expected != null
                 && found != null

@@ -18,10 +18,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Rules D1 to D3 for one sketch. The {@link Model} notices if these calls change it (D4). */
+/** Calls {@code digest} and {@code lacking} on one sketch, and checks rules D1 to D3. The {@link Model} checks D4. */
 public final class Digests {
 
-    /** Of many items that are asked for, the digest holds so many at most. So a small digest lacks most of them. */
+    /** The most generated items that a digest for {@code lacking} holds, so that a small digest lacks most. */
     private static final int HELD_MAX = 30;
 
     private final Referee referee;
@@ -39,11 +39,7 @@ public final class Digests {
         this.hasher = hasher;
     }
 
-    /**
-     * Rule D2. It adds the digest's salt to the earlier ones.
-     *
-     * @return the broken rule, if the salt is among them
-     */
+    /** Adds the digest's salt to {@code earlier}, and returns a failure of rule D2 if it was there already. */
     public static Optional<RuleBroken> judgeSalt(Filter digest, List<Long> earlier) {
         if (digest == null) {
             return Optional.of(new RuleBroken("D1.shape", "a digest", "null"));
@@ -126,7 +122,7 @@ public final class Digests {
         }
     }
 
-    /** A mistake that {@code add} makes too counts for task 1 alone. */
+    /** Whether {@code add} sets the correct bits for the items. If not, only task 1 is blamed. */
     private boolean arePositionsRight(Filter digest, Set<Bytes> items) {
         Sketch other = Subject.make(Sketch.class, settingsOf(digest), hasher);
         items.forEach(other::add);

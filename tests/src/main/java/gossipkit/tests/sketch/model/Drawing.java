@@ -9,7 +9,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Rows of bits or of registers, one under another, with marks where to look. Of long rows it shows the parts that have
+ * Draws rows of filter bits or registers as text, for a failure in the lab "sketch". Long rows show only the parts with
  * marks.
  *
  * <pre>
@@ -58,7 +58,7 @@ final class Drawing {
         return this;
     }
 
-    /** The lines, each after a line break. Without a mark, they show the beginning of the rows. */
+    /** Renders the rows, with a line break before each line. If no cell is marked, shows the start of the rows. */
     String marking(IntPredicate marked) {
         List<Integer> parts = IntStream.range(0, cells)
                 .filter(marked)

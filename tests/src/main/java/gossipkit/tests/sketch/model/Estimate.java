@@ -10,20 +10,20 @@ import java.util.BitSet;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-/** Rules E1 to E3 for the registers that a sketch holds. */
+/** Checks a sketch's HyperLogLog estimate against its r registers (rules E1 to E3), and explains a wrong one. */
 final class Estimate {
 
     static final double SMALL_RANGE = 2.5;
 
-    /** So near to 2.5 r, a raw estimate may count as small or not. */
-    private static final double FREE = 1e-6;
+    /** Within this distance of 2.5 r, a raw estimate may count as small or not. */
+    private static final double BORDER_TOLERANCE = 1e-6;
 
     private static final double RELATIVE_ERROR = 1e-9;
 
-    /** From here on, the paper corrects for hashes of 32 bits. E3 does not. */
+    /** From this estimate on, the HyperLogLog paper corrects for 32-bit hashes. Rule E3 does not. */
     private static final double LARGE_RANGE = 0x1p32 / 30;
 
-    /** A drawing shows so many registers in full. */
+    /** The most registers that a drawing shows in full. */
     private static final int DRAWN_WHOLE = 16;
 
     private final Contents held;
@@ -57,7 +57,7 @@ final class Estimate {
     }
 
     boolean allows(long found) {
-        return isNear(found, exact(-FREE), 0.5) || isNear(found, exact(FREE), 0.5);
+        return isNear(found, exact(-BORDER_TOLERANCE), 0.5) || isNear(found, exact(BORDER_TOLERANCE), 0.5);
     }
 
     /** Explains an answer that is not allowed. */
@@ -83,7 +83,7 @@ final class Estimate {
                 found + working + small + (r > DRAWN_WHOLE ? "\nthe registers hold " + ranks : "") + drawing);
     }
 
-    /** All three rules lead to one number. New sketches of the class show which of them is at fault. */
+    /** All three rules affect the same number, so new sketches of the subject are probed to find the broken one. */
     private String clauseBrokenBy(long found) {
         if (allows(estimateOfNewSketch(held))) {
             return "E3.the-registers-of-now";
@@ -118,7 +118,7 @@ final class Estimate {
 
     private static long estimateOfNewSketch(Contents contents) {
         Sketch sketch = Subject.make(Sketch.class, contents.settings(), Hasher.plain());
-        // With a bit, since a wrong merge may skip the registers if the filter brings nothing.
+        // One bit is set, since a buggy merge may skip the registers if the filter is empty.
         BitSet oneBit = BitSet.valueOf(new long[] {1});
         sketch.merge(new Contents(contents.settings(), oneBit, contents.ranks()).filter(), contents.registers());
         return sketch.estimate();

@@ -6,12 +6,13 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.SplittableRandom;
 
-/** Makes what a merge is given. A step holds only the recipe, since 65,536 registers would not fit a replay token. */
+/** Builds the arguments of a merge {@link Step}. A step holds only a recipe, as 65,536 registers overfill a token. */
 final class Given {
 
     /** Even the sum of two such ranks fits a register, so a wrong merge is drawn and does not crash. */
     private static final int NOISE_RANK_MAX = 24;
 
+    /** The number of registers with which {@link #border} fine-tunes the raw estimate. */
     private static final int FINE_REGISTERS = 6;
 
     private Given() {}

@@ -13,9 +13,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * An item of a run.
+ * An item that a "sketch" check adds or looks up.
  *
- * @param chosen its chosen hash, or none: a replay token can hold a list, but no {@code Optional}
+ * @param chosen the hash that the check forces on the item, or empty: a replay token can hold no {@code Optional}
  */
 public record Item(Bytes bytes, List<Hash> chosen) {
 
@@ -24,29 +24,28 @@ public record Item(Bytes bytes, List<Hash> chosen) {
         return new Item(Bytes.utf8(name), List.of());
     }
 
-    /** An item that has that hash with every salt. */
+    /** An item that has the given hash with every salt. */
     public static Item chosen(String name, long first, long second) {
         return new Item(Bytes.utf8(name), List.of(new Hash(first, second)));
     }
 
-    /** Plain items with those names. */
     public static List<Item> named(String... names) {
         return Stream.of(names).map(Item::plain).toList();
     }
 
-    /** So many plain items: {@code item0}, {@code item1}, and so on. */
+    /** Plain items named {@code item0}, {@code item1}, and so on, for the prefix {@code item}. */
     public static List<Item> numbered(String prefix, int count) {
         return IntStream.range(0, count)
                 .mapToObj(number -> plain(prefix + number))
                 .toList();
     }
 
-    /** Those items as an argument of a call, in their order. */
+    /** Returns the bytes of the items, in their order, as an argument for a call. */
     public static Set<Bytes> setOf(Collection<Item> items) {
         return new LinkedHashSet<>(items.stream().map(Item::bytes).toList());
     }
 
-    /** The hasher that knows the chosen hashes of those items. */
+    /** Returns a hasher that uses the chosen hashes of the items. */
     public static Hasher hasherOf(Collection<Item> items) {
         Map<Bytes, Hash> hashes = new HashMap<>();
         items.forEach(item -> item.chosen.forEach(hash -> hashes.put(item.bytes, hash)));

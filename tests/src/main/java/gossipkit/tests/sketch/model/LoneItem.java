@@ -16,12 +16,12 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * One item in a new sketch of the class under test. After a failure, this tells a mistake in where the item goes (F1,
- * H1, H2) from a mistake in what the sketch does there.
+ * Diagnoses a failure in "sketch" by adding one item to a new sketch of the subject. This separates a bug in computing
+ * the item's bits, register or rank (rules F1, H1, H2) from a bug in updating them.
  */
 record LoneItem(SketchSettings settings, Hasher hasher, Bytes item) {
 
-    /** F1 or F2, if the item alone gives a wrong filter. */
+    /** Returns a failure of rule F1 or F2 if the item alone gives a wrong filter. */
     Optional<RuleBroken> wrongPositions() {
         Contents right = Contents.of(settings, hasher, List.of(item));
         Filter found = sketch().filter();
@@ -33,7 +33,7 @@ record LoneItem(SketchSettings settings, Hasher hasher, Bytes item) {
         return Optional.of(Differences.between(rule, what("filter"), right.filter(), found, Map.of(), notes));
     }
 
-    /** H1, H2 or H3, if the item alone gives wrong registers. */
+    /** Returns a failure of rule H1, H2 or H3 if the item alone gives wrong registers. */
     Optional<RuleBroken> wrongRank() {
         Contents right = Contents.of(settings, hasher, List.of(item));
         Registers found = sketch().registers();
@@ -45,12 +45,12 @@ record LoneItem(SketchSettings settings, Hasher hasher, Bytes item) {
         return Optional.of(Differences.between(rule, what("registers"), right.registers(), found, Map.of(), notes));
     }
 
-    /** Whether all its positions are among those bits (F3, D3). */
+    /** Whether all positions of the item are set in the bits (rules F3 and D3). */
     boolean isIn(BitSet bits) {
         return Contents.positions(settings.shape(), hash()).stream().allMatch(bits::get);
     }
 
-    /** Its positions above those bits. The marks are at the clear ones, or at all if none is clear. */
+    /** Draws the item's positions above the bits. Marks the clear positions, or all if none is clear. */
     String drawnAbove(String label, BitSet bits) {
         BitSet own = Contents.of(settings, hasher, List.of(item)).bits();
         boolean allAreSet = isIn(bits);

@@ -17,9 +17,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Calls one sketch, follows what it must hold, and reports each broken rule with its task. After a difference it goes on
- * from what the sketch really holds. So a merge is compared with the class's own {@code add}, and an estimate with its
- * own registers.
+ * Calls one sketch, tracks what it must hold, and reports each broken rule with its task. After a difference, the model
+ * adopts the sketch's actual contents. So a merge is compared with the subject's own {@code add}, and an estimate with
+ * the subject's own registers.
  */
 final class Model {
 
@@ -42,7 +42,7 @@ final class Model {
         this.expected = Contents.of(settings, hasher, List.of());
     }
 
-    /** Makes the step's call, unless that is one for {@link Digests}. */
+    /** Makes the step's call, unless {@link Digests} handles it. */
     void play(Step step) {
         last = step;
         rows.clear();

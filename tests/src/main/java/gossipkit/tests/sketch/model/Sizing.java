@@ -5,16 +5,16 @@ import gossipkit.tests.RuleBroken;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Rules S1 and S2 for one call of {@code shapeFor}. */
+/** Checks the Bloom filter size that one call of {@code shapeFor} returns, by rules S1 and S2 of "sketch". */
 public record Sizing(long items, double rate) {
 
     /** The natural logarithm of 2, the same on every JVM. */
     public static final double LN2 = StrictMath.log(2);
 
-    /** So near to a border, a class may round either way. */
+    /** Within this distance of a rounding border, a subject may round either way. */
     private static final double FREE = 1e-6;
 
-    /** The rule that this answer breaks, if any. */
+    /** Returns the rule that the shape breaks, if any. */
     public Optional<RuleBroken> judge(Shape found) {
         double n = Math.max(items, 1);
         double bits = -n * StrictMath.log(rate) / LN2 / LN2;

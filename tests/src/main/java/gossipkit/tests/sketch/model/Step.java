@@ -12,9 +12,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * One step of a history. It makes sense after any others. The factories say what the components mean for each action.
+ * One step of a "sketch" history, valid after any others. The factory methods say what each component means.
  *
- * @param settings those of the sketch, or of what it is given
+ * @param settings the settings of the sketch, or of the sketch or digest that the call receives
  * @param asked the items that {@code lacking} is asked about
  */
 public record Step(Action action, SketchSettings settings, List<Item> items, List<Item> asked, long number, double rate)
@@ -26,7 +26,7 @@ public record Step(Action action, SketchSettings settings, List<Item> items, Lis
     private static final List<Item> TAME_ITEMS = Item.named("cake", "soup", "tea");
     private static final double TAME_RATE = 0.01;
 
-    /** What a step does, and the task that writes the method which it calls. */
+    /** What a step does, and the task in which the learner writes the called method. */
     public enum Action {
         BEGIN(Task.FILTER),
         ADD(Task.FILTER),
@@ -56,7 +56,6 @@ public record Step(Action action, SketchSettings settings, List<Item> items, Lis
         return of(Action.BEGIN, settings, 0, 0);
     }
 
-    /** Calls {@code add}. */
     public static Step add(Item item) {
         return new Step(Action.ADD, SMALL, List.of(item), List.of(), 0, 0);
     }
@@ -71,57 +70,54 @@ public record Step(Action action, SketchSettings settings, List<Item> items, Lis
         return of(Action.SIZE, SMALL, items, rate);
     }
 
-    /** Merges a sketch with those settings and items. */
     public static Step merge(SketchSettings settings, List<Item> items) {
         return new Step(Action.MERGE_ITEMS, settings, items, List.of(), 0, 0);
     }
 
-    /** Merges a sketch in which that share of the bits is set, and that share of the registers holds a rank up to 24. */
+    /** Merges a sketch in which the given share of the bits is set, and of the registers holds a rank up to 24. */
     public static Step mergeNoise(SketchSettings settings, long seed, double share) {
         return of(Action.MERGE_NOISE, settings, seed, share);
     }
 
-    /** Merges a filter in which that share of the bits is set, and empty registers. */
+    /** Merges a filter in which the given share of the bits is set, and empty registers. */
     public static Step mergeBits(SketchSettings settings, long seed, double share) {
         return of(Action.MERGE_BITS, settings, seed, share);
     }
 
-    /** Merges an empty filter, and registers that look as if each had been given about so many items. */
+    /** Merges an empty filter, and registers that are typical of the given number of items each. */
     public static Step mergeLoad(SketchSettings settings, long seed, double itemsPerRegister) {
         return of(Action.MERGE_LOAD, settings, seed, itemsPerRegister);
     }
 
-    /** Merges an empty filter, and registers that all hold that rank. */
+    /** Merges an empty filter, and registers that all hold the given rank. */
     public static Step mergeEqual(SketchSettings settings, int rank) {
         return of(Action.MERGE_EQUAL, settings, rank, 0);
     }
 
-    /** Merges an empty filter, and registers whose raw estimate is next to 2.5 r. So many of them hold 0. */
+    /** Merges an empty filter, and r registers whose raw estimate is next to 2.5 r. {@code zeros} of them are empty. */
     public static Step mergeBorder(SketchSettings settings, int zeros, boolean above) {
         return of(above ? Action.MERGE_ABOVE_BORDER : Action.MERGE_BELOW_BORDER, settings, zeros, 0);
     }
 
-    /** Calls {@code estimate}. */
     public static Step estimate() {
         return of(Action.ESTIMATE, SMALL, 0, 0);
     }
 
-    /** Calls {@code digest}. */
     public static Step digest(List<Item> items, double rate) {
         return new Step(Action.DIGEST, SMALL, items, List.of(), 0, rate);
     }
 
-    /** Calls {@code digest} for so many numbered items. */
+    /** Calls {@code digest} for {@code count} generated items. */
     public static Step digestOfMany(int count, double rate) {
         return of(Action.DIGEST, SMALL, count, rate);
     }
 
-    /** Calls {@code lacking} for so many numbered items, with a digest of that shape and salt that holds a few of them. */
+    /** Calls {@code lacking} for {@code count} generated items, with a digest that holds a few of them. */
     public static Step lackingOfMany(SketchSettings settings, int count) {
         return of(Action.LACKING, settings, count, 0);
     }
 
-    /** Calls {@code lacking} with a digest that has the shape and salt of those settings, and holds those items. */
+    /** Calls {@code lacking} with a digest of {@code held}, which has the shape and salt of the settings. */
     public static Step lacking(SketchSettings settings, List<Item> held, List<Item> asked) {
         return new Step(Action.LACKING, settings, held, asked, 0, 0);
     }
@@ -135,7 +131,7 @@ public record Step(Action action, SketchSettings settings, List<Item> items, Lis
         return new Step(action, settings, List.of(), List.of(), number, rate);
     }
 
-    /** Tamer steps have the items and the settings of the instructions, and less of all. */
+    /** Returns steps to try when shrinking: with fewer items, a lower count, or the usual rate. */
     @Override
     public List<Step> simpler() {
         List<Step> steps = new ArrayList<>();
@@ -199,7 +195,7 @@ public record Step(Action action, SketchSettings settings, List<Item> items, Lis
                 .toList();
     }
 
-    /** At most an eighth of the registers next to the border may hold 0. */
+    /** Also limits the empty registers of a border merge to an eighth, as {@link Given} requires. */
     private Step withSettings(SketchSettings tame) {
         boolean border = action == Action.MERGE_BELOW_BORDER || action == Action.MERGE_ABOVE_BORDER;
         long fitted = border ? Math.min(number, (1 << tame.precision()) / 8) : number;

@@ -1,6 +1,6 @@
 package gossipkit.tests.sketch.model;
 
-/** The tasks of the lab, in their order. */
+/** The tasks of the lab "sketch", in order. Each names the clause that forbids its calls to corrupt the sketch. */
 public enum Task {
     FILTER("F2.only-add-and-merge"),
     SIZE("S1.changes-nothing"),
@@ -19,7 +19,7 @@ public enum Task {
         return ordinal() + 1;
     }
 
-    /** The clause that is broken if the calls of this task spoil the work of an earlier one. */
+    /** Returns the clause that is broken if this task's calls corrupt what an earlier task maintains. */
     String clauseForSpoiling(Task earlier) {
         return this == MERGE && earlier == REGISTERS ? "M2.later-calls-see-it" : sideEffectClause;
     }

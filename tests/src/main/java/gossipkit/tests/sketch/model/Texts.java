@@ -15,18 +15,18 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Short texts for the values of the lab, which can be many kilobytes long. */
+/** Formats the values of the lab "sketch" briefly for reports, since a filter can be many kilobytes long. */
 public final class Texts {
 
     private static final Pattern WORD = Pattern.compile("\\w{1,12}");
     private static final int LISTED_MAX = 8;
     private static final int HEX_DIGITS_MAX = 16;
-    /** A number of items up to this needs no remark. */
+    /** A report points out an item count only if it is above this. */
     private static final int USUAL_MAX = 100;
 
     private Texts() {}
 
-    /** An item that is a word as that word, any other in hexadecimal. */
+    /** Formats a word as text, and any other item in hexadecimal. */
     public static String item(Bytes item) {
         if (item == null || item.size() == 0) {
             return item == null ? "null" : "(empty)";
@@ -95,7 +95,7 @@ public final class Texts {
         return (raised.size() == 1 ? "register " : "registers ") + list(raised);
     }
 
-    /** An argument or a result. Shape, salt and precision are named where they differ from the sketch's own. */
+    /** Formats an argument or a result. Names shape, salt and precision only where they differ from {@code own}. */
     static String value(Object value, SketchSettings own) {
         if (value instanceof Filter filter) {
             boolean same = filter.shape().equals(own.shape()) && filter.salt() == own.salt();

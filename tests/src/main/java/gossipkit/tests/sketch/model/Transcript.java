@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
- * The calls of a run, for its report. The grader's own record would not do: it cannot tell sketches with equal settings
- * apart, and it prints every byte of a filter.
+ * Records the calls on the sketches of one run, for the report of a failure. The grader's general record would not do:
+ * it cannot tell sketches with equal settings apart, and it prints every byte of a filter.
  */
 public final class Transcript implements Run {
 
@@ -35,7 +35,6 @@ public final class Transcript implements Run {
         this.hasher = hasher;
     }
 
-    /** Begins a run whose sketches have those settings and that hasher. */
     public static Transcript begin(SketchSettings settings, Hasher hasher) {
         Transcript transcript = new Transcript(settings, hasher);
         Subject.began(transcript);
@@ -47,7 +46,7 @@ public final class Transcript implements Run {
         return begin(settings, Hasher.plain());
     }
 
-    /** A new sketch of the class under test, whose calls are recorded under that name. */
+    /** Creates a sketch of the subject, whose calls are recorded under the given name. */
     public Sketch sketch(String name) {
         Sketch sketch = Subject.make(Sketch.class, settings, hasher);
         return (Sketch) Proxy.newProxyInstance(
@@ -75,7 +74,7 @@ public final class Transcript implements Run {
         }
     }
 
-    /** A reader cannot compute it, and a crash has no drawing that would show it. */
+    /** Shows a hash that the check has forced on the item: a reader cannot compute it, and a crash has no drawing. */
     private String chosenHash(Object[] arguments) {
         Hash hash =
                 arguments.length == 1 && arguments[0] != null ? hasher.chosen().get(arguments[0]) : null;
@@ -88,7 +87,7 @@ public final class Transcript implements Run {
         return new Story(Texts.settings(settings), "call", events, 0, events.size(), Story.Prelude.NONE);
     }
 
-    /** The grader asks during a call, which is recorded only when it ends. */
+    /** The grader calls this method during a call of the subject, which is recorded only when it ends. */
     @Override
     public Supplier<Moment> bookmark() {
         int number = calls.size() + 1;

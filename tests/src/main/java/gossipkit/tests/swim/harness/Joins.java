@@ -7,12 +7,12 @@ import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
- * Runs in which all members join at once. Even a correct class may retire an update before it has reached everybody, so
- * the failed runs are counted. Each of them adds more runs, which tell bad luck from a class that fails one run in three.
+ * Checks the SWIM guarantee that all members learn of each join. Even correct code may retire an update too soon, so a
+ * few runs may fail. Each failure adds more runs, to tell bad luck from code that fails one run in three.
  */
 public final class Joins {
 
-    /** For up to 12 first runs, if a correct class fails one run in 700: 12 x 60^5 / 6! / 700^6. */
+    /** For up to 12 first runs, if correct code fails one run in 700: 12 x 60^5 / 6! / 700^6. */
     public static final double FALSE_ALARM = 1.2e-10;
 
     private static final int FAILED_RUNS_MAX = 5;

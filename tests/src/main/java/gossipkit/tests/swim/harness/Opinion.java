@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Whether one member of a cluster counts another as running.
+ * Whether one member of a SWIM cluster (the viewer) believes that another is running. Cluster checks count these.
  *
  * @param isActive whether the viewer holds it ALIVE or SUSPECT
  */
 public record Opinion(int viewer, int about, boolean isActive) {
 
-    /** What each member holds of each other one now. */
+    /** Each member's current opinion of each other member. */
     public static List<Opinion> all(Cluster cluster) {
         List<Opinion> opinions = new ArrayList<>();
         for (int viewer = 1; viewer <= cluster.size(); viewer++) {
@@ -32,12 +32,12 @@ public record Opinion(int viewer, int about, boolean isActive) {
         return opinions;
     }
 
-    /** What the others hold of that member now. */
+    /** The other members' current opinions of the member {@code about}. */
     public static List<Opinion> allOf(Cluster cluster, int about) {
         return all(cluster).stream().filter(opinion -> opinion.about == about).toList();
     }
 
-    /** Counts those opinions. A replay draws the member that the first one is about. */
+    /** Counts the wrong opinions. A replay's diagram focuses on the member that the first one is about. */
     public static Measurement count(String what, List<Opinion> wrong) {
         Measurement count = Measurement.of(what, wrong.size());
         return wrong.isEmpty()
@@ -45,7 +45,7 @@ public record Opinion(int viewer, int about, boolean isActive) {
                 : count.about(Peer.number(wrong.get(0).about).toString());
     }
 
-    /** Whether these earlier opinions have the same viewer hold the same member ALIVE or SUSPECT. */
+    /** Whether this viewer believed the same member ALIVE or SUSPECT in the earlier opinions. */
     public boolean wasActiveIn(List<Opinion> earlier) {
         return earlier.contains(new Opinion(viewer, about, true));
     }

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The runs that the guarantees judge. Their faults are chosen, and where a member must refute, its fanout reaches all
- * others. So a correct class fails none of them, whatever it draws.
+ * The cluster runs that SWIM's guarantees judge. Their faults are scripted, and where a member must refute, its fanout
+ * reaches all others. So a correct solution passes all of them, whatever its random choices.
  */
 public enum Scenario {
     /** Members crash until one is left. */
@@ -40,7 +40,7 @@ public enum Scenario {
     static final GossipConfig CONFIG =
             GossipConfig.defaults().withSuspicionMultiplier(10).withDeadRetention(Duration.ofSeconds(20));
 
-    /** What a guarantee rules out. */
+    /** A bad outcome that a guarantee rules out. */
     public enum Harm {
         /** A crashed member still counts as running. */
         MISSED_CRASH,
@@ -76,7 +76,7 @@ public enum Scenario {
         }
     }
 
-    /** Without latency, no pause falls between a Ping and its Ack, after which a correct class may suspect anybody. */
+    /** Without latency, no pause falls between a Ping and its Ack, after which correct code may suspect anybody. */
     private SimulationSettings settings() {
         SimulationSettings settings = WholeRuns.settings(name(), members).withConfig(CONFIG);
         return switch (this) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** What happens in each {@link Scenario}, and what the cluster has to reach after each fault. */
+/** The faults that each SWIM {@link Scenario} injects, and the state that the cluster must reach after each. */
 final class ScenarioScripts {
 
     /** A member's own probes need 23 s for a crash: 7 ticks until the Ping, one until the suspicion, and 15 s more. */
@@ -34,7 +34,7 @@ final class ScenarioScripts {
     private static final int QUIET_SECONDS = 4;
     private static final int SUSPICIONS_MAX = 2;
 
-    /** For each member and second. A class that never retires an update sends 4. */
+    /** The most messages per member and second. Code that never retires an update sends 4. */
     private static final int LOAD_MAX = 10;
 
     private final WatchedCluster watched;
@@ -167,7 +167,7 @@ final class ScenarioScripts {
                         + (incarnation == 0 ? "" : ", twice; node1 and node2 had missed its first refutation"));
     }
 
-    /** In its first life, the member had another address. */
+    /** Restarts the last member twice. Before its first crash, the others know it at another address. */
     void restarts() {
         for (int node = 1; node < last; node++) {
             tell(
@@ -231,7 +231,7 @@ final class ScenarioScripts {
         settle();
     }
 
-    /** A Ping and an Ack for each member, and room for an Ack to a Ping from before the count. */
+    /** Allows one Ping and one Ack per member and second, plus an Ack for a Ping sent before counting began. */
     void idle() {
         cluster.introduceAll().runForSeconds(LONG_SECONDS);
         demandQuiet(last * (2L * QUIET_SECONDS + 1));
@@ -310,7 +310,7 @@ final class ScenarioScripts {
         wrong.ifPresent(sentence -> watched.blame(harm, id(node), sentence));
     }
 
-    /** The first running member that believes that one ALIVE or SUSPECT, in words. */
+    /** Describes the first running member that still believes {@code node} ALIVE or SUSPECT. */
     private Optional<String> unawareOf(int node) {
         return watched.running().stream()
                 .filter(viewer -> viewer != node

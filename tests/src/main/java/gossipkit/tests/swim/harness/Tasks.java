@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 
-/** Which tasks a submission has begun, judged by what it does: learners delete some TODOs early, and keep others. */
+/** The numbers of the SWIM tasks, and which tasks a submission has begun, judged by behaviour and not by TODOs. */
 @API(status = API.Status.INTERNAL)
 public final class Tasks {
 
@@ -45,17 +45,17 @@ public final class Tasks {
         return IntStream.rangeClosed(task, FANOUT).noneMatch(Tasks::isBegun);
     }
 
-    /** Whether the submission does anything, right or wrong, in the simplest example of a task from 5 on. */
+    /** Whether the submission does anything, correct or not, in the simplest example of a task from 5 on. */
     public static boolean isBegun(int task) {
         SoloMember member = SoloMember.start();
         try {
             member.learns(Peer.numbers(2, 5));
             return switch (task) {
                 case INDIRECT_PROBE -> member.tick().and(member.nextTick()).count(PingReq.class) > 0;
-                case REFUTATION -> renews(member, member.receive(OTHER, Peer.gossip(member.accusation())));
-                case DEATH -> buriesOrForgets(member);
-                case METADATA -> renews(member, member.updateMetadata("role", "leader"));
-                case LEAVE -> renews(member, member.leave());
+                case REFUTATION -> hasReacted(member, member.receive(OTHER, Peer.gossip(member.accusation())));
+                case DEATH -> declaresDeadOrForgets(member);
+                case METADATA -> hasReacted(member, member.updateMetadata("role", "leader"));
+                case LEAVE -> hasReacted(member, member.leave());
                 case FANOUT -> member.tick().count(Gossip.class) > 0;
                 default -> throw new IllegalArgumentException("no example of task " + task);
             };
@@ -64,11 +64,11 @@ public final class Tasks {
         }
     }
 
-    private static boolean renews(SoloMember member, Actions actions) {
+    private static boolean hasReacted(SoloMember member, Actions actions) {
         return member.incarnation() > 0 || !actions.sends().isEmpty();
     }
 
-    private static boolean buriesOrForgets(SoloMember member) {
+    private static boolean declaresDeadOrForgets(SoloMember member) {
         Peer dead = OTHER.another();
         member.receive(Peer.number(4), Peer.gossip(OTHER.suspect(0), dead.dead(0)));
         member.advance(member.config().deadRetention().plusSeconds(1));
@@ -77,7 +77,7 @@ public final class Tasks {
                 || member.state(dead).isEmpty();
     }
 
-    /** Whether the call has done what stubs do. */
+    /** Whether the failed call behaved like a stub: an invalid result, or an UnsupportedOperationException. */
     public static boolean looksUnwritten(ProtocolCrash crash) {
         return crash.hasReturned() || crash.getCause() instanceof UnsupportedOperationException;
     }

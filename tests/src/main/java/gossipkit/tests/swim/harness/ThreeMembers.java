@@ -6,7 +6,7 @@ import gossipkit.swim.MemberState;
 import gossipkit.tests.swim.harness.Scenario.Harm;
 import java.time.Duration;
 
-/** The scripts with other settings than the usual ones. Among three members, each probe has only one relay. */
+/** The scripts of the SLOW and FAST {@link Scenario}s. They have three members, so each probe has only one relay. */
 final class ThreeMembers {
 
     private static final int CUT_PERIODS = 22;
@@ -30,7 +30,7 @@ final class ThreeMembers {
         demandApplicationsKnow();
     }
 
-    /** The restarted member has only one other to tell, and gets a late Ping from one that it never knew alive. */
+    /** Adds a crash and a restart. The restarted node3 then gets a late Ping from node2, which it never knew alive. */
     void refutationsCutCrashAndRestart() {
         refutationsAndCut();
         steps.settle();

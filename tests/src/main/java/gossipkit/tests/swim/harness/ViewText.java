@@ -10,17 +10,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A member's view, as the table under a failure shows it. */
+/** Formats a SWIM member's view (its membership list) for the table that a report shows under a failure. */
 public final class ViewText {
 
     private ViewText() {}
 
-    /** A view that no model watches. */
+    /** Formats a view for which there is no expected view. */
     static Holdings of(MemberId owner, List<Member> view) {
         return Holdings.of(owner.value(), byId(view, Map.of()));
     }
 
-    /** A view beside the one that it should be. */
+    /** Formats a view next to the expected view. */
     public static Holdings of(MemberId owner, List<Member> view, List<Member> expected) {
         return Holdings.of(owner.value(), byId(view, index(expected)), byId(expected, index(view)));
     }

@@ -24,10 +24,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** A cluster whose views and reported changes are read after every step, and compared with who really runs. */
+/** The SWIM cluster of a {@link Scenario}. After each step, it compares the views with who is really running. */
 final class WatchedCluster {
 
-    /** A correct class sends less than a fifth of this in any scenario. */
+    /** A correct solution sends less than a fifth of this in any scenario. */
     private static final int MESSAGES_MAX = 15_000;
 
     private static final Duration SLICE = Duration.ofMillis(100);
@@ -161,7 +161,7 @@ final class WatchedCluster {
         return cluster;
     }
 
-    /** Injects a fault, and notes the words in which a false death tells of it. */
+    /** Injects a fault. If a running member is later declared dead, the failure message quotes {@code words}. */
     void inject(String words, Consumer<Simulation> fault) {
         circumstances = words;
         cluster.act(fault);
@@ -210,7 +210,7 @@ final class WatchedCluster {
                 .map(MemberUpdate::state);
     }
 
-    /** Who was suspected by a member's own probe, once for each time. Hearsay was counted where it began. */
+    /** The target of each suspicion that a member's own probe raised. Suspicions learned by gossip do not count. */
     List<MemberId> suspicions() {
         return suspicions;
     }

@@ -6,16 +6,16 @@ import gossipkit.tests.RuleBroken;
 import gossipkit.tests.Subject;
 import java.util.function.Function;
 
-/** Plays the runs that guarantees judge. */
+/** Creates the settings for the cluster runs that check SWIM's guarantees, and plays such runs. */
 public final class WholeRuns {
 
     /**
-     * The probability of a false alarm in {@link #demandOneWithNone}, if a correct class fails one run in five at most:
+     * The probability of a false alarm in {@link #demandOneWithNone}, if correct code fails one run in five at most:
      * 0.2^16. The variant that sends the least news fails about one run in ten of the hardest kind.
      */
     public static final double FALSE_ALARM = 7e-12;
 
-    /** A member may crash or hang only in the state that a run ends in, for example as the last survivor. */
+    /** Extra periods after a run's goal, since code may crash or hang only then, as the last survivor for example. */
     static final int PERIODS_AFTER_GOAL = 2;
 
     private static final int RUNS_MAX = 16;
@@ -30,7 +30,7 @@ public final class WholeRuns {
     /**
      * Repeats a run with other seeds until it measures 0.
      *
-     * @deprecated it passes a class that fails most runs. Choose the faults, or count the failed runs against a bound
+     * @deprecated it passes code that fails most runs. Choose the faults, or count the failed runs against a bound
      */
     @Deprecated
     public static void demandOneWithNone(String purpose, int members, Function<Cluster, Measurement> run) {

@@ -15,7 +15,7 @@ import gossipkit.tests.swim.history.Timing.Wait;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Draws the members and numbers of one random history. Each history has its own habits: some are tame, others odd. */
+/** Picks the peers, states and numbers for one random SWIM history. Each history has its own rate of edge cases. */
 final class Choices {
 
     private static final int PEER_MAX = 7;
@@ -50,12 +50,12 @@ final class Choices {
         return Move.CROWD + draw.between(1, 4);
     }
 
-    /** Mostly one of the peers; else one in a role, a stranger, or the member itself. */
+    /** Usually a peer; otherwise a role of {@link Move}, an unknown member, or the member under test. */
     int anybody() {
         return draw.oneIn(oddMemberOneIn) ? draw.of(oddMembers) : peer();
     }
 
-    /** Whether a message comes from the sender's other address. */
+    /** Decides whether a message comes from the sender's second address. */
     boolean elsewhere() {
         return draw.oneIn(elsewhereOneIn);
     }
@@ -65,7 +65,6 @@ final class Choices {
         return new Sender(peer, elsewhere());
     }
 
-    /** Any constant of an enum. */
     <T> T any(T[] constants) {
         return amongFirst(constants.length, constants);
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** A move that adds claims to the next message. */
+/** A step of a SWIM history that prepares claims (membership updates) for the next message to the member. */
 sealed interface Claiming extends Move {
 
     record Claim(int about, MemberState state, Incarnation incarnation) implements Claiming {
@@ -27,7 +27,7 @@ sealed interface Claiming extends Move {
             return forms;
         }
 
-        /** Two claims may need to have the same incarnation. */
+        /** Lowers all equal incarnations together, since the failure may need them to be equal. */
         @Override
         public List<UnaryOperator<Move>> tamings() {
             UnaryOperator<Move> small = move -> move instanceof Claim claim && claim.incarnation.equals(incarnation)
@@ -42,7 +42,7 @@ sealed interface Claiming extends Move {
         }
     }
 
-    /** Claims about so many peers from the first one on, each at the incarnation that is held. */
+    /** Claims about {@code count} peers from {@code first} on, each at the incarnation in the member's view. */
     record ClaimMany(int first, int count, MemberState state) implements Claiming {
 
         @Override
@@ -70,7 +70,7 @@ sealed interface Claiming extends Move {
         }
     }
 
-    /** How an earlier life of the member differed from this one. */
+    /** How the member's claim before a restart (its earlier life) differed from its current claim. */
     enum Difference {
         ONE_MORE_KEY,
         NO_METADATA,

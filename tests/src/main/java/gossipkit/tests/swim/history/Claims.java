@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Writes the claims of a history. One incarnation of another member always has one address and one metadata. */
+/** Builds the claims for SWIM histories. A peer's address and metadata depend only on its incarnation. */
 final class Claims {
 
     /** A value that fits into no datagram. */
@@ -42,7 +42,7 @@ final class Claims {
         return new MemberUpdate(self.id(), state, incarnation, self.address(), self.metadata());
     }
 
-    /** The same claim as an earlier life of the member would have made it. */
+    /** Returns the claim as the member might have made it before a restart: with other metadata or address. */
     static MemberUpdate ofEarlierLife(MemberUpdate claim, Difference difference) {
         Map<String, String> metadata = new TreeMap<>(claim.metadata());
         Address address = claim.address();

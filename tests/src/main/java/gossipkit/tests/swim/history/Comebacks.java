@@ -20,10 +20,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** The {@link Episodes} in which a member dies and is heard of again. */
+/** Generates the parts of a random SWIM history in which a peer dies and is heard of again. See {@link Episodes}. */
 record Comebacks(Draw draw, Choices choices, Consumer<Move> history) {
 
-    /** A member goes, and comes back a little later: newer, or as it was, which wins only if it is forgotten. */
+    /** A peer dies or leaves, and returns with a higher incarnation, or the same one, which wins only if forgotten. */
     void secondLife() {
         int who = draw.oneIn(3) ? choices.stranger() : choices.peer();
         List<MemberState> states = List.of(
@@ -38,7 +38,7 @@ record Comebacks(Draw draw, Choices choices, Consumer<Move> history) {
         }
     }
 
-    /** A message comes again after its subject has died, and may be forgotten. Then it is news once more. */
+    /** Repeats a message after the peer that it is about has died. If the peer is forgotten, the claim wins again. */
     void lateCopy() {
         int who = choices.stranger();
         Move news = new Claim(who, ALIVE, Incarnation.exactly(10));

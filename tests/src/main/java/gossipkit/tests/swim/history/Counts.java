@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** The forms of a move that does something many times. */
+/** Shrinks a {@link Move} that repeats something many times, and describes its count for the report. */
 final class Counts {
 
-    /** A report mentions a count above this. To try more single steps than this would take long. */
+    /** A larger count is named in the report, and is not split into single steps, which would take too long. */
     private static final int USUAL_MAX = 20;
 
     private Counts() {}

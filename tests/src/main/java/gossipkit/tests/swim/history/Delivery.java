@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A move in which messages arrive. The first one carries the claims that wait. */
+/** A step of a SWIM history in which messages arrive. The first carries the claims that {@link Claiming} prepared. */
 sealed interface Delivery extends Move {
 
-    /** It only brings the claims, and needs no answer: the simplest form of each message. */
+    /** The simplest delivery: a Gossip, which only brings the claims and needs no answer. */
     static Move gossip() {
         return new Gossip(Sender.from(2));
     }
 
-    /** Who sends it; a usual peer, if the move does not say. */
+    /** The sender of the message; peer 2, unless the move names another. */
     default Sender sender() {
         return Sender.from(2);
     }
@@ -116,7 +116,7 @@ sealed interface Delivery extends Move {
         }
     }
 
-    /** So many PingReqs, each with another seq. */
+    /** A burst of PingReqs, each with a different seq. */
     record PingReqs(int requester, int target, int count) implements Delivery {
 
         @Override
@@ -144,7 +144,7 @@ sealed interface Delivery extends Move {
         }
     }
 
-    /** One Gossip with so many ever newer claims about one peer, between two ticks. Only the last one may be kept. */
+    /** One Gossip with {@code count} ever newer claims about a peer. The member may keep only the last claim. */
     record Renewals(int about, int count) implements Delivery {
         @Override
         public void play(Player player) {
@@ -162,7 +162,7 @@ sealed interface Delivery extends Move {
         }
     }
 
-    /** Why an Ack does not fit its Ping. */
+    /** How an Ack fails to match its Ping. */
     enum Flaw {
         NONE(0),
         OTHER_MEMBER(0),
@@ -218,7 +218,6 @@ sealed interface Delivery extends Move {
         }
     }
 
-    /** The last message comes again. */
     record Duplicate() implements Delivery {
 
         @Override

@@ -24,13 +24,13 @@ import gossipkit.tests.swim.history.Timing.Wait;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The last moves of a random history. Each needs several things at once, which {@link Episodes} rarely bring together. */
+/** Generates the last moves of a random SWIM history: situations that {@link Episodes} rarely produce by chance. */
 record Endings(Draw draw, Choices choices, Consumer<Move> history) {
 
-    /** A class may schedule timers that do nothing beside the one that matters. */
+    /** How many recent timers fire again. A submission may set idle timers besides the one that matters. */
     private static final int RECENT_TIMERS = 3;
 
-    /** A random ending. The first two peers are ALIVE again, so there is a target and a relay. */
+    /** Adds a random ending. Peers 2 and 3 become ALIVE first, so that a probe has a target and a relay. */
     void any() {
         add(new Claim(2, ALIVE, ONE_HIGHER), new Claim(3, ALIVE, ONE_HIGHER), Delivery.gossip());
         draw.of(List.<Runnable>of(this::leaveWithOpenPings, this::timersFireAgain, this::rumourInEachMessage))
@@ -52,7 +52,7 @@ record Endings(Draw draw, Choices choices, Consumer<Move> history) {
         }
     }
 
-    /** Each kind of message that can carry a refutation has to. A new suspicion of its receiver competes for room. */
+    /** Accuses the member in each message that it must answer, so the refutation competes with a suspicion for room. */
     private void rumourInEachMessage() {
         Sender sender = from(draw.of(2, 3));
         List<Move> questions = List.of(

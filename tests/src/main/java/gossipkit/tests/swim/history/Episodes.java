@@ -48,13 +48,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The parts of which random histories are made. Each is a few moves that belong together. */
+/** Generates the building blocks of a {@link RandomHistory}. Each episode is a few related moves, such as a probe. */
 record Episodes(Draw draw, Choices choices, Consumer<Move> history) {
 
-    /** The name of this peer is that of {@link Move#CROWD} with a 1 after it. */
-    private static final int TWIN = 10 * CROWD + 1;
+    /** node101, whose name begins with that of peer {@link Move#CROWD}, node10. */
+    private static final int LOOKALIKE = 10 * CROWD + 1;
 
-    /** The other names of timers are left to the {@link Endings}. */
+    /** The kinds of stale timer name that episodes use. {@link Endings} uses the remaining kind. */
     private static final TimerName[] STALE_NAMES =
             Arrays.copyOf(TimerName.values(), TimerName.FIRED_WITH_INSERTION.ordinal());
 
@@ -69,7 +69,7 @@ record Episodes(Draw draw, Choices choices, Consumer<Move> history) {
         message();
     }
 
-    /** Claims about the member itself, some of them from an earlier life, and then other news. */
+    /** Claims about the member itself, some from before a restart, and then other news. */
     void rumour() {
         if (draw.oneIn(4)) {
             add(new Update(draw.of(List.of(Key.ROLE, Key.ZONE)), draw.of(List.of(Value.A, Value.B))));
@@ -173,7 +173,7 @@ record Episodes(Draw draw, Choices choices, Consumer<Move> history) {
         draw.shuffled(pings).forEach(back -> add(new Ack(TARGET, back, Flaw.NONE)));
     }
 
-    /** A member is accused and asks for answers, perhaps with a rumour: compulsory copies compete for room. */
+    /** A member that is not ALIVE sends requests, so several claims that an answer must carry compete for room. */
     void accusedMember() {
         int who = draw.of(choices.peer(), choices.peer(), choices.stranger(), SELF);
         add(new Claim(who, choices.accusation(), choices.sameOrHigher()));
@@ -192,14 +192,14 @@ record Episodes(Draw draw, Choices choices, Consumer<Move> history) {
         }
     }
 
-    /** The same happens to two peers whose names and numbers read alike when they are joined: node10 10, node101 0. */
+    /** Treats two peers alike whose name and number collide when concatenated: node10 + 10, and node101 + 0. */
     void twins() {
         MemberState state = draw.of(List.of(SUSPECT, SUSPECT, SUSPECT, ALIVE, DEAD));
         add(
                 new Claim(CROWD, state, Incarnation.exactly(10)),
                 new PingReq(from(CROWD), choices.peer(), Seq.exactly(10)));
         add(new Wait(draw.of(List.of(Span.PROBE_TIMEOUT, Span.ONE_MS))));
-        add(new Claim(TWIN, state, Incarnation.exactly(0)), new PingReq(from(TWIN), RELAYED, Seq.exactly(0)));
+        add(new Claim(LOOKALIKE, state, Incarnation.exactly(0)), new PingReq(from(LOOKALIKE), RELAYED, Seq.exactly(0)));
         acksInAnyOrder(2);
     }
 
@@ -262,7 +262,7 @@ record Episodes(Draw draw, Choices choices, Consumer<Move> history) {
         }
     }
 
-    /** All of those, with so many more copies of the first. */
+    /** Returns the constants with extra copies of the first, so that it is drawn more often. */
     private static <T> List<T> mostly(T[] constants, int copies) {
         List<T> all = new ArrayList<>(Collections.nCopies(copies, constants[0]));
         all.addAll(List.of(constants));

@@ -15,15 +15,15 @@ import net.jqwik.api.ArbitrarySupplier;
 import org.apiguardian.api.API;
 
 /**
- * The histories of a grade, and what they show about one task. All items get the same ones, over the inputs of all tasks:
- * a mistake in probing may show only after a death.
+ * Supplies the generated SWIM histories of a grade, and judges them for one task. All tasks get the same histories,
+ * which cover the inputs of all tasks: a bug in probing may show only after a death.
  */
 public final class Histories implements ArbitrarySupplier<List<Move>> {
 
-    /** How many there are: the tries of a check that plays them. */
+    /** The number of histories, and so the tries of a check that plays them. */
     public static final int COUNT = 300;
 
-    /** Stands for the check of crashes, in place of a task. */
+    /** A pseudo task number for the check that no call throws. */
     static final int CRASHES = 0;
 
     private static final int WITH_USUAL_PERIODS = 60;
@@ -32,7 +32,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     private static final int EVENTS_MAX = 30;
     private static final int EVENTS_OF_LONG_LIFE = 700;
 
-    /** Over so many histories the events grow to their maximum. It is fixed, so a new large history changes no other. */
+    /** Histories reach their full length at this index. It is fixed, so a new large history changes no other. */
     private static final int RAMP = 285;
 
     @Override
@@ -64,7 +64,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
      * Plays a history until the model loses track of the member.
      *
      * @param task the number of the task whose rules count
-     * @throws gossipkit.tests.RuleBroken for the first of them that is broken
+     * @throws gossipkit.tests.RuleBroken for the first rule of the task that is broken
      * @throws ProtocolCrash at a TODO of that task, and if the member cannot even be made
      */
     public static void demandRulesOf(int task, List<Move> history) {
@@ -98,7 +98,7 @@ public final class Histories implements ArbitrarySupplier<List<Move>> {
     private static Set<Integer> play(int task, List<Move> history) {
         Setup setup = new Setup(history);
         SoloMember member = SoloMember.start(setup.config(), setup.randomStream());
-        // Without this, a class that does nothing would pass: the model stops at its first mistake, which is of task 1.
+        // Without this, code that does nothing would pass: the model stops at its first mistake, which is of task 1.
         member.demandSomeMember();
         return Referee.watchTask(task, referee -> {
             referee.begins(CRASHES);

@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A move in which the application calls the member. */
+/** A step of a SWIM history in which the application calls the member, such as bootstrap, leave or a query. */
 sealed interface HostCall extends Move {
 
     /** The keys of metadata: two usual ones, and then awkward ones. */
@@ -61,7 +61,7 @@ sealed interface HostCall extends Move {
             return Stream.concat(keys, values).toList();
         }
 
-        /** Two updates may need to have the same key, or the same value. */
+        /** Simplifies all equal keys or values together, since the failure may need them to be equal. */
         @Override
         public List<UnaryOperator<Move>> tamings() {
             return List.of(
@@ -78,7 +78,7 @@ sealed interface HostCall extends Move {
         }
     }
 
-    /** updateMetadata, with so many different keys. */
+    /** Calls updateMetadata once for each of several different keys. */
     record Updates(int keys) implements HostCall {
 
         @Override
@@ -135,7 +135,7 @@ sealed interface HostCall extends Move {
         }
     }
 
-    /** All queries, about that peer where they take an id. */
+    /** Calls all query methods, with the peer {@code about} where they take an id. */
     record Query(int about) implements HostCall {
 
         @Override

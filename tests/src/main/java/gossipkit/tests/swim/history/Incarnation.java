@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The incarnation of a claim.
+ * The incarnation number of a claim in a SWIM history: either absolute, or relative to the member's view.
  *
  * @param relative whether the number is added to the incarnation that the member holds
  */
@@ -17,15 +17,15 @@ record Incarnation(boolean relative, long number) {
     static final Incarnation TWO_HIGHER = new Incarnation(true, 2);
     static final Incarnation ONE_LOWER = new Incarnation(true, -1);
 
-    /** No random history draws it. The metadata at this incarnation fit into no datagram. */
+    /** Marks a claim whose metadata is too large for a datagram. Random histories never use it. */
     static final Incarnation BULKY = exactly(7_777_777);
 
     static final List<Incarnation> NEAR = List.of(SAME, ONE_HIGHER, TWO_HIGHER, ONE_LOWER);
 
-    /** Two beyond the limit of M5, and the highest that a check may use below it. */
+    /** Two numbers above the limit of rule M5, and the highest that a check may use below the limit. */
     static final List<Long> HUGE = List.of(Long.MAX_VALUE / 2 + 1, Long.MAX_VALUE, Long.MAX_VALUE / 2 - (1L << 33));
 
-    /** All that are drawn: first the near ones, last the huge ones. */
+    /** The incarnations that random histories choose from: first the near ones, last the huge ones. */
     static final List<Incarnation> ALL = Stream.concat(
                     NEAR.stream(),
                     Stream.of(List.of(0L, 10L), Awkward.NUMBERS, HUGE)
@@ -41,7 +41,7 @@ record Incarnation(boolean relative, long number) {
         return relative ? Math.max(0, held + number) : number;
     }
 
-    /** The near ones; then a small one with the same address and metadata; then the lower awkward numbers. */
+    /** Shrinking candidates: the near ones, a small one with the same address and metadata, then lower edge cases. */
     List<Incarnation> simpler() {
         if (relative) {
             return NEAR.subList(0, Math.max(0, NEAR.indexOf(this)));

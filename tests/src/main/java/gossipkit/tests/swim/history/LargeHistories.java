@@ -33,7 +33,7 @@ import gossipkit.tests.swim.history.Timing.Ticks;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Histories in which one thing is large: the cluster, the news, the open requests, the metadata. */
+/** Fixed SWIM histories that each make one thing large: the cluster, the news, the open requests or the metadata. */
 final class LargeHistories {
 
     private static final Move GOSSIP = Delivery.gossip();
@@ -41,7 +41,6 @@ final class LargeHistories {
     private static final Move SYNC_REQUEST = new SyncRequest(from(2));
     private static final Move UPDATE = new Update(Key.ROLE, Value.A);
 
-    /** All of them, the smaller ones first. */
     static final List<List<Move>> ALL = List.of(
             awkwardPeers(),
             lineBreaks(),
@@ -76,12 +75,12 @@ final class LargeHistories {
                 QUERY);
     }
 
-    /** Such peers are probed, suspected and declared dead: a class may put their names into those of its timers. */
+    /** Peers with line breaks in their names are probed and die: code may put their names into timer names. */
     private static List<Move> lineBreaks() {
         return List.of(Name.LINE_BREAKS.is(1), new ClaimMany(2, 3, ALIVE), GOSSIP, Ticks.unanswered(4), new Stall(20));
     }
 
-    /** The messages have room for the whole queue, so a class that removes replaced claims only when it sends passes. */
+    /** The whole queue fits into a message, so code that removes replaced claims only when it sends passes. */
     private static List<Move> manyRenewals(int claims) {
         return List.of(new ClaimMany(2, 3, ALIVE), GOSSIP, new Renewals(2, claims));
     }
@@ -112,7 +111,7 @@ final class LargeHistories {
         return moves;
     }
 
-    /** Whoever looks for relays among a random sample of the members finds too few. */
+    /** Most members are suspects, so code that looks for relays in a random sample finds too few. */
     private static List<Move> fewAreAlive(int suspects) {
         return List.of(
                 Name.SUSPICION_MULTIPLIER.is(40),
@@ -136,7 +135,7 @@ final class LargeHistories {
         return List.of(crowd(ALIVE, peers), GOSSIP, UPDATE, Ticks.answered(2 * peers + 2), QUERY);
     }
 
-    /** A few stay alive, to hear of it. Those that are never heard of alive are dead strangers. */
+    /** Many peers die, return and die again. Four peers stay alive, so that the member can pass on the news. */
     private static List<Move> everybodyDies(int peers) {
         return List.of(
                 Name.SUSPICION_MULTIPLIER.is(1),
@@ -176,7 +175,7 @@ final class LargeHistories {
                 new Leave());
     }
 
-    /** Large messages drain the queue soon: a simple class takes many steps for each update that waits. */
+    /** Large messages drain the queue soon: simple code takes many steps for each update that waits. */
     private static List<Move> aWholePass(int peers) {
         return List.of(
                 Name.MAX_PIGGYBACK.is(peers),
@@ -188,7 +187,7 @@ final class LargeHistories {
                 Ticks.unanswered(2));
     }
 
-    /** All are answered in time; then some more are answered too late. */
+    /** Many PingReqs whose Acks come in time, and then some whose Acks come too late. */
     private static List<Move> manyRequests(int requests) {
         return List.of(
                 new ClaimMany(2, 3, ALIVE),
@@ -201,7 +200,7 @@ final class LargeHistories {
                 new AllAcks());
     }
 
-    /** One message brings them all. */
+    /** One message reports many unknown peers as DEAD. */
     private static List<Move> manyTombstones(int peers) {
         return List.of(
                 Name.RETENTION_TENTHS.is(15),
@@ -215,8 +214,8 @@ final class LargeHistories {
     }
 
     /**
-     * They come in parts, and no message takes from the queue while all of them are in it: a simple class that counts its
-     * view for each update would take too many steps in one call.
+     * The peers arrive in batches, and no message takes updates from the full queue: simple code that counts its view
+     * for each update would exceed the step limit.
      */
     private static List<Move> aHugeView(int peers) {
         List<Move> moves = new ArrayList<>();

@@ -3,9 +3,9 @@ package gossipkit.tests.swim.history;
 import gossipkit.tests.Simplifiable;
 
 /**
- * One step of a history. It refers to the run ("answer the last Ping", "one incarnation higher"), so it makes sense after
- * any other steps. A peer is given by its number, or by one of the roles below. Replay tokens hold the names and the
- * components of the records: keep their meaning.
+ * One step of a SWIM history. It is relative to the run so far ("answer the last Ping", "one incarnation higher"), so
+ * it is valid after any other steps. A peer is given by its number, or by one of the roles below. Replay tokens hold
+ * the names and the components of the records: keep their meaning.
  */
 public sealed interface Move extends Simplifiable<Move>, OldMove permits Setting, Claiming, Delivery, Timing, HostCall {
 
@@ -21,13 +21,12 @@ public sealed interface Move extends Simplifiable<Move>, OldMove permits Setting
     /** The role of the target of the last PingReq. */
     int RELAYED = 9;
 
-    /** The number of the first peer of a crowd. */
+    /** The first peer number above the roles. Large groups of peers are numbered from here. */
     int CROWD = 10;
 
-    /** Lets it happen. */
     void play(Player player);
 
-    /** The move that a token of an earlier release holds in that row. */
+    /** Converts a move from the replay token of an earlier release. */
     static Move ofRow(Row row) {
         return row.move();
     }

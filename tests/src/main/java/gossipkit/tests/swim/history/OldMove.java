@@ -1,6 +1,6 @@
 package gossipkit.tests.swim.history;
 
-/** The methods of {@link Move} in release 1.1.0, where a move was a {@link Row} of numbers. Not for new checks. */
+/** Keeps checks written for release 1.1.0 compiling, where a {@link Move} was a {@link Row}. Not for new checks. */
 public sealed interface OldMove permits Move {
 
     default Move.Kind kind() {

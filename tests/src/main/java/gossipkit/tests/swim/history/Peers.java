@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 
-/** Plays the others: turns moves into claims and messages, by what the run has been so far. */
+/** Acts as the peers of the member under test in a SWIM history: turns each move into concrete claims and messages. */
 final class Peers {
 
     private final Setup setup;
@@ -62,14 +62,14 @@ final class Peers {
                 : Claims.aboutOther(Peer.named(peer.id().value()).orElseThrow(), state, incarnation);
     }
 
-    /** The claims that wait for the next message. */
+    /** Removes and returns the claims that wait for the next message. */
     MemberUpdate[] takeClaims() {
         MemberUpdate[] taken = claims.toArray(MemberUpdate[]::new);
         claims.clear();
         return taken;
     }
 
-    /** @param message makes it of its sender and the claims that wait */
+    /** @param message builds the message from its sender and the waiting claims */
     void send(Sender sender, BiFunction<Peer, MemberUpdate[], GossipMessage> message) {
         Peer peer = peer(sender);
         send(peer.address(), message.apply(peer, takeClaims()));
@@ -146,7 +146,7 @@ final class Peers {
         return pings.isEmpty() ? Optional.empty() : Optional.of(pings.get(Math.max(0, pings.size() - 1 - back)));
     }
 
-    /** A Ping to nobody's address is a finding of its own; the history goes on with any peer. */
+    /** Falls back to peer 2 for an unknown address, so that the history goes on. The model reports such a Ping. */
     private Peer targetOf(Send ping) {
         return Peer.at(ping.to()).orElse(setup.peer(2));
     }

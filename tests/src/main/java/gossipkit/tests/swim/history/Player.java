@@ -5,7 +5,7 @@ import gossipkit.tests.swim.harness.SoloMember;
 import java.time.Duration;
 import java.util.List;
 
-/** Plays the moves of a history. */
+/** Plays a SWIM history on one member, and gives each {@link Move} access to the member, its peers and queries. */
 final class Player {
 
     private final WatchedMember watched;

@@ -20,7 +20,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** V1, R1 and the memory of G2: calls that must change nothing. */
+/** Checks in a SWIM history the query methods (rule V1), null arguments (R1), and the queue's memory (G2). */
 final class Queries {
 
     /** The calls that can get null. Tokens of earlier releases hold the ordinals. */
@@ -82,7 +82,7 @@ final class Queries {
         }
     }
 
-    /** G2: the member must hold less than one more object for each of so many claims that replace each other. */
+    /** G2: claims that replace each other must add fewer objects to the member than there are claims. */
     void demandNoGrowth(int claims, Runnable renewals) {
         OptionalLong before = member.heldObjects();
         renewals.run();
@@ -100,7 +100,7 @@ final class Queries {
         }
     }
 
-    /** @param message is sent from the address null, if that is the choice */
+    /** @param message the message for {@link NullCall#SENDER}, which passes null as its sender */
     void passNull(NullCall choice, GossipMessage message) {
         Address address = Peer.number(2).address();
         Clause later = Clause.R1_NULL_IS_REFUSED_LATER;

@@ -27,8 +27,8 @@ import java.util.function.ObjIntConsumer;
 import java.util.stream.Stream;
 
 /**
- * Writes a random history. Each one draws its own mix of {@link Episodes}, so that some histories repeat what is rare in
- * a uniform mix: a second death, a long silence, many relays.
+ * Generates a random SWIM history. Each one draws its own mix of {@link Episodes}, so that some histories repeat what
+ * is rare in a uniform mix: a second death, a long silence, many relays.
  */
 final class RandomHistory {
 
@@ -60,20 +60,20 @@ final class RandomHistory {
         moves.add(new Updates(draw.of(0, 0, 0, 1)));
         moves.add(new Drain(draw.oneIn(3) ? DRAIN_TICKS : 0));
         mixEpisodes(true);
-        happen(events, draw.oneIn(4) ? draw.below(events) : -1);
+        addEpisodes(events, draw.oneIn(4) ? draw.below(events) : -1);
         new Endings(draw, choices, moves::add).any();
         return moves;
     }
 
-    /** A long life, with all events but leave. */
+    /** A long history in which the member never leaves. */
     List<Move> longLife(int events) {
         moves.addAll(List.of(Name.RETENTION_TENTHS.is(30), Name.SUSPICION_MULTIPLIER.is(2)));
         mixEpisodes(false);
-        happen(events, -1);
+        addEpisodes(events, -1);
         return moves;
     }
 
-    private void happen(int events, int leaveAt) {
+    private void addEpisodes(int events, int leaveAt) {
         for (int event = 0; event < events; event++) {
             draw.of(mix).run();
             if (event == leaveAt || leaveAt >= 0 && event > leaveAt && draw.oneIn(12)) {

@@ -35,7 +35,7 @@ import gossipkit.tests.swim.history.Timing.TimerName;
 import gossipkit.tests.swim.history.Timing.Wait;
 import java.util.stream.IntStream;
 
-/** A move as the tokens and checks of earlier releases hold it. What its numbers mean depends on its kind. */
+/** A {@link Move} as old replay tokens and checks hold it. The meaning of the three numbers depends on the kind. */
 record Row(Kind kind, int who, int what, int number) {
 
     Move move() {

@@ -24,19 +24,19 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A short history that a check writes itself. The model judges each call, and throws a {@link RuleBroken} if one of the
- * scene's rules or clauses is broken. The check then asserts its outcome in {@link #expect}.
+ * A scripted example test of one SWIM member. The model judges each call, and throws {@link RuleBroken} if one of the
+ * scene's rules or clauses is broken. The check then asserts the outcome in {@link #expect}.
  *
- * <p>If the model loses track of the member for a rule of the same or an earlier task, the scene fails too. If it is for
- * a rule of a later task, which the learner need not have begun, the rest of the scene is not judged. A timer that
- * stops at the TODO of a later task does nothing.
+ * <p>A bug that makes the model lose track of the member fails the scene if it belongs to the same or an earlier task.
+ * If it belongs to a later task, which the learner need not have begun, the rest of the scene is not judged. A timer
+ * that reaches the TODO of a later task does nothing.
  */
 public final class Scene {
 
     /** Enough for all news of a small cluster, even with one update in each tick. */
     private static final int DRAIN_TICKS_MAX = 200;
 
-    /** Brings the claims that come from nobody in particular. */
+    /** The sender of messages for which the check names no sender. */
     private static final Peer BYSTANDER = Peer.number(9);
 
     private final Referee referee;
@@ -157,7 +157,7 @@ public final class Scene {
         return watched.member().allMembers().stream().map(Member::toUpdate).toList();
     }
 
-    /** The names of the other members that it holds in one of those states. */
+    /** The names of the other members that the member holds in one of the states. */
     public List<String> others(MemberState... states) {
         return view().stream()
                 .filter(claim ->
@@ -166,7 +166,7 @@ public final class Scene {
                 .toList();
     }
 
-    /** The claim that it holds about that peer. Call it inside {@link #expect}, because it fails if there is none. */
+    /** The member's claim about the peer. Fails if there is none, so call it inside {@link #expect}. */
     public MemberUpdate held(Peer peer) {
         return watched.member()
                 .belief(peer)
@@ -183,7 +183,7 @@ public final class Scene {
         return watched.member().config();
     }
 
-    /** It hears that those peers are ALIVE, at incarnation 0. */
+    /** Tells the member that the peers are ALIVE, at incarnation 0. */
     public Scene learns(List<Peer> others) {
         receive(others.get(0), Peer.sync(Peer.claims(others, MemberState.ALIVE, 0)));
         return this;
@@ -195,7 +195,6 @@ public final class Scene {
         return this;
     }
 
-    /** A message from that peer arrives. */
     public Actions receive(Peer from, GossipMessage message) {
         return watched.receive(from.address(), message);
     }
@@ -205,13 +204,13 @@ public final class Scene {
         return Pinged.in(peers.tick(false), Clause.P1_ONE_PING_PER_TICK.id());
     }
 
-    /** So many ticks; nobody answers. */
+    /** Runs ticks whose Pings get no answer. */
     public Scene ticks(int count) {
         IntStream.range(0, count).forEach(tick -> peers.tick(false));
         return this;
     }
 
-    /** So many ticks; whoever is pinged answers at once. */
+    /** Runs ticks whose Pings are answered at once. */
     public Scene answeredTicks(int count) {
         IntStream.range(0, count).forEach(tick -> peers.tick(true));
         return this;
@@ -247,19 +246,16 @@ public final class Scene {
         return this;
     }
 
-    /** The host calls bootstrap. */
     public Scene bootstrap(List<Address> seeds) {
         watched.bootstrap(seeds);
         return this;
     }
 
-    /** The host calls updateMetadata. */
     public Scene updateMetadata(String key, String value) {
         watched.updateMetadata(key, value);
         return this;
     }
 
-    /** The host calls leave. */
     public Scene leave() {
         watched.leave();
         return this;
@@ -271,7 +267,7 @@ public final class Scene {
         return this;
     }
 
-    /** The host calls all queries, about that peer where they take an id. */
+    /** Calls all query methods, with the given peer where they take an id. */
     public Scene ask(Peer about) {
         queries.ask(about);
         return this;

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Who sends a message.
+ * The peer that sends a message in a SWIM history, given by its number or by a role of {@link Move}.
  *
  * @param elsewhere whether it comes from the peer's other address, and not from the one that the member has for it
  */
@@ -18,7 +18,7 @@ record Sender(int peer, boolean elsewhere) {
         return new Sender(peer, false);
     }
 
-    /** That message from tamer senders. */
+    /** Shrinking candidates: the same message from more ordinary senders. */
     List<Move> simpler(Function<Sender, Move> message) {
         Stream<Sender> others = peer == SELF ? Stream.of(from(2), from(3)) : Stream.of(from(peer));
         return others.map(message).toList();

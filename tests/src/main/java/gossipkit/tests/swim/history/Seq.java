@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The seq of a Ping or PingReq that the member receives.
+ * The sequence number of a Ping or PingReq that the member receives in a SWIM history.
  *
  * @param own whether it is the seq of the member's own last Ping; then the number is 0
  */
@@ -14,7 +14,7 @@ record Seq(boolean own, long number) {
     static final Seq USUAL = exactly(7);
     static final Seq OWN = new Seq(true, 0);
 
-    /** How many there are to draw from. */
+    /** The number of indexes that {@link #choice} is called with. */
     static final int CHOICES = 20;
 
     private static final List<Seq> TAME = List.of(USUAL, exactly(8), exactly(9));

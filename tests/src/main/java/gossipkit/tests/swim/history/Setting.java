@@ -3,7 +3,7 @@ package gossipkit.tests.swim.history;
 import java.util.List;
 import java.util.Optional;
 
-/** A move that holds from the birth of the member on, wherever it stands. Without it, the default holds. */
+/** A step of a SWIM history that overrides one default. It applies to the whole run, wherever it stands. */
 record Setting(Name name, int value) implements Move {
 
     /** A value above this is far from every default. */
@@ -17,7 +17,7 @@ record Setting(Name name, int value) implements Move {
         SUSPICION_MULTIPLIER("suspicionMultiplier"),
         FANOUT("fanout"),
         MAX_PIGGYBACK("maxPiggyback"),
-        /** In tenths of a period; 0 is one millisecond, and below that it is a year. */
+        /** deadRetention in tenths of a period; 0 means one millisecond, and a negative value means a year. */
         RETENTION_TENTHS(""),
         /** Which of the awkward names the first peer has. */
         NAMES(""),
@@ -27,7 +27,7 @@ record Setting(Name name, int value) implements Move {
         /** The first peers have a line break in their names. */
         LINE_BREAKS("");
 
-        /** Its name in {@code GossipConfig}, if it counts something. */
+        /** The setting's name in {@code GossipConfig} if it is a count, and otherwise empty. */
         private final String count;
 
         Name(String count) {
@@ -41,7 +41,7 @@ record Setting(Name name, int value) implements Move {
 
     @Override
     public void play(Player player) {
-        // The member was made with it.
+        // Setup has applied the setting before the member was created.
     }
 
     @Override
@@ -49,7 +49,7 @@ record Setting(Name name, int value) implements Move {
         return isLarge() ? Counts.fewer(value, name::is) : List.of();
     }
 
-    /** The header of a diagram has the other settings. They often stay only because they make the run shorter. */
+    /** Names only extreme settings. The diagram's header shows the others, which often only shorten the run. */
     @Override
     public Optional<String> awkward() {
         return switch (name) {

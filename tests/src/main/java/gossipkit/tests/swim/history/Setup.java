@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a history fixes before the member is born: its settings, and the names of its peers. */
+/** Collects the {@link Setting}s of a SWIM history into the member's configuration and the names of its peers. */
 final class Setup {
 
     /** Too long for an int of milliseconds, but an Instant or a long of nanoseconds can take it. */
@@ -30,7 +30,7 @@ final class Setup {
         }
     }
 
-    /** Some unusual settings. */
+    /** Draws a few non-default settings. */
     static List<Move> draw(Draw draw) {
         return Stream.of(
                         sometimes(draw, 3, Name.INTERVAL_MILLIS, 70, 300, 1_500, 2_750),
@@ -77,7 +77,6 @@ final class Setup {
         return values.getOrDefault(Name.RANDOM_STREAM, 0);
     }
 
-    /** The peer with that number. */
     Peer peer(int number) {
         if (values.containsKey(Name.LINE_BREAKS) && number > Move.SELF && number - 2 < LINE_BREAKS.size()) {
             return LINE_BREAKS.get(number - 2);

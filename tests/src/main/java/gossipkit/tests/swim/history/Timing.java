@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** A move in which time passes, or a timer fires. */
+/** A step of a SWIM history in which time passes, or a timer fires. */
 sealed interface Timing extends Move {
 
     /**
-     * So many ticks, each one period after the last.
+     * Several ticks, one period apart.
      *
      * @param answered whether each Ping gets its Ack at once
      */
@@ -30,7 +30,7 @@ sealed interface Timing extends Move {
             IntStream.range(0, count).forEach(tick -> player.peers().tick(answered));
         }
 
-        /** Often only the time is needed. */
+        /** Tries a plain wait first, since a failure often needs only the time to pass. */
         @Override
         public List<Move> simpler() {
             List<Move> forms = new ArrayList<>(List.of(new Stall(2 * count)));
@@ -66,7 +66,6 @@ sealed interface Timing extends Move {
         }
     }
 
-    /** How long a {@link Wait} is. */
     enum Span {
         PROBE_TIMEOUT,
         ONE_MS,
@@ -116,7 +115,7 @@ sealed interface Timing extends Move {
         }
     }
 
-    /** The name of a {@link StaleTimer}: made of that of a timer that has fired, or of one that is running. */
+    /** How a {@link StaleTimer}'s name is derived from the name of a fired or a running timer. */
     enum TimerName {
         FIRED,
         FIRST_WORD,

@@ -20,13 +20,13 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** A member with the model beside it, and a host that keeps to what the model relies on. */
+/** Hosts one SWIM member under test: makes its calls, fires its timers on time, and shows each result to the model. */
 final class WatchedMember {
 
-    /** The rules need at most two. More are allowed, but all histories together may take long with them. */
+    /** Above this many timers per input, a run that has shown a bug ends early, to save time. The rules need two. */
     private static final int TIMERS_PER_INPUT = 10;
 
-    /** A member with a timer that sets itself again gets many calls in a long wait. */
+    /** Limits the final wait, in which a timer that sets itself again would cause many calls. */
     private static final int LAST_TIMERS_MAX = 1_000;
 
     private static final Duration LAST_WAIT_MAX = Duration.ofDays(365);
@@ -40,7 +40,7 @@ final class WatchedMember {
     private final List<String> firedTimers = new ArrayList<>();
     private Duration nextTick = Duration.ZERO;
 
-    /** @param referee hears of each mistake; once it is lost, the member runs on without the model */
+    /** @param referee is told of each bug; once the model has lost track, the member runs on without it */
     WatchedMember(SoloMember member, boolean tickFirst, Referee referee) {
         this.member = member;
         this.tickFirst = tickFirst;
@@ -57,12 +57,12 @@ final class WatchedMember {
         return model;
     }
 
-    /** All Pings that it has sent, the oldest first. */
+    /** All Pings that the member has sent, the oldest first. */
     List<Send> pings() {
         return pings;
     }
 
-    /** All actions that it has returned, the oldest first. */
+    /** All actions that the member has returned, the oldest first. */
     List<GossipAction> returned() {
         return returned;
     }
@@ -120,7 +120,7 @@ final class WatchedMember {
         }
     }
 
-    /** A call that has to change nothing is over. */
+    /** Demands that the last call has left the member's view unchanged. */
     void demandUnchanged(Reason reason) {
         judge(Actions.NONE, call -> model.unchanged(reason, call));
     }
@@ -135,7 +135,7 @@ final class WatchedMember {
         return after(member.tick(), model::tick);
     }
 
-    /** That much time passes, but at most until the next tick is due. */
+    /** Lets the time pass, but at most until the next tick is due. */
     void await(Duration time) {
         Duration end = Collections.min(List.of(member.now().plus(time), nextTick));
         passUntil(Collections.max(List.of(end, member.now())));
@@ -154,7 +154,7 @@ final class WatchedMember {
         return nextTick.minus(member.now());
     }
 
-    /** That much time passes without a tick. */
+    /** Lets the time pass without a tick. */
     void stall(Duration time) {
         passUntil(member.now().plus(time));
     }

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** P3, J1 and J2: the messages whose receiver the call names. */
+/** Part of the SWIM model: judges Acks (rule P3), Syncs (J2), bootstrap (J1) and refuting incarnations (S1). */
 final class Answers {
 
     private final View view;
@@ -50,7 +50,7 @@ final class Answers {
         judgeAck(from, request.seq(), request.from(), sends, Clause.P3_PING_REQ_FOR_ITSELF);
     }
 
-    /** @param answered is broken unless there is one Ack */
+    /** @param answered the clause to blame if the number of Acks is not 1 */
     private void judgeAck(Address from, long seq, MemberId asker, Sends sends, Clause answered) {
         List<Send> acks = sends.take(Ack.class);
         if (from.equals(view.self().address())) {
@@ -62,12 +62,12 @@ final class Answers {
                 sends.demandOwnClaim(acks.get(0), Clause.L2_ACK_CARRIES_LEFT);
             }
         } else {
-            Send right = new Send(from, new Ack(seq, view.self().id(), List.of()));
+            Send expected = new Send(from, new Ack(seq, view.self().id(), List.of()));
             Clause broken = acks.size() == 1 ? Clause.P3_ACK_FIELDS : answered;
             (view.hasLeft() ? Clause.L2_ACK_CARRIES_LEFT : broken)
                     .note(
                             referee,
-                            Wording.withSenders(List.of(right)),
+                            Wording.withSenders(List.of(expected)),
                             acks.isEmpty() ? "no Ack" : Wording.withSenders(acks));
         }
     }
@@ -107,7 +107,7 @@ final class Answers {
         }
     }
 
-    /** J1. */
+    /** J1: the host has called bootstrap. */
     void judgeBootstrap(List<Address> seeds, Sends sends) {
         Member self = view.self();
         SyncRequest request = new SyncRequest(self.id(), List.of(self.toUpdate()));
@@ -149,8 +149,8 @@ final class Answers {
     }
 
     /**
-     * Classic mistake B. Only a new own claim proves that the call refutes: an old one may come from the queue, and a
-     * copy of a received one from a merge. It must lose against each claim that it could be meant for.
+     * Looks for classic mistake B: a new own claim that loses against every received claim about the member. An old
+     * claim may come from the queue, and a copy of a received one from a merge, so neither counts as a refutation.
      */
     void judgeRaisedIncarnation(Member before, List<MemberUpdate> claims, Call call) {
         MemberUpdate lowest = claims.stream()

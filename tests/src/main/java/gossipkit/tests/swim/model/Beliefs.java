@@ -16,10 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Changes the view by the rules M and S, with all that follows: queue, probe order, timers and reports. */
+/**
+ * Part of the SWIM model: applies claims to the expected view (rules M1 to M6, S1 to S6). It also updates the news
+ * queue, the probe order and the suspicions, and judges the MembershipChanges that the member reports.
+ */
 final class Beliefs {
 
-    /** M5. */
+    /** Claims with a higher incarnation are ignored (M5). */
     static final long INCARNATION_MAX = Long.MAX_VALUE / 2;
 
     private final View view;
@@ -69,7 +72,7 @@ final class Beliefs {
         }
     }
 
-    /** A claim about another member has won, or the member has made it itself. */
+    /** Stores a claim about another member that has won a merge, or that a tick or timer has made. */
     void adopt(MemberUpdate claim, Instant now) {
         Optional<MemberState> before = view.get(claim.id()).map(Member::state);
         view.put(claim, now);

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What came of one call of the member.
+ * The result of one call of the SWIM member under test, which the {@link Model} judges.
  *
  * @param now what its clock showed
  * @param actions what the call returned
@@ -15,17 +15,16 @@ import java.util.List;
  */
 public record Call(Instant now, Actions actions, List<Member> view) {
 
-    /** No call, only an instant. */
+    /** A placeholder with no actions and no view, for an instant without a call. */
     static Call nothing(Instant now) {
         return new Call(now, Actions.NONE, List.of());
     }
 
-    /** Whether at least so much time has passed. Nothing is added to an instant, since a duration may be endless. */
+    /** Whether at least {@code duration} has passed. Subtracts, since adding a huge duration could overflow. */
     boolean isAtLeast(Duration duration, Instant after) {
         return Duration.between(after, now).compareTo(duration) >= 0;
     }
 
-    /** Whether more than so much time has passed. */
     boolean isMoreThan(Duration duration, Instant after) {
         return Duration.between(after, now).compareTo(duration) > 0;
     }

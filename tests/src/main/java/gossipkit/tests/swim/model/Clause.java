@@ -6,8 +6,8 @@ import gossipkit.tests.swim.harness.Wording;
 import java.util.Locale;
 
 /**
- * What the model demands, and the one task in which a learner has to obey it. So one mistake costs one rule of one item,
- * and no task is blamed for a later one. The card has the sentence and the hints: those of {@code P3_ACK_FIELDS} are
+ * The clauses that the SWIM model checks, each with the one task that it is blamed on. So one bug costs one rule of one
+ * task, and no task is blamed for a later one. The texts and hints are in lab.yaml: those of {@code P3_ACK_FIELDS} are
  * under {@code P3.ack-fields}.
  */
 public enum Clause implements OldClauses {
@@ -161,7 +161,7 @@ public enum Clause implements OldClauses {
         this.id = same.id;
     }
 
-    /** Its id in the card. */
+    /** The clause's id in lab.yaml. */
     public String id() {
         return id;
     }
@@ -176,12 +176,12 @@ public enum Clause implements OldClauses {
         return task;
     }
 
-    /** The call breaks it, but the model still knows what the member holds. */
+    /** Reports this clause as broken, when the model still knows the member's state. */
     public void note(Referee referee, String expected, Object found) {
         referee.defer(task, new RuleBroken(id, expected, Wording.ofAny(found)));
     }
 
-    /** The call breaks it, and leaves the member in another state than the model. */
+    /** Reports this clause as broken, when the member's state now differs from the model's. */
     public void stop(Referee referee, String expected, Object found) {
         referee.stop(task, new RuleBroken(id, expected, Wording.ofAny(found)));
     }
@@ -191,6 +191,6 @@ public enum Clause implements OldClauses {
         return new Reason(this, why);
     }
 
-    /** Why the view has to hold what the model holds. */
+    /** The clause to blame for a wrong view, and the explanation for the failure message. */
     public record Reason(Clause clause, String why) {}
 }

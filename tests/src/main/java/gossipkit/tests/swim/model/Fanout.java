@@ -13,7 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** G3, G4 and S2: who gets Gossip. */
+/** Part of the SWIM model: judges who gets Gossip in a tick (rule G3), an announcement (G4) or a refutation (S2). */
 final class Fanout {
 
     private final GossipConfig config;
@@ -137,9 +137,9 @@ final class Fanout {
     }
 
     /**
-     * Returns whether all receivers are right.
+     * Returns whether all receivers are correct.
      *
-     * @param distinct demands that they are distinct
+     * @param distinct the clause to blame if a receiver gets two messages
      */
     boolean judgeReceivers(List<Send> gossips, List<Member> active, Clause distinct) {
         Set<Address> receivers = new HashSet<>();

@@ -4,7 +4,7 @@ import gossipkit.tests.RuleBroken;
 import java.util.stream.Stream;
 
 /**
- * A broken rule, as the {@link Model} tells it to a check of release 1.1.0.
+ * A broken SWIM rule, in the form in which the {@link Model} reports it to checks written for release 1.1.0.
  *
  * @param diverged whether the member is now in another state than the model, so that nothing more can be judged
  */

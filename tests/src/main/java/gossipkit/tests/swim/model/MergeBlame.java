@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the clause that is broken when the view is wrong after a message. */
+/** Part of the SWIM model: chooses the clause to blame when the member's view is wrong after a message. */
 final class MergeBlame {
 
     private static final Reason BEYOND_LIMIT =
@@ -142,7 +142,7 @@ final class MergeBlame {
                 : Clause.S1_ONE_ABOVE_THE_CLAIM.since(why + " with the next incarnation");
     }
 
-    /** The clause by which the member ignores what a message claims about it, if there is such a claim and it must. */
+    /** The clause that makes the member ignore the message's claims about itself; empty if none applies. */
     static Optional<Reason> ofIgnored(List<MemberUpdate> claims, Member self) {
         return greatest(claims, self)
                 .filter(claim -> claim.incarnation() < self.incarnation() || claim.equals(self.toUpdate()))

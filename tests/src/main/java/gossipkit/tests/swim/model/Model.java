@@ -33,10 +33,11 @@ import java.util.function.Function;
 import org.apiguardian.api.API;
 
 /**
- * Judges the calls of one member. Its host must run each timer when it is due, and tick at most once in a period.
+ * The executable rules of SWIM: tracks the state that one member must have, and judges each of its calls. The host must
+ * fire each timer when it is due, and tick at most once in a period.
  *
- * <p>Each method takes one call, and tells the referee the mistakes of at most one task. A wrong view comes before wrong messages,
- * since these follow from it.
+ * <p>Each method takes one call, and tells the referee the bugs of at most one task. A wrong view is reported before
+ * wrong messages, since they follow from it.
  */
 public final class Model {
 
@@ -59,7 +60,7 @@ public final class Model {
     private final Answers answers;
     private final Fanout fanout;
 
-    /** The member is born, and holds what that call shows. */
+    /** @param birth the member's state just after its constructor */
     public Model(Peer self, GossipConfig config, Call birth, Referee referee) {
         this.config = config;
         this.referee = referee;
@@ -79,17 +80,16 @@ public final class Model {
         endCall();
     }
 
-    /** What the member must hold of that member now. */
+    /** The entry that the member's view must now have for this id. */
     public Optional<Member> held(MemberId id) {
         return view.get(id);
     }
 
-    /** That view beside the model's, with the times at which something is due. */
+    /** Puts the found view next to the expected one, with the pending deadlines, for a failure report. */
     public Holdings holdings(List<Member> found) {
         return new ViewTable(config, view, probes, suspicions).beside(found);
     }
 
-    /** The host has called {@code bootstrap}. */
     public void bootstrap(List<Address> seeds, Call call) {
         judgeView(
                 call,
@@ -99,7 +99,6 @@ public final class Model {
         finish(sends, call);
     }
 
-    /** The host has called {@code tick}. */
     public void tick(Call call) {
         if (view.hasLeft()) {
             judgeView(call, difference -> IDLE);
@@ -126,7 +125,7 @@ public final class Model {
     }
 
     /**
-     * The host has called {@code handleTimer}.
+     * Judges a call of {@code handleTimer}.
      *
      * @param stale whether the name is unknown, or has fired before
      */
@@ -155,7 +154,7 @@ public final class Model {
         }
     }
 
-    /** All timers that are due have run: what they and the ticks so far had to do must be done. */
+    /** Reports missed deadlines. Call it when all timers that are due have fired. */
     public void settled(Instant now) {
         if (!view.hasLeft()) {
             probes.judgeOverdue(Call.nothing(now));
@@ -176,7 +175,6 @@ public final class Model {
         return suspicions.undecidedUntil(now).filter(end -> !view.hasLeft()).max(Comparator.naturalOrder());
     }
 
-    /** The host has called {@code handleMessage}. */
     public void message(Address from, GossipMessage message, Call call) {
         boolean refuting = merge(message.updates(), call);
         Sends sends = sends(call, refuting);
@@ -225,7 +223,6 @@ public final class Model {
         return refuting;
     }
 
-    /** The host has called {@code updateMetadata}. */
     public void updateMetadata(String key, String value, Call call) {
         Map<String, String> metadata = new TreeMap<>(view.self().metadata());
         metadata.put(key, value);
@@ -239,7 +236,6 @@ public final class Model {
                                 "updateMetadata makes a new own claim, one incarnation higher"));
     }
 
-    /** The host has called {@code leave}. */
     public void leave(Call call) {
         renew(
                 MemberState.LEFT,
@@ -264,7 +260,7 @@ public final class Model {
         finish(sends, call);
     }
 
-    /** A call that must change nothing, for that reason, has ended. */
+    /** Judges a call that must not change the view. */
     public void unchanged(Reason reason, Call call) {
         judgeView(call, difference -> reason);
         endCall();

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * G2: how often each update was sent. Which update fills a message is free, and so are whether Syncs count and when an
- * update that has reached its count is retired. So each has two counts: one for when it must stop, one for when it may.
+ * Part of the SWIM model: checks that each queued update is sent often enough, and then retired (rule G2). Whether
+ * Syncs count is unspecified, so each update has two counts: one for when it must be retired, one for when it may be.
  */
 final class NewsQueue {
 
@@ -53,7 +53,7 @@ final class NewsQueue {
     private final Referee referee;
     private final Map<MemberId, Entry> entries = new LinkedHashMap<>();
 
-    /** Members of whom a losing claim came after their update was retired. */
+    /** The members about which a losing claim arrived after their update was retired. */
     private final Set<MemberId> heardInVain = new HashSet<>();
 
     /** How many calls have sent a message that had no room for more. */

@@ -1,8 +1,8 @@
 package gossipkit.tests.swim.model;
 
 /**
- * The names of clauses in release 1.1.0. Not for new checks. Each stands for a clause of the same rule and task, which
- * is all that a scene reads of it.
+ * The names that clauses had in release 1.1.0, so that old checks compile. Not for new checks. Each maps to a clause of
+ * the same rule and task, which is all that an old check uses.
  */
 public sealed interface OldClauses permits Clause {
     Clause V1 = Clause.V1_SORTED_BY_ID;

@@ -10,23 +10,23 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** P4: to whom the PingReqs of a probe go, and what they say. */
+/** Part of the SWIM model: judges the receivers and the fields of the PingReqs of an indirect probe (rule P4). */
 record PingReqs(GossipConfig config, View view, Referee referee) {
 
-    /** Judges the PingReqs that were sent at the right time. */
+    /** Judges the PingReqs that were sent on time. */
     void judge(Probe probe, List<Send> requests) {
         List<Address> candidates = probe.relayCandidatesIn(view);
         Set<Address> asked = new HashSet<>();
         for (Send send : requests) {
-            PingReq right = new PingReq(
+            PingReq correct = new PingReq(
                     probe.seq,
                     view.self().id(),
                     probe.target.id(),
                     send.message().updates());
-            if (!send.message().equals(right)) {
+            if (!send.message().equals(correct)) {
                 Clause.P4_PING_REQ_FIELDS.note(
                         referee,
-                        Wording.withSenders(List.of(new Send(send.to(), right))),
+                        Wording.withSenders(List.of(new Send(send.to(), correct))),
                         Wording.withSenders(List.of(send)));
                 return;
             } else if (!candidates.contains(send.to()) || !asked.add(send.to())) {
@@ -58,7 +58,7 @@ record PingReqs(GossipConfig config, View view, Referee referee) {
                         : view.describe(relay));
     }
 
-    /** What has to happen at the timeout of that probe. */
+    /** Describes what must happen at the probe's timeout, for a failure message. */
     String expected(Probe probe) {
         List<Address> candidates = probe.relayCandidatesIn(view);
         return candidates.isEmpty()

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** P1 and P2: whom a tick pings, and how Pings are numbered. */
+/** Part of the SWIM model: judges whom a tick pings (rule P1), and that sequence numbers increase (P2). */
 final class Pings {
 
     private final View view;

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** A Ping of a tick, and what has become of it. */
+/** The SWIM model's record of one probe: the Ping of a tick, and the Acks and timeouts that have followed. */
 final class Probe {
 
     final long seq;

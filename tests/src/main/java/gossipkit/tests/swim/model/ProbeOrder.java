@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * P1: the Pings of the ticks must fall into passes, each with one Ping for each member. Nobody sees where a pass begins,
- * so this keeps every turn at which the present one may have begun. A newcomer may sit out the pass in which it comes.
+ * Part of the SWIM model: checks that ticks ping in passes, with one Ping for each member (rule P1). The start of a
+ * pass is invisible, so every possible start is tracked. A newcomer may be skipped in the pass in which it joins.
  */
 final class ProbeOrder {
 

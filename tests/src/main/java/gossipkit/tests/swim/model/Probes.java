@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** P4 to P6: the member's own probes. */
+/** Part of the SWIM model: tracks the member's own probes, and judges their PingReqs and suspicions (P4 to P6). */
 final class Probes {
 
     private final GossipConfig config;
@@ -28,7 +28,7 @@ final class Probes {
     private final Referee referee;
     private final PingReqs requests;
 
-    /** By seq. One that is answered stays until its period is over, to tell which rule a later suspicion breaks. */
+    /** The probes by seq. An answered one stays until its period ends, to tell which rule a later suspicion breaks. */
     private final Map<Long, Probe> probes = new LinkedHashMap<>();
 
     /** Targets that were still ALIVE after their probe had failed. A late suspicion is no second mistake. */
@@ -106,7 +106,7 @@ final class Probes {
                 || isTimedOut(probe, call) && probe.relayCandidatesIn(view).isEmpty();
     }
 
-    /** The member has suspected another one on its own: what that breaks, if anything. */
+    /** Judges a suspicion that the member raised itself, and returns the clause that it breaks, if any. */
     Optional<Reason> suspected(MemberId id, Call call) {
         Reason broken = changedSincePing(id).orElse(Clause.P5_ONLY_AFTER_FAILED_PROBE.since("no probe of it is open"));
         boolean explained = false;
@@ -152,7 +152,7 @@ final class Probes {
         return probe.start.plus(config.probeTimeout());
     }
 
-    /** Where only one is due, one relay too few would look like no indirect probe. */
+    /** Classic mistake A needs several due relays: with only one, an off-by-one bug would look the same. */
     private boolean needsSeveralRelays(Probe probe) {
         return config.indirectProbes() > 1 && probe.relayCandidatesIn(view).size() > 1;
     }
@@ -244,7 +244,7 @@ final class Probes {
         probes.values().removeIf(probe -> probe.tickAfterPeriod);
     }
 
-    /** A probe has not gone on. If its timer was on time, the member has probably accepted an Ack that nearly fits. */
+    /** Reports a stalled probe. If its timer was on time, the member has probably accepted an invalid Ack. */
     private void blame(Probe probe, Clause otherwise, String expected, Object found) {
         probe.invalidAck
                 .filter(ack -> !probe.missedTimeout)

@@ -22,10 +22,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** P7 and P8: the Pings that the member relays for others. Once it has left, it need not (L2). */
+/** Part of the SWIM model: judges the Pings that the member relays (rules P7, P8). After leave, that is optional. */
 final class Relays {
 
-    /** After so many ticks, two whole periods have passed for a member that counts them. */
+    /** After this many ticks, two whole periods have passed for a member that counts ticks. */
     private static final int TICKS_MAX = 3;
 
     /** @param requester where the PingReq came from, and where the view had its sender then */
@@ -113,7 +113,7 @@ final class Relays {
         }
     }
 
-    /** An Ack has come. */
+    /** Judges whether a received Ack is forwarded to the requester as it must be. */
     void judgeAck(Ack ack, Sends sends, Call call) {
         List<Send> forwarded = sends.take(Ack.class);
         Relay relay = open.get(ack.seq());
@@ -149,16 +149,16 @@ final class Relays {
                         || addressOf(request, origin).equals(forwarded.get(0).to()))) {
             sends.demandAccusation(forwarded.get(0), request.from(), Clause.T7);
         } else {
-            Send right = new Send(origin, new Ack(request.seq(), request.target(), List.of()));
+            Send expected = new Send(origin, new Ack(request.seq(), request.target(), List.of()));
             (forwarded.size() == 1 ? Clause.P7_FORWARDED_ACK_FIELDS : Clause.P7_ACK_IS_FORWARDED)
                     .note(
                             referee,
-                            Wording.withSenders(List.of(right)) + ", as the answer to its PingReq",
+                            Wording.withSenders(List.of(expected)) + ", as the answer to its PingReq",
                             forwarded.isEmpty() ? "no Ack" : Wording.withSenders(forwarded));
         }
     }
 
-    /** The rule says "the address of the requester": if the view has another one than the message, either is right. */
+    /** The rule says "the address of the requester": if the view has another one than the message, either is fine. */
     private Address addressOf(PingReq request, Address origin) {
         return view.get(request.from()).map(Member::address).orElse(origin);
     }

@@ -26,7 +26,10 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** The messages of one call. Each rule takes those that it explains; what nobody takes should not have been sent. */
+/**
+ * Part of the SWIM model: the messages that one call sent. Each rule {@linkplain #take takes} the messages that it
+ * expects; any that remain should not have been sent.
+ */
 final class Sends {
 
     private static final int REPEATS_MAX = 100;
@@ -105,7 +108,7 @@ final class Sends {
         return ownClaimFirst && view.isSelf(about) || compulsory.contains(new Copy(send.to(), about));
     }
 
-    /** That member has sent the message of this call. */
+    /** Records the sender of the message that this call handles. */
     void cameFrom(MemberId sender) {
         addressees.add(sender);
     }
@@ -124,7 +127,7 @@ final class Sends {
         }
     }
 
-    /** T6, T7: the message must tell its receiver what is held against it, unless the own claim takes the only place. */
+    /** T6, T7: a receiver that is not ALIVE must be told so, unless the member's own claim takes the only place. */
     void demandAccusation(Send send, MemberId receiver, Clause clause) {
         allowAccusation(send, receiver).ifPresent(claim -> {
             List<MemberUpdate> carried = send.message().updates();
@@ -138,7 +141,7 @@ final class Sends {
         });
     }
 
-    /** The message may tell its receiver what is held against it, even if that is retired. Returns that claim. */
+    /** Lets the message tell a receiver that it is not ALIVE, even if that update is retired. Returns the claim. */
     Optional<MemberUpdate> allowAccusation(Send send, MemberId receiver) {
         addressees.add(receiver);
         Optional<MemberUpdate> accusation = view.get(receiver)
@@ -149,9 +152,10 @@ final class Sends {
     }
 
     /**
-     * G1 and G5, and that nothing else was sent.
+     * Judges the contents (G1) and receivers (G5) of all messages, and reports those that no rule took.
      *
-     * @param replaced claims that this tick or timer has replaced or forgotten: a message of the same instant may have them
+     * @param replaced claims that this tick or timer has replaced or forgotten: a message of the same instant may have
+     *     them
      */
     void judgeForm(List<MemberUpdate> replaced) {
         Set<Address> receivers = new HashSet<>();

@@ -19,12 +19,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * T2 to T4: when each suspicion ends. Any arrangement of timers will do. Nobody dies before task 7, so T2 asks only that
- * a timer fires at the end, and T3 asks for the death.
+ * Part of the SWIM model: checks when each suspicion ends (rules T2 to T4), with any arrangement of timers. Nobody dies
+ * before task 7, so T2 demands only that a timer fires at the end, and T3 demands the death.
  */
 final class SuspicionTimers {
 
-    /** @param size n just after the claim */
+    /** @param size the number of active members (n in the rules) just after the claim */
     private record Begun(MemberUpdate claim, int size) {}
 
     private final class Suspicion {
@@ -83,7 +83,7 @@ final class SuspicionTimers {
     /** A suspicion whose timer was missing, or did nothing, is not among them: that mistake is reported only once. */
     private final Map<MemberId, Suspicion> running = new TreeMap<>();
 
-    /** Suspicions that a claim has ended. If the same suspicion comes again, the effect of their timers is free. */
+    /** Suspicions that a claim has ended. If the same suspicion comes again, their timers' effect is unspecified. */
     private final List<Suspicion> outdated = new ArrayList<>();
 
     SuspicionTimers(GossipConfig config, View view, Wakeups wakeups, Referee referee) {
@@ -103,7 +103,7 @@ final class SuspicionTimers {
         }
     }
 
-    /** A claim has lost. */
+    /** Notes a claim that lost its merge. If it repeats a running suspicion, buggy code may restart the timer. */
     void heardInVain(MemberUpdate claim, Instant now) {
         Suspicion suspicion = running.get(claim.id());
         if (suspicion != null && suspicion.claim.equals(claim)) {
@@ -211,7 +211,7 @@ final class SuspicionTimers {
         return Optional.ofNullable(running.get(id)).map(one -> "suspicion ends at " + ViewText.time(one.earliestEnd));
     }
 
-    /** The instants until which the suspicions that only time can judge may last. */
+    /** For each suspicion that can be judged only by waiting, the instant until which to wait. */
     Stream<Instant> undecidedUntil(Instant now) {
         return running.values().stream()
                 .filter(one -> !one.hasOwnTimer || !now.isBefore(one.end))

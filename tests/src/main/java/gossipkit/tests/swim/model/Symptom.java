@@ -6,13 +6,13 @@ import gossipkit.tests.Referee;
 import gossipkit.tests.RuleBroken;
 import org.apiguardian.api.API;
 
-/** The classic mistakes that the model can see in a history. */
+/** The classic mistakes that the SWIM model can see in a history: A and B. */
 @API(status = INTERNAL)
 public enum Symptom {
     NO_INDIRECT_PROBE,
     LOSING_REFUTATION;
 
-    /** Each counts as a task of its own, so that a lesser mistake of the real task does not end the search. */
+    /** A negative pseudo task number, so that a lesser bug of the real task does not end the search. */
     public int task() {
         return -1 - ordinal();
     }

@@ -11,11 +11,11 @@ import gossipkit.tests.swim.model.Clause.Reason;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds the clause that is broken when a tick or a timer has changed the view. */
+/** Part of the SWIM model: chooses the clause to blame when a tick or a timer has changed the view wrongly. */
 record TimeoutBlame(GossipConfig config, View view, Probes probes, SuspicionTimers suspicions) {
 
     /**
-     * Another member went from ALIVE to SUSPECT, or from SUSPECT to DEAD: what that breaks, if anything.
+     * Returns the clause, if any, that a change from ALIVE to SUSPECT or from SUSPECT to DEAD breaks.
      *
      * @param relayed the targets of relayed Pings that the call might take for failed probes
      */
@@ -40,7 +40,7 @@ record TimeoutBlame(GossipConfig config, View view, Probes probes, SuspicionTime
                 .filter(due -> difference.isExpected(MemberState.ALIVE) && probes.hasFailed(difference.id(), call));
     }
 
-    /** A change that no tick or timer may ever make. */
+    /** Returns the clause for a change that no tick or timer may ever make. */
     Reason ofOther(Difference difference, Call call) {
         if (view.isSelf(difference.id())) {
             return difference.isFound(MemberState.ALIVE)

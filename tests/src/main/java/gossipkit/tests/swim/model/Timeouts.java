@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
-/** What a tick or a timer changes in the view: it may suspect (P5) and declare dead (T3). */
+/** Part of the SWIM model: judges the suspicions (rule P5) and deaths (T3) that a tick or a timer causes. */
 final class Timeouts {
 
     private static final Reason STALE = Clause.T5.since("the member does not wait for a timer of this name");
@@ -29,7 +29,7 @@ final class Timeouts {
     }
 
     /**
-     * Takes over the suspicions and deaths that the call has made, and reports those that it may not make now.
+     * Copies the call's suspicions and deaths into the model, and reports those that are not allowed now.
      *
      * @param staleTimer whether it is a timer that the member does not wait for
      * @param relayed the targets of relayed Pings that the call might take for failed probes

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** What the member must hold of itself and of the others. */
+/** Part of the SWIM model: the view (membership list) that the member under test must have, itself included. */
 final class View {
 
     private final MemberId selfId;
@@ -104,29 +104,29 @@ final class View {
         return deadStrangers.contains(id);
     }
 
-    /** What is held of that member now should have that state already. */
+    /** Records that the member's entry should have reached this state by now. */
     void isOverdue(MemberId id, MemberState state) {
         overdue.put(members.get(id), state);
     }
 
-    /** A failure of this call shows what is held of that member now, whatever the model takes over later. */
+    /** Keeps the current entry for this call's failure report, even if the model then adopts a wrong one. */
     void pin(MemberId id) {
         pinned.putIfAbsent(id, members.get(id));
     }
 
-    /** The call has not failed the check. */
+    /** Drops the kept entries, once the call has ended without failing the check. */
     void unpin() {
         pinned.clear();
     }
 
-    /** That member as it should be. */
+    /** The entry that a report shows as expected: without adopted bugs, and with any overdue state. */
     Member asItIsDue(Member followed) {
         Member held = pinned.getOrDefault(followed.id(), followed);
         MemberState state = overdue.getOrDefault(held, held.state());
         return new Member(held.id(), state, held.incarnation(), held.address(), held.metadata(), held.lastUpdate());
     }
 
-    /** The number n of the rules. */
+    /** The number of ALIVE or SUSPECT members, this one included: n in the rules. */
     int clusterSize() {
         return clusterSize;
     }
@@ -178,7 +178,7 @@ final class View {
         deadStrangers.remove(id);
     }
 
-    /** Takes over what the member holds of the others: after {@code leave}, it may merge or not (L2). */
+    /** Adopts the found entries about other members, since merging is optional after {@code leave} (L2). */
     void follow(List<Member> found) {
         for (Member member : found) {
             if (!isSelf(member.id()) && !Difference.isSame(member, members.get(member.id()))) {
@@ -192,10 +192,10 @@ final class View {
         List<Difference> differences = Difference.between(this, found);
         differences.forEach(difference -> difference.blame(blame.apply(difference), this, referee));
         if (differences.isEmpty() && !isSortedById(found)) {
-            List<MemberId> right = sorted.stream().map(Member::id).toList();
+            List<MemberId> wanted = sorted.stream().map(Member::id).toList();
             List<MemberId> ids = found.stream().map(Member::id).toList();
             Clause.V1_SORTED_BY_ID.note(
-                    referee, "the ids in allMembers(): " + Wording.against(right, ids), Wording.against(ids, right));
+                    referee, "the ids in allMembers(): " + Wording.against(wanted, ids), Wording.against(ids, wanted));
         }
     }
 

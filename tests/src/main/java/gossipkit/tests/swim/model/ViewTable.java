@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a failure shows of the model: its view, with the times at which something is due. */
+/** Builds the table under a SWIM failure: the found view next to the expected one, with the pending deadlines. */
 record ViewTable(GossipConfig config, View view, Probes probes, SuspicionTimers suspicions) {
 
     Holdings beside(List<Member> found) {

@@ -15,7 +15,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The instants for which the member has set timers. What a timer is meant for cannot be seen, only guessed. */
+/** Part of the SWIM model: the instants for which the member has set timers. Their purpose can only be guessed. */
 final class Wakeups {
 
     /** @param withProbe whether it was set with a Ping or a PingReq, and is short enough to belong to that */
@@ -54,7 +54,7 @@ final class Wakeups {
         return byInstant.getOrDefault(instant, Set.of());
     }
 
-    /** Both instants are included. */
+    /** Whether a timer is due from {@code first} to {@code last}, both included. */
     boolean anyBetween(Instant first, Instant last) {
         return !byInstant.subMap(first, true, last, true).isEmpty();
     }

@@ -15,7 +15,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Carries summaries between the two pools of a process: its own site's outwards, and those of the others inwards. */
+/**
+ * The part of a process that links its site to the others in a {@link PoolSimulation}. It publishes its site's
+ * {@link SiteSummary} in the slow pool (between sites), and the other sites' summaries in the fast pool (its site).
+ */
 final class Bridge {
 
     private final MembershipProtocol fast;
@@ -37,7 +40,7 @@ final class Bridge {
     }
 
     /**
-     * Puts the summary of its own site into its metadata in the slow pool, if it has changed.
+     * Publishes the home site's summary as metadata in the slow pool, if it has changed.
      *
      * @param carryOut gets the actions of that pool
      */
@@ -60,7 +63,7 @@ final class Bridge {
     }
 
     /**
-     * Puts the summaries of those sites into its metadata in the fast pool, if they have changed.
+     * Publishes the other sites' summaries as metadata in the fast pool, if they have changed.
      *
      * @param carryOut gets the actions of that pool
      */

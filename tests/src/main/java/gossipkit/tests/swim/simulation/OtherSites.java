@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a member believes about the other sites. It reads their summaries in the metadata of its own site's bridges. */
+/** What a member of a {@link PoolSimulation} believes about other sites, read from its own bridges' metadata. */
 final class OtherSites {
 
     private final MembershipProtocol fast;

@@ -5,13 +5,14 @@ import gossipkit.swim.GossipAction.MembershipChange;
 import java.util.Optional;
 
 /**
- * A process believes something new, and did not learn it from the membership of its fast pool.
+ * A membership change that a process of a {@link PoolSimulation} learned from outside its own site's pool.
  *
- * @param fromSummary true if the summary of another site says so, false if a bridge's member of the slow pool reported it
+ * @param fromSummary true if the summary of another site says so, false if a bridge's member of the slow pool reported
+ *     it
  */
 public record PoolChange(MembershipChange change, boolean fromSummary) {
 
-    /** What that event tells, if it tells such a change. */
+    /** The change that the event reports, if any. */
     public static Optional<PoolChange> of(TraceEvent event) {
         return event instanceof TraceEvent.Told told && told.action() instanceof PoolChange change
                 ? Optional.of(change)

@@ -16,8 +16,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * One process of a {@link PoolSimulation}: a member of its site's fast pool, and in a bridge a second one, of the slow
- * pool. Neither knows of the other. This class keeps their messages and timers apart.
+ * One process of a {@link PoolSimulation}. It runs a SWIM member in its site's fast pool and, if it is a bridge, a
+ * second one in the slow pool between sites. This class keeps their messages and timers apart.
  */
 public final class PoolMember {
 
@@ -51,7 +51,7 @@ public final class PoolMember {
         return fast;
     }
 
-    /** Only a bridge has one. */
+    /** The member of the slow pool. Only a bridge has one. */
     MembershipProtocol slow() {
         return bridge.orElseThrow().slow();
     }
@@ -62,7 +62,7 @@ public final class PoolMember {
 
     List<Object> handleMessage(Address from, Object message) {
         if (message instanceof SlowMessage envelope) {
-            // A wrong member may write to any address. Nobody listens there unless it is a bridge.
+            // A buggy member may write to any address. Nobody listens there unless it is a bridge.
             return isBridge() ? afterSlow(slow().handleMessage(from, envelope.content())) : List.of();
         }
         GossipMessage gossip = (GossipMessage) message;

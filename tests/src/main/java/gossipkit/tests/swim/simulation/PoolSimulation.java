@@ -23,15 +23,14 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * SWIM in several data centres: a fast pool in each site, and a slow pool of the bridges of all sites. All of them
- * are plain members. The settings are those of the fast pools.
+ * Simulates SWIM across data centres (sites). A pool is a SWIM cluster of its own: each site has a fast pool, and up to
+ * two members per site (its bridges) also join one slow pool. The settings are those of the fast pools.
  */
 public final class PoolSimulation implements SimulatedLab<PoolMember> {
 
     /** The probe interval of the slow pool. */
     public static final Duration SLOW_ROUND = Duration.ofSeconds(5);
 
-    /** The fanout of the slow pool. */
     public static final int SLOW_FANOUT = 2;
 
     private static final int FAST_FANOUT = 5;

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What a bridge says about the members of its site. In metadata, it looks like {@code 1-3 ALIVE, 4 DEAD at 21500 ms}.
- * A suspect counts as ALIVE, so suspicions stay in their site.
+ * The states of one site's members, as a {@link Bridge} publishes them in its metadata: {@code 1-3 ALIVE, 4 DEAD at
+ * 21500 ms}. A suspect counts as ALIVE, so suspicions stay in their site.
  *
  * @param members the text before the time
  * @param atMillis when the bridge wrote it; of two summaries, the later one holds
@@ -50,7 +50,7 @@ record SiteSummary(String members, long atMillis) {
         return first + (last == first ? "" : "-" + last) + " " + state;
     }
 
-    /** The latest summary of a site in the metadata of some bridges. Text that a wrong member garbled is skipped. */
+    /** The latest summary of a site in the metadata of some bridges. Text that a buggy member garbled is skipped. */
     static Optional<SiteSummary> latest(Site site, Stream<Map<String, String>> metadata) {
         return metadata.map(pairs -> WHOLE.matcher(pairs.getOrDefault(site.name(), "")))
                 .filter(Matcher::matches)
@@ -58,7 +58,7 @@ record SiteSummary(String members, long atMillis) {
                 .max(Comparator.comparingLong(SiteSummary::atMillis));
     }
 
-    /** What it says about the members of that site, by their numbers. */
+    /** The states of the site's members, by member number. */
     SortedMap<Integer, MemberState> states(Site site) {
         SortedMap<Integer, MemberState> states = new TreeMap<>();
         Matcher range = RANGE.matcher(members);
@@ -72,7 +72,7 @@ record SiteSummary(String members, long atMillis) {
         return states;
     }
 
-    /** As it stands in metadata. */
+    /** The summary as a metadata value. */
     String text() {
         return members + " at " + atMillis + " ms";
     }

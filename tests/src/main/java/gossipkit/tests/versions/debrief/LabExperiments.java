@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.IntFunction;
 
-/** Shows what makes a register grow, and what a lost disk can do to a write. */
+/** The debrief of "versions": shows what makes a register grow, and what a lost disk can do to a write. */
 public final class LabExperiments implements Experiments {
 
     private static final int WRITES = 100;

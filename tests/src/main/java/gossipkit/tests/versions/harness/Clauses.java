@@ -5,12 +5,12 @@ import gossipkit.versions.Context;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tells which clause of a rule is broken, from how the result differs. */
+/** Names the broken clause of a rule of the lab "versions", from how the result differs. */
 public final class Clauses {
 
     private Clauses() {}
 
-    /** The calls that change values. Each has two clauses of rule V1: one for a lost value, and one for a dead one. */
+    /** The calls that change values. Each has two clauses of rule V1: for a lost value, and for a surplus value. */
     public enum After {
         WRITE("V1.write-keeps", "V1.write-replaces"),
         DELETE("V1.delete-keeps", "V1.delete-removes"),
@@ -31,7 +31,7 @@ public final class Clauses {
         }
     }
 
-    /** The clause of rule A1. */
+    /** Returns the clause of rule A1 that a wrong context from a write or delete breaks. */
     public static String ofAnswer(Context expected, Context found) {
         return found != null && Values.hasMore(found, expected) ? "A1.nothing-unseen" : "A1.all-seen";
     }

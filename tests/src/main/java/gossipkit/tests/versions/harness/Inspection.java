@@ -19,16 +19,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/**
- * Compares what a register shows with what it should hold.
- *
- * @param right what it should hold
- */
+/** Compares one register of the lab "versions" with its correct state {@code right}, and reports differences. */
 record Inspection(Referee referee, String replica, Register register, RegisterState right) {
 
     /**
-     * @param last the task of its last call, which says what rule a difference breaks; null if it was read since
-     * @param reborn whether it has events from an earlier life
+     * Checks the result of {@code read}.
+     *
+     * @param last the task of the register's last call, which decides the broken rule; null if it was read since
+     * @param reborn whether the register has events from before a restart
      */
     void read(Integer last, boolean reborn) {
         Read read = register.read();
@@ -64,7 +62,7 @@ record Inspection(Referee referee, String replica, Register register, RegisterSt
         return task == MERGE ? After.MERGE : task == CONFLICT ? After.WRITE : After.DELETE;
     }
 
-    /** What it tells other replicas. */
+    /** Checks and returns the state that the register sends to other replicas. */
     RegisterState state() {
         RegisterState state = register.state();
         if (state == null) {
@@ -81,7 +79,7 @@ record Inspection(Referee referee, String replica, Register register, RegisterSt
         return state;
     }
 
-    /** What it reads beside what it should. */
+    /** Returns the actual and the expected result of {@code read}, for a report. */
     Holdings holdings() {
         Read read = register.read();
         List<Bytes> values = right.values().values().stream().sorted().toList();

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import net.jqwik.api.Arbitrary;
 
 /**
- * Ordinary work of clients at a few replicas, for the guarantees. Most workloads have random steps, and then one race.
- * The race comes last, so that no later write hides what it did.
+ * Generates ordinary work of clients at a few replicas, for the guarantees of "versions". Most workloads have random
+ * steps, and then one race. The race comes last, so that no later write hides its effect.
  */
 public final class Workload {
 
@@ -53,7 +53,7 @@ public final class Workload {
             new Step(WRITE, "Eve", "d"),
             new Step(WRITE, "Eve", "d"));
 
-    /** A write after a restart needs a new name, also if all of the replica's own values are dead. */
+    /** A write after a restart needs a new dot (event id), even if all of the replica's own values were replaced. */
     public static final List<Step> WITH_RESTART = List.of(
             new Step(WRITE, "Ann", "a"),
             new Step(MERGE, "a", "b"),
@@ -70,15 +70,13 @@ public final class Workload {
 
     private Workload() {}
 
-    /** What can happen at a replica. */
     public enum Action {
-        /** A client reads. */
         READ,
         /** A client writes a new value, with the context of its last read or answer. */
         WRITE,
         /** The state of another replica arrives. */
         MERGE,
-        /** That state is sent now, and arrives at the very end of the run. */
+        /** The state of another replica is sent now, and arrives at the very end of the run. */
         MERGE_LATE,
         DELETE,
         /** A new object merges the state of the old one. */
@@ -90,7 +88,7 @@ public final class Workload {
     }
 
     /**
-     * Each step makes sense after any others, so a failing run can be shrunk.
+     * One action at a replica. A step is valid after any others, so a failing run can be shrunk.
      *
      * @param from the client, or the replica that sends its state
      */
@@ -209,7 +207,7 @@ public final class Workload {
         return List.of(new Step(WRITE, "Ann", here), new Step(READ, "Bob", here), new Step(WRITE, "Bob", there));
     }
 
-    /** Bob goes on from an answer, and is never shown Ann's value. */
+    /** Bob writes with the context that his last write returned, and never sees Ann's value. */
     private static List<Step> withoutReading(String here) {
         return List.of(new Step(WRITE, "Ann", here), new Step(WRITE, "Bob", here), new Step(WRITE, "Bob", here));
     }

@@ -25,8 +25,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Plays a {@link Workload}, reads a replica after each change, and at last lets all exchange their states. It judges by
- * the values that clients were shown. It only passes contexts and states on, and never looks into them.
+ * Plays a {@link Workload} for the guarantees of "versions". It reads a replica after each change, and lets all
+ * exchange states at the end. It judges only the values that clients see, and passes contexts and states on unread.
  */
 public final class WorkloadRun {
 
@@ -43,7 +43,7 @@ public final class WorkloadRun {
         this.judged = judged;
     }
 
-    /** What can go wrong. */
+    /** The ways to break a guarantee: a lost write, a replaced value that stays, or replicas that disagree. */
     public enum Fault {
         LOST,
         STALE,
@@ -58,10 +58,10 @@ public final class WorkloadRun {
         Context seen = Context.empty();
         final Set<Write> surelySeen = new HashSet<>();
 
-        /** Its next write may replace these or not: an answer cannot always cover them. */
+        /** The client's writes. Its next write need not replace them: a returned context cannot always cover them. */
         final Set<Write> written = new HashSet<>();
 
-        /** How many events of each replica it has surely seen. */
+        /** How many events of each replica the client has surely seen. */
         final Map<Node, Integer> upTo = new HashMap<>();
     }
 
@@ -84,7 +84,7 @@ public final class WorkloadRun {
         }
     }
 
-    /** Fails at the first step that shows that fault. */
+    /** Fails at the first step that shows the given fault. */
     public static void demandNone(Fault fault, List<Workload.Step> steps) {
         SharedRuns.judge(fault, List.of(WorkloadRun.class, steps), () -> {
             WorkloadRun run = new WorkloadRun(fault);
@@ -142,7 +142,7 @@ public final class WorkloadRun {
         inspect(node);
     }
 
-    /** Takes the sender's state now, and returns its delivery. */
+    /** Takes the sender's state now, and returns the action that delivers it. */
     private Runnable send(Node from, Node to) {
         RegisterState state = from.register.state();
         Set<Write> received = Set.copyOf(from.received);

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The figures of data centres in a comparison, with a column for each value. */
+/** Formats the data-centre statistics of {@code simulate --compare} as a table, with a column per compared value. */
 final class ComparedSitesText {
 
     private static final String DRILLS = """

@@ -16,17 +16,18 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A crash that a comparison of topologies tries in runs of its own: on the network of the scenario, without its faults.
+ * An extra crash scenario that {@code simulate --compare} runs to compare topologies of data centres (sites). It has
+ * the user's network settings, but not the user's faults. A bridge is a member that links its site to the others.
  *
- * @param id for programs: {@code bridge}
- * @param title for people
+ * @param id a machine-readable name, such as {@code bridge}
+ * @param title the heading in the printed table
  */
 public record CrashDrill(String id, String title, Scenario scenario) {
 
     /** By the time of the crash, the members know each other. */
     static final Duration CRASH_AT = Duration.ofSeconds(20);
 
-    /** Long enough for the slow pool to declare a bridge dead. */
+    /** Long enough for the bridges' own, slower SWIM cluster to declare a bridge dead. */
     static final Duration LENGTH = Duration.ofSeconds(120);
 
     /**

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.stream.DoubleStream;
 
 /**
- * A figure of runs with data centres, over all seeds.
+ * One data-centre statistic in {@code simulate --compare}, with its distribution over all seeds.
  *
- * @param id for programs: {@code bytes}
+ * @param id a machine-readable name, such as {@code bytes}
  * @param heading the title of its {@link CrashDrill}; empty if it is a figure of the scenario itself
- * @param title for people
+ * @param title the label in the printed table
  */
 public record SiteFigure(
         String id, String heading, String title, @JsonIgnore Spelling spelling, Distribution measured) {
@@ -40,7 +40,6 @@ public record SiteFigure(
         return runs.get(0).counts().sites().isEmpty() ? List.of() : collect(OF_SCENARIO, "", "", runs);
     }
 
-    /** The figures of the runs of a drill. */
     static List<SiteFigure> of(CrashDrill drill, List<ClusterRun> runs) {
         return collect(OF_DRILL, drill.id() + ".", drill.title(), runs);
     }

@@ -12,7 +12,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The two outer layers of a message, on which all members of a cluster must agree: the label and the encryption.
+ * Adds and removes the two outer layers of a memberlist message: the cluster label and the encryption. All members of a
+ * cluster must agree on both.
  *
  * <p>The label precedes each datagram and each request on a stream, but not the reply. Encryption authenticates the
  * label in all three.
@@ -22,7 +23,6 @@ import java.util.Optional;
  */
 public record Envelope(String label, Optional<Encryption> encryption) {
 
-    /** No label and no key. */
     public static final Envelope PLAIN = new Envelope("", Optional.empty());
 
     /** The length of a label is sent in one byte. */

@@ -11,8 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * What Alertmanager sends over TLS in place of a datagram: a length, and a protobuf message with four fields. A library
- * for protobuf would be larger than all of the grader's own code for clusters.
+ * The frame that Alertmanager sends over TLS in place of a UDP datagram: a length, and a protobuf message with four
+ * fields. It is encoded by hand, because a protobuf library would be larger than all of the kit's cluster code.
  *
  * @param isPacket false for the frame after which the connection is a plain stream
  * @param sender where the sender of a packet listens, as {@code host:port}
@@ -68,7 +68,7 @@ public record Frame(boolean isPacket, String sender, Bytes datagram) {
     /**
      * Reads one frame and not a byte more; empty if the connection has ended before it.
      *
-     * @throws Malformed if it is too long, or no such message
+     * @throws Malformed if the frame is too long, or is not a valid protobuf message
      */
     public static Optional<Frame> read(InputStream from) throws IOException {
         byte[] header = from.readNBytes(Integer.BYTES);

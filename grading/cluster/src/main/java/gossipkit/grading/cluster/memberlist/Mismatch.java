@@ -1,8 +1,8 @@
 package gossipkit.grading.cluster.memberlist;
 
 /**
- * The sender has another cluster label, key or authority than this node. The message tells the user what differs and
- * which option to change; "it" is the sender.
+ * Thrown when a sender has another cluster label, key or TLS setup than this node. The message tells the user what
+ * differs and which option to change; in that message, "it" is the sender.
  */
 public final class Mismatch extends Malformed {
 
@@ -10,7 +10,6 @@ public final class Mismatch extends Malformed {
 
     private final Layer layer;
 
-    /** The layer in which the sender and this node differ. */
     public enum Layer {
         TLS,
         LABEL,

@@ -8,14 +8,15 @@ import gossipkit.tests.swim.simulation.PoolChange;
 import java.util.Optional;
 
 /**
- * A member has come to suspect another, or to believe it dead. Members are numbers from 0.
+ * A simulated member ({@code who}) has begun to suspect another ({@code about}), or to believe it dead. Members are
+ * numbered from 0.
  *
- * @param adopted whether somebody told it so
- * @param isFalse whether the other one takes part
+ * @param adopted whether {@code who} heard this from another member, instead of detecting it
+ * @param isFalse whether {@code about} in fact still takes part in the cluster
  */
 record Alarm(int who, int about, MemberState state, boolean adopted, boolean isFalse) {
 
-    /** The alarm that an event tells, in any pool, once {@code beliefs} has seen the event. */
+    /** The alarm in a trace event, if there is one. {@code beliefs} must have seen the event already. */
     static Optional<Alarm> of(TraceEvent event, ClusterState beliefs) {
         return Change.of(PoolChange.unwrap(event)).flatMap(change -> {
             int about = beliefs.numberOf(change.about().value());

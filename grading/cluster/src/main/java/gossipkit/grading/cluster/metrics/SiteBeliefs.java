@@ -13,12 +13,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Counts what SWIM members believe about other sites. Members are numbers from 0 here, and from 1 in {@link Sites}. */
+/**
+ * Measures what simulated SWIM members believe about members of other data centres (sites). Members are numbered from 0
+ * here, and from 1 in {@link Sites}.
+ */
 final class SiteBeliefs implements ClusterState.Follower {
 
     private final Sites sites;
     private final ClusterState state;
-    private final Detections detections = new Detections(this::areApart, this::areRightAbout);
+    private final Detections detections = new Detections(this::areApart, this::allOtherSitesAgreeOn);
     private final Map<String, Long> millisWithoutBridge = new LinkedHashMap<>();
     private final Map<Site, Long> withoutBridgeSince = new HashMap<>();
     private long falseSuspicions;
@@ -35,7 +38,7 @@ final class SiteBeliefs implements ClusterState.Follower {
         return sites.areApart(who + 1, about + 1);
     }
 
-    private boolean areRightAbout(int member) {
+    private boolean allOtherSitesAgreeOn(int member) {
         Site home = sites.of(member + 1);
         return IntStream.concat(IntStream.range(0, home.first() - 1), IntStream.range(home.last(), sites.members()))
                 .noneMatch(who -> state.isWrong(who, member));

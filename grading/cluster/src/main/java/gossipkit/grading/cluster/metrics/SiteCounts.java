@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What passed between the data centres of a run. Lost messages count too.
+ * The traffic between the data centres (sites) of a simulated run. Lost messages count too.
  *
  * @param messages sent from one site to another
  * @param bytes of those messages
@@ -14,12 +14,12 @@ import java.util.Optional;
 public record SiteCounts(long messages, long bytes, Optional<Beliefs> beliefs) {
 
     /**
-     * What the sites believed about each other.
+     * How well the sites detected each other's failures.
      *
      * @param detections each crash, as the members of the other sites noticed it
-     * @param falseSuspicions how often a member raised one against a running member of another site
+     * @param falseSuspicions how often a member suspected a running member of another site
      * @param believedDead how many running members somebody believed dead at the end
-     * @param millisWithoutBridge for each site by name, how long none of its first two members took part
+     * @param millisWithoutBridge by site name, how long no bridge (one of the site's first two members) took part
      */
     public record Beliefs(
             List<Detection> detections,

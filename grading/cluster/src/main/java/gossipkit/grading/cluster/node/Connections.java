@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A limited number of open connections. The oldest makes room for a new one, so that idle ones keep nobody out. */
+/** A bounded set of a node's open sockets. A new one closes the oldest, so idle peers cannot keep others out. */
 final class Connections {
 
     private final int limit;
@@ -18,7 +18,7 @@ final class Connections {
         this.limit = limit;
     }
 
-    /** @param connection the TCP connection itself: closing its TLS could wait for the other end */
+    /** @param connection the raw TCP socket, because closing a TLS socket can block on the peer */
     synchronized void add(Socket connection) {
         open.add(connection);
         if (open.size() > limit) {

@@ -2,7 +2,7 @@ package gossipkit.grading.cluster.node;
 
 import java.util.Locale;
 
-/** Why a message was not read or not sent. */
+/** Why a node on a real network dropped an incoming or outgoing message. The node's metrics count each reason. */
 enum DropReason {
     MALFORMED,
     WRONG_LABEL_OR_KEY,
@@ -18,7 +18,7 @@ enum DropReason {
     CUT,
     UNREACHABLE;
 
-    /** Its name in the metrics. */
+    /** The label in the metrics. */
     String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }

@@ -18,7 +18,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Exchanges views with another member over TCP, and explains to the user why that fails. */
+/** Exchanges member lists with a peer over TCP (memberlist's push/pull), and explains any failure to the user. */
 final class ExchangeClient {
 
     private static final String CHECK_PORT = "Check that this is its gossip port, not its HTTP or RPC port.";

@@ -4,10 +4,10 @@ import gossipkit.net.Address;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Limits the datagrams that are read: from each peer, and in total. */
+/** Limits the rate at which a node accepts incoming datagrams, per peer and in total. */
 final class InboundLimit {
 
-    /** What a cluster of a thousand members sends each of them. */
+    /** About the rate at which each member of a cluster of 1,000 receives datagrams. */
     private static final int PER_SECOND = 1_000;
 
     private static final int PER_SECOND_OF_PEER = 100;

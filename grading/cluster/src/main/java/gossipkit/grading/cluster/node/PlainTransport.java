@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
-/** Datagrams by UDP, and streams by TCP on the same port. */
+/** A node's transport without TLS: datagrams over UDP, and streams over TCP on the same port. */
 final class PlainTransport implements Transport {
 
     private static final int BACKLOG = 64;
@@ -24,7 +24,7 @@ final class PlainTransport implements Transport {
     private final DatagramSocket datagrams;
     private final ServerSocket streams;
 
-    /** @throws IOException if the port cannot be had */
+    /** @throws IOException if the port cannot be bound */
     PlainTransport(Address bind, Traffic traffic, Executor streamThreads) throws IOException {
         this.traffic = traffic;
         this.streamThreads = streamThreads;
@@ -55,7 +55,7 @@ final class PlainTransport implements Transport {
             } catch (IllegalArgumentException fromPortZero) {
                 traffic.refuse(DropReason.MALFORMED);
             } catch (IOException e) {
-                // The socket is closed, or an earlier datagram of ours found nobody. Neither affects the next datagram.
+                // The socket is closed, or an earlier send was undeliverable. Neither affects the next datagram.
             }
         }
     }

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Somebody who knows a cluster's label, key and authority, but has no certificate. */
+/** A client without a certificate, with which {@code node --cluster} shows that mutual TLS keeps outsiders out. */
 public final class Stranger {
 
     static final String NAME = "stranger";
@@ -19,13 +19,13 @@ public final class Stranger {
     private final Envelope envelope;
     private final MutualTls tls;
 
-    /** @param ofMembers only its authority is taken */
+    /** @param ofMembers the members' TLS setup, of which only the certificate authority is used */
     public Stranger(Envelope envelope, MutualTls ofMembers) {
         this.envelope = envelope;
         this.tls = ofMembers.withoutCertificate();
     }
 
-    /** Asks that member to let it in, with TLS and without. Returns whether it got the member's view. */
+    /** Tries to join through the member, with and without TLS. Returns whether it got the member list. */
     boolean joins(Address member) {
         return joins(member, Optional.of(tls)) || joins(member, Optional.empty());
     }

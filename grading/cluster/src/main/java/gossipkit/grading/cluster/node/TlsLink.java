@@ -13,7 +13,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** The lasting connection to one member, with its own thread. What it cannot deliver is lost, as a datagram would be. */
+/** A persistent outgoing TLS connection to one member, with its own thread. Undeliverable frames are dropped. */
 final class TlsLink {
 
     private static final int WAITING_MAX = 64;
@@ -31,7 +31,7 @@ final class TlsLink {
             new ArrayBlockingQueue<>(WAITING_MAX),
             work -> new DaemonThread("node-tls-out", work));
 
-    /** Only the writer's thread uses it. */
+    /** Used only by the writer thread. */
     private Socket secure;
 
     TlsLink(Address to, MutualTls tls, Traffic traffic) {
@@ -45,7 +45,7 @@ final class TlsLink {
         try {
             writer.execute(() -> write(frame));
         } catch (RejectedExecutionException e) {
-            // The member reads nothing. Only closing ends a write that waits for it.
+            // The member has stopped reading. Only closing the socket ends the blocked write.
             connected.closeAll();
             throw new IOException(to + " is too slow", e);
         }

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Everything over mutual TLS, as Alertmanager does it: datagrams are {@link Frame}s on a lasting connection in each
- * direction. Each connection has its own thread, so a slow member holds up no other.
+ * A node's transport over mutual TLS, compatible with Alertmanager: datagrams are {@link Frame}s on a persistent
+ * connection in each direction. Each connection has its own thread, so a slow member delays no other.
  */
 final class TlsTransport implements Transport {
 
@@ -42,7 +42,7 @@ final class TlsTransport implements Transport {
     private final Connections members = new Connections(CONNECTIONS_MAX);
     private final Map<Address, TlsLink> links = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** @throws IOException if the port cannot be had */
+    /** @throws IOException if the port cannot be bound */
     TlsTransport(Address bind, MutualTls tls, Traffic traffic) throws IOException {
         this.own = bind;
         this.tls = tls;
@@ -136,7 +136,7 @@ final class TlsTransport implements Transport {
         }
     }
 
-    /** A member that listens on all its addresses names none of them. */
+    /** The sender's address. A wildcard address in the frame is replaced with that of the connection. */
     private static Address sender(Frame frame, InetAddress connectedFrom) throws Malformed {
         try {
             Address named = Address.parse(frame.sender());

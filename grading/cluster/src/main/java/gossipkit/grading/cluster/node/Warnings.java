@@ -12,16 +12,16 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
-/** Tells the user about problems with other members, without repeating itself. Runs on the {@link Loop}. */
+/** Warns the user of a node about problems with other members, without repeats. Runs on the {@link Loop}. */
 final class Warnings {
 
-    /** The sender chooses the label in a warning, so it could otherwise fill the screen. */
+    /** A warning quotes the sender's label, so without a limit a sender could fill the screen. */
     private static final int MISMATCHES_MAX = 10;
 
     private final Consumer<String> user;
     private final Map<Address, String> exchangeFailures = new HashMap<>();
     private final Set<String> mismatches = new HashSet<>();
-    private boolean warnedOfNamesake;
+    private boolean warnedOfSameName;
 
     Warnings(Consumer<String> user) {
         this.user = user;
@@ -43,17 +43,17 @@ final class Warnings {
     void mismatch(String host, Mismatch why) {
         String sender = "ignoring a sender on " + host + ": ";
         String warning = sender + why.getMessage();
-        // A node of the kit that gets no answer for its label goes on to ask whether this one uses TLS.
-        boolean isThatQuestion = why.getMessage().equals(Handshakes.USES_TLS)
+        // A kit node whose label was refused then probes for TLS. That probe needs no second warning.
+        boolean isTlsProbe = why.getMessage().equals(Handshakes.USES_TLS)
                 && mismatches.stream().anyMatch(earlier -> earlier.startsWith(sender));
-        if (!isThatQuestion && mismatches.size() < MISMATCHES_MAX && mismatches.add(warning)) {
+        if (!isTlsProbe && mismatches.size() < MISMATCHES_MAX && mismatches.add(warning)) {
             user.accept(warning);
         }
     }
 
     void namesake(MemberId name, Address other) {
-        if (!warnedOfNamesake) {
-            warnedOfNamesake = true;
+        if (!warnedOfSameName) {
+            warnedOfSameName = true;
             user.accept("the cluster knows another " + name + ", at " + other
                     + ", and will not believe this one. Was that you, before a crash? Take that address again, or"
                     + " choose another name.");

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The partitions that hold from some time on.
+ * The network partitions that are active from a given time on, for the animation of a simulated run.
  *
  * @param at when, in milliseconds
- * @param sides for each partition that holds, the members on its one side
+ * @param sides for each active partition, the numbers of the members on one side of it
  */
 record Cut(long at, List<List<Integer>> sides) {
 
-    /** @param numbers of the members, by their names */
+    /** @param numbers the number of each member, by name */
     static List<Cut> all(List<TraceEvent> events, Map<String, Integer> numbers) {
         List<Cut> cuts = new ArrayList<>();
         List<List<Integer>> sides = new ArrayList<>();

@@ -7,10 +7,10 @@ import gossipkit.tests.swim.simulation.PoolSimulation;
 import java.util.List;
 
 /**
- * A data centre, as JSON and the page's scripts get it.
+ * A data centre (site) of a simulation, in the form that the JSON output and the animation's scripts read.
  *
- * @param members their names
- * @param bridges the names of those in the slow pool; none in a flat cluster
+ * @param members the names of the site's members
+ * @param bridges the names of the members that link this site to the others; empty in a flat cluster
  */
 record SiteLayout(String name, List<String> members, List<String> bridges) {
 

@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The figures of a run with data centres. */
+/** Builds the extra statistics that {@code simulate} prints for a run with several data centres (sites). */
 final class SiteStatistics {
 
     private SiteStatistics() {}
@@ -45,7 +45,7 @@ final class SiteStatistics {
                         Statistic.median("sites.known", "known to all in other sites", crashes, Detection::learnedAt));
     }
 
-    /** For each site that lost a bridge, how long it had none at all. */
+    /** For each site that lost a bridge (a member that links it to other sites), how long it had no bridge. */
     private static List<Statistic> bridges(List<SiteLayout> sites, SiteCounts.Beliefs beliefs) {
         Set<String> crashed =
                 beliefs.detections().stream().map(Detection::member).collect(Collectors.toSet());

@@ -7,7 +7,7 @@ import gossipkit.tests.swim.simulation.PoolSimulation;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Describes the data centres of a scenario. */
+/** Describes the data centres (sites) of a scenario, for the text output of {@code simulate}. */
 final class SiteText {
 
     private SiteText() {}

@@ -6,7 +6,7 @@ import gossipkit.tests.swim.simulation.SwimSimulation;
 import java.time.Duration;
 import java.util.List;
 
-/** What can be said about the data centres of a run. */
+/** The scenario keys, and so the options of {@code simulate}, that set up data centres (sites). */
 public final class SiteKey {
 
     public static final Key SITES = Key.of(

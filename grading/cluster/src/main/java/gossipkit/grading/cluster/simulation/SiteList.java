@@ -10,10 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Reads the names of sites, in {@code --sites} and in faults. */
+/** Parses the names of data centres (sites) in the option {@code --sites} and in the faults of a scenario. */
 final class SiteList {
 
-    /** More rings than that are too small on a page. */
+    /** The animation draws each site as a ring, and more rings would be too small. */
     private static final int SITES_MAX = 12;
 
     private static final int TEXT_CHARS_MAX = 60;
@@ -54,7 +54,7 @@ final class SiteList {
     }
 
     /**
-     * A fault with members in place of each site: {@code node1-node10@5s} for {@code east@5s}.
+     * Replaces each site in a fault with its members: {@code east@5s} becomes {@code node1-node10@5s}.
      *
      * @throws IllegalArgumentException if it names a site that is not there
      */

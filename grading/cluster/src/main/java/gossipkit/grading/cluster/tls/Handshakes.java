@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 
-/** Tells what stands between two members that cannot shake hands. In each sentence, "it" is the other member. */
+/** Explains to the user why a TLS handshake with another member failed. In each message, "it" is that member. */
 public final class Handshakes {
 
     /** The first byte of a TLS connection. */
@@ -39,7 +39,7 @@ public final class Handshakes {
         List<Throwable> causes = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(CAUSES_MAX)
                 .toList();
-        // The JDK tells most causes only in words.
+        // The JDK reports most causes only in the message text.
         String text = causes.stream().map(Throwable::toString).collect(Collectors.joining("\n"));
         Matcher alert = ALERT.matcher(text);
         if (alert.find() && !alert.group(1).equals("protocol_version")) {

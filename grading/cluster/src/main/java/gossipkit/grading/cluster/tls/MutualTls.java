@@ -25,10 +25,10 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 
-/** TLS 1.3 in which both sides show a certificate, and trust only the cluster's authority. */
+/** A node's mutual TLS 1.3: both sides show a certificate, and trust only the cluster's certificate authority. */
 public final class MutualTls {
 
-    /** The options that name its files, for messages. */
+    /** The command-line options for the PEM files, as error messages list them. */
     public static final String OPTIONS = "--tls-cert, --tls-key and --tls-ca";
 
     private static final String[] PROTOCOLS = {"TLSv1.3"};
@@ -57,9 +57,9 @@ public final class MutualTls {
     }
 
     /**
-     * Reads those PEM files.
+     * Reads the three PEM files.
      *
-     * @throws UsageError if one cannot be used
+     * @throws UsageError if a file cannot be used
      */
     public static MutualTls read(String certificateFile, String keyFile, String authorityFile) {
         PemFile certificate = new PemFile("--tls-cert", certificateFile);
@@ -81,7 +81,7 @@ public final class MutualTls {
         }
     }
 
-    /** TLS 1.3 fixes only the place of the sender's own certificate (RFC 8446, 4.4.2). */
+    /** Moves the node's own certificate to the front. TLS 1.3 allows any order for the rest (RFC 8446, 4.4.2). */
     private static List<X509Certificate> ownFirst(List<X509Certificate> certificates, PemFile secret) {
         return Stream.concat(certificates.stream().filter(one -> hasKeyOf(secret, one)), certificates.stream())
                 .distinct()
@@ -119,7 +119,7 @@ public final class MutualTls {
         return signature.verify(signed);
     }
 
-    /** What a stranger can have: the authority's certificate is public, but no key is. */
+    /** The setup of an outsider, who knows the authority's public certificate, but has no private key. */
     public MutualTls withoutCertificate() {
         try {
             return new MutualTls(List.of(), new KeyManager[0], authorities);
@@ -128,7 +128,7 @@ public final class MutualTls {
         }
     }
 
-    /** Why others will refuse this node at that address, if its own certificate shows that. */
+    /** Why peers will refuse this node's certificate at the address; empty if no defect is found. */
     public Optional<String> flaw(InetAddress address, Instant now) {
         X509Certificate own = chain.get(0);
         if (now.isAfter(own.getNotAfter().toInstant())) {
@@ -150,7 +150,7 @@ public final class MutualTls {
         }
     }
 
-    /** Shakes hands as the side that has connected. The other's certificate must name its address. */
+    /** Runs the client side of the handshake. The peer's certificate must name the peer's address. */
     public SSLSocket connect(Socket connected, Address to) throws IOException {
         SSLSocket socket = (SSLSocket) sockets.createSocket(connected, to.host(), to.port(), true);
         SSLParameters parameters = socket.getSSLParameters();
@@ -159,9 +159,9 @@ public final class MutualTls {
     }
 
     /**
-     * Shakes hands as the side that has accepted. The caller closes that connection, whatever happens.
+     * Runs the server side of the handshake. The caller closes the connection, whatever happens.
      *
-     * @param consumed what was read from it already
+     * @param consumed the bytes that were already read from the connection
      */
     public SSLSocket accept(Socket accepted, InputStream consumed) throws IOException {
         SSLSocket socket = (SSLSocket) sockets.createSocket(accepted, consumed, false);

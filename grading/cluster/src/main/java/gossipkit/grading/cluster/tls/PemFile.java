@@ -26,7 +26,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A PEM file that an option names. It may hold a key, so no message has any of its content. */
+/** Reads the PEM file of a node's TLS option. The file may hold a key, so no error message quotes its content. */
 final class PemFile {
 
     private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END ", Pattern.DOTALL);
@@ -78,7 +78,7 @@ final class PemFile {
         return certificates;
     }
 
-    /** The private key, which must be of the same kind as that public one. */
+    /** The private key, which must be for the same algorithm as the given public key. */
     PrivateKey privateKey(PublicKey of) {
         MatchResult block = blocks("PRIVATE KEY").findFirst().orElseThrow(() -> wrong("it has no private key in PEM"));
         if (block.group(1).startsWith("ENCRYPTED") || block.group(2).contains("ENCRYPTED")) {
@@ -104,7 +104,7 @@ final class PemFile {
         }
     }
 
-    /** The JDK reads only PKCS #8. That is an "RSA PRIVATE KEY" or "EC PRIVATE KEY" behind the name of its algorithm. */
+    /** Wraps an "RSA PRIVATE KEY" or "EC PRIVATE KEY" as PKCS #8, the only format that the JDK reads. */
     private static byte[] asPkcs8(byte[] key, PublicKey of) {
         byte[] info = of.getEncoded();
         int start = info[1] < 0 ? 2 + (info[1] & Byte.MAX_VALUE) : 2;
@@ -112,7 +112,7 @@ final class PemFile {
         return element(SEQUENCE, VERSION_0, algorithm, element(OCTET_STRING, key));
     }
 
-    /** One value of DER, whose length takes as few bytes as possible. */
+    /** Encodes one DER element, with the shortest form of its length. */
     private static byte[] element(int tag, byte[]... parts) {
         int length = Stream.of(parts).mapToInt(part -> part.length).sum();
         ByteArrayOutputStream der = new ByteArrayOutputStream();

@@ -1,2 +1,2 @@
-/** Mutual TLS for {@code node}: reads PEM files, shakes hands, and says why a handshake fails. */
+/** Mutual TLS for {@code node}: reads PEM files, runs handshakes, and says why a handshake fails. */
 package gossipkit.grading.cluster.tls;

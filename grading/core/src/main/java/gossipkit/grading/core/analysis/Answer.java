@@ -3,7 +3,7 @@ package gossipkit.grading.core.analysis;
 import gossipkit.grading.core.engine.GuardedObject;
 import java.util.Objects;
 
-/** What a call returned, or threw. */
+/** The value that a call of a mutant or of its original returned, or the exception that it threw. */
 record Answer(Object value, Throwable thrown) {
 
     static Answer of(GuardedObject.Call<?> call) {

@@ -25,7 +25,10 @@ import net.jqwik.api.lifecycle.TryExecutionResult;
 import net.jqwik.api.lifecycle.TryExecutor;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Records a {@link Tape} of each try of one suite's run, and marks the tapes that cannot replace their try. */
+/**
+ * Records a {@link Tape} (the calls and answers) of each try while the checks run on a correct class. It marks a tape
+ * as unreplayable if the check could notice more than the recorded answers.
+ */
 final class TapeRecorder implements Suite.Interceptor {
 
     private static final Set<String> READ_ONLY_METHODS = Set.of(

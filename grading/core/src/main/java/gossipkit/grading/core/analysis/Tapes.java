@@ -22,7 +22,7 @@ import net.jqwik.api.lifecycle.TryExecutionResult;
  */
 public final class Tapes {
 
-    /** A smaller heap has no room for the tapes of swim beside a grade. */
+    /** A smaller heap cannot hold the tapes of the lab swim while a grade runs. */
     private static final long HEAP_BYTES_MIN = 500L << 20;
 
     private final long seed;
@@ -44,7 +44,7 @@ public final class Tapes {
         return !ActiveCourse.owns(lab.id()) && Runtime.getRuntime().maxMemory() >= HEAP_BYTES_MIN;
     }
 
-    /** Runs those checks, and keeps the calls of each try that passes. */
+    /** Runs the checks on the original, and records the calls of each try that passes. */
     public SuiteResult record(Suite suite, LoadedSubject original, List<CheckInfo> checks) {
         return suite.intercepted(new TapeRecorder(this), () -> suite.run(original, seed, checks, Progress.NONE));
     }

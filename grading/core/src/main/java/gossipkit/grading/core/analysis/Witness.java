@@ -5,13 +5,13 @@ import gossipkit.grading.core.result.Mismatch;
 import java.util.Optional;
 
 /**
- * How a mutant that passes all checks compares with the class that it came from. Other runs may show more.
+ * Evidence about a survivor: how the mutant's answers compare with its original's. Other runs may show more.
  *
- * @param check the id of the check whose run shows the difference; if there is none, of the check whose runs come to the
- *     mutation, or near it, most often
+ * @param check the id of the check whose run shows the difference. Without a difference, the check whose runs most
+ *     often reach the mutation, or the code near it
  * @param method the class and the method of that check
- * @param calls how many calls both have answered
- * @param run the shortest run that was found in which they answer differently
+ * @param calls the number of calls whose answers were compared
+ * @param run the shortest known run in which the two answer differently
  */
 public record Witness(String check, String method, long calls, Optional<Witness.Run> run) {
 
@@ -24,10 +24,10 @@ public record Witness(String check, String method, long calls, Optional<Witness.
      * A run whose last call the mutant and its original answer differently. All text in it is safe to print.
      *
      * @param length its number of calls
-     * @param call the last one, with the member that gets it
-     * @param answers the original's as what is expected
+     * @param call the last call, with the member that receives it
+     * @param answers the original's answer as expected, and the mutant's as found
      * @param diagram the run on the mutant up to that call, as text
-     * @param token replays it
+     * @param token the replay token of the run
      */
     public record Run(long length, String call, Optional<Mismatch> answers, Optional<String> diagram, String token) {}
 }

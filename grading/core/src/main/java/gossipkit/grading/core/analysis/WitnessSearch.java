@@ -22,10 +22,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Notes in which runs a mutant answers differently from its original, and draws the shortest. */
+/** Finds the runs in which a survivor answers differently from its original, and makes the shortest a witness. */
 final class WitnessSearch {
 
-    /** Histories that differ alike shrink to about the same run. */
+    /** More histories add little, since they shrink to about the same run. */
     private static final int HISTORIES_MAX = 8;
 
     private static final int ANSWER_CHARS_MAX = 600;
@@ -50,7 +50,7 @@ final class WitnessSearch {
         this.player = player;
     }
 
-    /** That run is played next. */
+    /** Call this before a run is played, to record its first difference. */
     void watch(Sample sample) {
         if (found.stream().filter(Found::isHistory).limit(HISTORIES_MAX).count() < HISTORIES_MAX) {
             shadow.compare(first -> found.add(new Found(sample, first.number())));
@@ -106,7 +106,7 @@ final class WitnessSearch {
         difference = null;
         shadow.compare(first -> {
             difference = first;
-            // Now, because the check may empty what it gets.
+            // Format the answers now, because the check may clear a collection that it gets.
             answers = answers(first);
             atDifference.run();
             shadow.halt();

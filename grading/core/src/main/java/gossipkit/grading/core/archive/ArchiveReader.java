@@ -28,7 +28,7 @@ import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import org.tukaani.xz.ArrayCache;
 import org.tukaani.xz.BasicArrayCache;
 
-/** Unpacks one zip, jar, 7z or tar into memory. Only an {@link UnpackHost} may do so. */
+/** Unpacks one submitted zip, jar, 7z or tar into memory. Use it only in the child process {@link UnpackHost}. */
 final class ArchiveReader {
 
     /** Other methods of compression need a library that the kit lacks, or allocate what the archive asks for. */
@@ -82,7 +82,7 @@ final class ArchiveReader {
             throw unreadable(
                     "has a header of more than " + BoundedTar.HEADER_BYTES_MAX / 1_000_000 + " MB: hand in a zip");
         } catch (IOException | RuntimeException | StackOverflowError damaged) {
-            // All of it is in memory: this is no fault of a disk.
+            // The archive is in memory, so the cause cannot be a disk error.
             boolean isUnusual = String.valueOf(damaged.getMessage()).startsWith("Unsupported compression method");
             throw unreadable(isUnusual ? UNUSUAL : "is damaged: pack your sources again");
         }
@@ -202,7 +202,7 @@ final class ArchiveReader {
             return false;
         }
         String file = pathOf(entry);
-        if (FileKinds.isLibrary(file, entry.getSize()) || climbsOut(file) || !FileKinds.isAuthored(file)) {
+        if (FileKinds.isLibrary(file, entry.getSize()) || escapesRoot(file) || !FileKinds.isAuthored(file)) {
             return false;
         }
         limit.countName(inSubject(file));
@@ -216,7 +216,7 @@ final class ArchiveReader {
 
     private void add(ArchiveEntry entry, InputStream in) throws IOException, UnpackException {
         String file = pathOf(entry);
-        // One byte more than a source may have shows that it has too many.
+        // Read one byte beyond the limit, so that an oversized source can be detected.
         files.put(
                 inSubject(file),
                 FileKinds.isArchive(file) ? limit.readAll(in) : limit.read(in, Limits.SOURCE_FILE_BYTES + 1));
@@ -226,7 +226,7 @@ final class ArchiveReader {
         return entry.getName().replace('\\', '/').replaceAll("(?<=^|/)(\\./)+", "");
     }
 
-    private static boolean climbsOut(String file) {
+    private static boolean escapesRoot(String file) {
         List<String> parts = Arrays.asList(file.split("/", -1));
         return parts.get(0).isEmpty() || parts.get(0).endsWith(":") || parts.contains("..");
     }

@@ -5,13 +5,13 @@ import java.io.IOException;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
-/** A tar whose extended headers are small. The library keeps all their fields, and applies them to each later file. */
+/** Reads a tar, and rejects large extended headers: the library applies all their fields to each later file. */
 final class BoundedTar extends TarArchiveInputStream {
 
     /** Archivers put long names and file attributes there, which need a few kilobytes. */
     static final int HEADER_BYTES_MAX = 1_000_000;
 
-    /** An extended header passes the limit. */
+    /** An extended header is larger than {@link #HEADER_BYTES_MAX}. */
     static final class HeaderTooLarge extends IOException {
         private static final long serialVersionUID = 1L;
     }

@@ -15,7 +15,7 @@ import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 import org.apache.commons.io.function.IOFunction;
 import org.tukaani.xz.SingleXZInputStream;
 
-/** What a tar, or any single file, is compressed with. The first bytes tell, whatever the file is called. */
+/** The compression formats of a submitted tar or single file. They are detected by the first bytes, not the name. */
 enum Compression {
     GZIP("1f8b", GzipCompressorInputStream::new),
     BZIP2("425a68", BZip2CompressorInputStream::new),

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Tells by its name whether a file of a submission is worth reading. */
+/** Classifies the files of a submission by name, to decide which ones to unpack and read. */
 public final class FileKinds {
 
     /** The endings of archives, including formats that the kit cannot open: their authors are told so. */
@@ -20,22 +20,20 @@ public final class FileKinds {
         return file.endsWith(".jar") && bytes > JAR_BYTES_MAX;
     }
 
-    /** Whether a file of that name is an archive. */
     public static boolean isArchive(String file) {
         return ENDING.matcher(file.toLowerCase(Locale.ROOT)).find();
     }
 
-    /** Whether that folder holds nothing that its author wrote. */
+    /** Whether the folder was made by a tool, such as Maven, git or macOS. */
     public static boolean isLeftover(String folder) {
         return folder.equals("target") || folder.equals("__MACOSX") || folder.startsWith(".");
     }
 
-    /** Whether a file of that name holds Java. */
     public static boolean isJava(String path) {
         return path.toLowerCase(Locale.ROOT).endsWith(".java");
     }
 
-    /** Whether a file of that name is worth a look: editors, browsers and mail programs change endings. */
+    /** Whether the file may be Java source. Editors, browsers and mail programs change extensions. */
     public static boolean mayBeSource(String path) {
         String file = path.substring(path.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);
         return !isArchive(file) && (file.contains(".jav") || file.endsWith(".txt") || !file.contains("."));
@@ -51,12 +49,12 @@ public final class FileKinds {
         return mayBeSource(path) || isArchive(path);
     }
 
-    /** Whether that relative path is a file that its author made. */
+    /** Whether the learner wrote the file at this relative path: it is not hidden, and not in a tool's folder. */
     public static boolean isAuthored(String path) {
         String[] parts = path.split("/");
         String[] folders = Arrays.copyOf(parts, parts.length - 1);
         String file = parts[parts.length - 1];
-        // A dot in front is also how macOS names the shadow that it keeps of a file ("._GossipProtocol.java").
+        // This also excludes the metadata files of macOS, such as "._GossipProtocol.java".
         return !file.startsWith(".") && Arrays.stream(folders).noneMatch(FileKinds::isLeftover);
     }
 }

@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import org.apache.commons.compress.PasswordRequiredException;
 
 /**
- * The list of files at the end of a 7z archive, which is compressed too. The library expands it without a limit, up to
- * 2 GB, so its size is read first.
+ * Reads the expanded size of the file list at the end of a 7z archive. The library would expand that list to up to 2
+ * GB, so {@link ArchiveReader} checks the size first.
  */
 final class SevenZipIndex {
 
@@ -28,7 +28,7 @@ final class SevenZipIndex {
     }
 
     /**
-     * To how many bytes it expands; 0 if it is not compressed.
+     * The size of the expanded index in bytes; 0 if the index is not compressed.
      *
      * @throws IOException if it is encrypted, or not laid out as archivers do it: one stream with one coder
      */
@@ -89,7 +89,7 @@ final class SevenZipIndex {
         }
     }
 
-    /** The leading one bits of the first byte count the bytes that follow; its other bits are the highest. */
+    /** Reads a 7z varint. The first byte's leading 1s count the further bytes; its other bits are the highest. */
     private long number() {
         int first = Byte.toUnsignedInt(bytes.get());
         long value = 0;

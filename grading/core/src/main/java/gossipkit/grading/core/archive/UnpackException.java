@@ -1,6 +1,6 @@
 package gossipkit.grading.core.archive;
 
-/** An upload is damaged, or holds too much. The message tells its author what to do. */
+/** A submitted archive is damaged or exceeds a limit. The message tells the learner what to do. */
 public final class UnpackException extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -7,7 +7,7 @@ import gossipkit.grading.remote.wire.Protocol;
 import java.io.IOException;
 import java.util.SortedMap;
 
-/** The process that unpacks archives for an {@link UnpackProcess}. It ends when its input does. */
+/** The main class of the child process that unpacks archives for {@link UnpackProcess}. */
 final class UnpackHost {
 
     private UnpackHost() {}

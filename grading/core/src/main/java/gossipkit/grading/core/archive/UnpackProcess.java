@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Unpacks archives in an {@link UnpackHost}, which can be killed. A few bytes can make a library allocate or compute
- * without end, where no count of files or bytes notices it. Archives that follow each other share one process.
+ * Unpacks submitted archives in a child process, {@link UnpackHost}. A tiny archive can make a library allocate or
+ * compute without end, and only a process can then be killed. Consecutive archives share one process.
  */
 public final class UnpackProcess {
 
@@ -35,7 +35,7 @@ public final class UnpackProcess {
 
     private final CpuTimeSource cpuTime;
 
-    /** Belongs to whoever takes it out: the next archive, or the timer that ends it. */
+    /** The idle process. Whoever takes it first owns it: the next archive, or the timer that closes it. */
     private AtomicReference<ChildProcess> idle = new AtomicReference<>();
 
     UnpackProcess(CpuTimeSource cpuTime) {
@@ -43,7 +43,7 @@ public final class UnpackProcess {
     }
 
     /**
-     * As {@link ArchiveReader#read}.
+     * Returns the archive's files by path, as {@link ArchiveReader#read} does.
      *
      * @param name the subject's name
      * @param path where the archive is in the subject; empty if it is the subject

@@ -16,7 +16,7 @@ public final class AwakeClock {
 
     /**
      * @param nanoTime such as {@link System#nanoTime}
-     * @param gapMax the most that counts between two readings
+     * @param gapMax the longest gap between two readings that is counted in full
      */
     public AwakeClock(LongSupplier nanoTime, Duration gapMax) {
         this.nanoTime = nanoTime;

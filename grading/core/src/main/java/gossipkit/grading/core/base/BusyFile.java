@@ -9,8 +9,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.apache.commons.io.function.IORunnable;
 
 /**
- * Windows does not move, replace or delete a file that another program has open. A virus scanner opens each new file,
- * and a killed process lets go of its files a moment later. So the kit waits for them.
+ * Retries a file operation on Windows, which cannot move, replace or delete a file that another program has open. A
+ * virus scanner opens each new file, and a killed process releases its files a moment late.
  */
 public final class BusyFile {
 

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import java.util.Optional;
 
 /**
- * A stored result: one line of JSON whose first field is a checksum. The checksum covers the name that the result is
- * stored under, so a copy of another result does not pass either. It has no secret, and so does not stop a forger.
+ * Stores a grading result as one line of JSON whose first field is a checksum. The checksum covers the name of the
+ * entry too, so a copy of another result is rejected. It uses no secret, and so does not stop a forger.
  */
 public final class Checksummed {
 

@@ -18,7 +18,7 @@ import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.Remapper;
 import org.objectweb.asm.tree.ClassNode;
 
-/** Reads and changes the kit's own class files. */
+/** Reads, renames and edits class files with ASM, and splits class names. */
 public final class ClassFiles {
 
     private ClassFiles() {}
@@ -35,7 +35,7 @@ public final class ClassFiles {
         }
     }
 
-    /** Whether a class file has a match for that regular expression, in which packages are written as {@code a/b/}. */
+    /** Whether the type's class file contains a match of the regular expression. Write packages as {@code a/b/}. */
     public static boolean refersTo(Class<?> type, String classes) {
         return Pattern.compile(classes)
                 .matcher(new String(read(type.getClassLoader(), type.getName()), StandardCharsets.ISO_8859_1))
@@ -82,7 +82,6 @@ public final class ClassFiles {
                 + name.substring(topLevel(name).length());
     }
 
-    /** The top-level class in a binary name. */
     public static String topLevel(String name) {
         return name.contains("$") ? name.substring(0, name.indexOf('$')) : name;
     }
@@ -113,7 +112,6 @@ public final class ClassFiles {
         return name.substring(0, Math.max(0, name.lastIndexOf('.')));
     }
 
-    /** A full name without its package. */
     public static String simpleName(String name) {
         return name.substring(name.lastIndexOf('.') + 1);
     }

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Says why the system refused a file. */
+/** Explains failed file operations, for error messages. */
 public final class FileErrors {
 
     /** Java has no exception type for a full disk, only the words of Linux, macOS and Windows. */
@@ -25,7 +25,7 @@ public final class FileErrors {
                         && FULL.matcher(reason(refusal)).find());
     }
 
-    /** Why no file can have that name. Java puts a question mark in place of a letter that it cannot read. */
+    /** The message for an invalid path. Java replaces each letter that it cannot decode with a question mark. */
     public static String unopenable(InvalidPathException failure) {
         String cause = failure.getInput().contains("?")
                 ? "it may have letters that the language of this system lacks. Rename it with the letters a to z"

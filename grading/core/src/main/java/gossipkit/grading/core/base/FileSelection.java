@@ -6,14 +6,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Which files of a submission were graded, and which were not. Paths are those inside the submission, safe to print.
+ * Which files of a submission were graded, for its report. Paths are relative to the submission, and safe to print.
  *
  * @param graded the file that declares the class of the lab, or else another class that the lab asks for
  * @param helpers the other files that were compiled
  * @param passedOver the first files that were not compiled, copies first
- * @param morePassedOver how many more of these there are
+ * @param morePassedOver how many further files were not compiled
  * @param notUtf8 the compiled files that are in another encoding, by the names that the compiler gives them
- * @param remarks on the compiled files, in sentences; missing in older cached grades
+ * @param remarks notes for the learner about the compiled files; null in older cached grades
  */
 public record FileSelection(
         String graded,
@@ -26,7 +26,7 @@ public record FileSelection(
     private static final int PASSED_OVER_MAX = 20;
     private static final int CHARS_MAX = 200;
 
-    /** What javac says of text that was decoded wrongly. */
+    /** The errors that javac reports for text in the wrong encoding. */
     private static final String GARBLED = ":\\d+: (illegal (character|escape|unicode)|unclosed )";
 
     /**
@@ -36,7 +36,6 @@ public record FileSelection(
      */
     public record PassedOver(String file, String reason) {
 
-        /** Makes the text safe to print. */
         public PassedOver {
             file = safe(file);
             reason = safe(reason);
@@ -53,7 +52,6 @@ public record FileSelection(
         remarks = remarks == null ? List.of() : List.copyOf(remarks);
     }
 
-    /** This selection with further remarks. */
     public FileSelection withMore(List<String> further) {
         List<String> all = Stream.concat(remarks.stream(), further.stream()).toList();
         return new FileSelection(graded, helpers, passedOver, morePassedOver, notUtf8, all);

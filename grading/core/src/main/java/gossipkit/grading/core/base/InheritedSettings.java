@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /** The system properties that the kit passes to its own child processes. A submission's process gets none of them. */
 public final class InheritedSettings {
 
-    /** Names the kit's folder. */
+    /** The path of the kit's folder. */
     public static final String HOME = "gossipkit.home";
 
     /** True if a fault is printed with its stack trace. */

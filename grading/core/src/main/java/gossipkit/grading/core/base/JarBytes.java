@@ -24,7 +24,7 @@ public final class JarBytes {
         return of(entries, Deflater.NO_COMPRESSION);
     }
 
-    /** With that level of {@link Deflater}. The bytes then depend on the JDK. */
+    /** Compresses with a level of {@link Deflater}. The bytes then depend on the JDK. */
     public static byte[] of(SortedMap<String, byte[]> entries, int level) throws IOException {
         ByteArrayOutputStream jar = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(jar)) {
@@ -50,7 +50,7 @@ public final class JarBytes {
         return entries;
     }
 
-    /** Whoever looks for classes in a package finds none if its folder is not in the jar. */
+    /** Adds an entry for each folder. Without it, a class path scan finds no classes in the package. */
     private static SortedMap<String, byte[]> withFolders(SortedMap<String, byte[]> entries) {
         SortedMap<String, byte[]> all = new TreeMap<>(entries);
         for (String path : entries.keySet()) {

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Splits Java into words, literals and signs, without comments. It accepts any text in linear time, which a
- * parser does not: it runs in the grader's own process, on files that may be broken or hostile.
+ * Splits Java source into words, literals and operators, and skips comments. Unlike a parser, it accepts any text in
+ * linear time. This matters because it runs in the grader's own process, on broken or hostile files.
  */
 public final class JavaLexer {
 
@@ -29,7 +29,6 @@ public final class JavaLexer {
     /** A token, with the index of its first character and the index after its last. */
     public record Token(String text, int start, int end) {}
 
-    /** The tokens of that source. */
     public static List<String> tokens(String text) {
         return scan(text).stream().map(Token::text).toList();
     }
@@ -156,7 +155,7 @@ public final class JavaLexer {
         } else if (first == '"' || first == '\'') {
             skipLiteral(String.valueOf(first));
         } else if (text.startsWith("++", position) || text.startsWith("--", position)) {
-            // The only signs that mean something else with a space between them.
+            // These are the only operators whose meaning changes if a space splits them.
             position += 2;
         } else {
             position++;
@@ -182,7 +181,7 @@ public final class JavaLexer {
         return text.charAt(position) == '\n' || text.charAt(position) == '\r';
     }
 
-    /** All that looks like a name in those texts, also in strings: tests may find classes by reflection. */
+    /** Every word in the sources, also inside string literals, since tests may find classes by reflection. */
     public static Set<String> words(Collection<String> texts) {
         Pattern name = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_]*");
         return texts.stream()

@@ -6,7 +6,7 @@ import java.util.Map;
 /**
  * The options that every JVM takes from the environment. The launchers follow the same rule.
  *
- * @param environment that of a process
+ * @param environment the environment variables of a process
  */
 public record JavaOptions(Map<String, String> environment) {
 
@@ -17,7 +17,7 @@ public record JavaOptions(Map<String, String> environment) {
         return new JavaOptions(System.getenv());
     }
 
-    /** The variables that tune the JVM, themselves or by a file: the kit's own collector and heap may clash with them. */
+    /** The variables with {@code -X} options or an argument file. They may clash with the kit's GC and heap. */
     public List<String> tuning() {
         return VARIABLES.stream()
                 .filter(name -> environment.getOrDefault(name, "").matches("(?s).*(-X|@).*"))

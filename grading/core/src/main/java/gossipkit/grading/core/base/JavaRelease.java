@@ -24,12 +24,11 @@ public enum JavaRelease {
         return number;
     }
 
-    /** What tells this release apart in a name or a hash. The default adds nothing, so earlier names stay valid. */
+    /** The suffix for this release in names and hashes. It is empty for the default, so older names stay valid. */
     public String suffix() {
         return this == DEFAULT ? "" : "-java" + number;
     }
 
-    /** Whether the running JDK is new enough for this release. */
     public boolean isAvailable() {
         return number <= RUNNING;
     }

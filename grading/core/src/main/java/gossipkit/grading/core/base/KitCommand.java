@@ -4,7 +4,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How the kit is called. Every text that names a command gets it from here.
+ * Formats a command line of the kit for the user's shell. Every message that names a command uses this class.
  *
  * @param launcher the script, as it is typed
  * @param shell the shell that reads the command
@@ -17,12 +17,10 @@ public record KitCommand(String launcher, Shell shell) {
     /** The system property with the folder that the user has named after {@code --course}. */
     public static final String COURSE = "gossipkit.courseOption";
 
-    /**
-     * The command as files name it. They are read on other machines, and must be the same wherever they are written.
-     */
+    /** The form for generated files. They are read on other machines, so it must not depend on this one. */
     public static final KitCommand IN_FILES = new KitCommand(SCRIPT, Shell.POSIX);
 
-    /** The command as the terminal names it. The launcher reports its shell and, in the zip, how the user called it. */
+    /** The form for the terminal. The launcher reports the user's shell and, in the zip, the path that was typed. */
     public static final KitCommand ON_TERMINAL = started(
                     System.getProperty("gossipkit.command", SCRIPT), Shell.ofUser())
             .withCourse(System.getProperty(COURSE));

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
- * Text with the values of a run in it, written so that different values look different on every terminal. The result is
- * ASCII, with Java's escapes for all else. Applying a method twice changes nothing.
+ * Formats values for failure reports, so that different values look different on every terminal. The result is ASCII,
+ * with Java escapes for other characters. Applying a method twice changes nothing.
  */
 public final class Legible {
 
@@ -33,12 +33,12 @@ public final class Legible {
 
     private Legible() {}
 
-    /** A name or a sentence: a line end in it is part of a value. */
+    /** Escapes a name or a sentence. A line break in it counts as part of a value, and is escaped too. */
     public static String line(String text) {
         return escaped(OUTER_SPACE, characters(text));
     }
 
-    /** A sentence that a drawing may follow. The lines of the drawing keep their spaces. */
+    /** Escapes a sentence on the first line, and a diagram on any further lines. The diagram keeps its spaces. */
     public static String block(String text) {
         String[] lines = text.split("\n", -1);
         for (int i = 0; i < lines.length; i++) {

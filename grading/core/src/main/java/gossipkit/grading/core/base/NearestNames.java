@@ -8,14 +8,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 
-/** What someone may have meant by a name that does not exist. */
+/** Suggests known names for a misspelt one, for "did you mean" messages. */
 public final class NearestNames {
 
     private static final int SHOWN = 3;
 
     private NearestNames() {}
 
-    /** The end of a sentence that names the nearest ones: {@code "; did you mean a or b?"}. */
+    /** A message suffix with the nearest known names: {@code "; did you mean a or b?"}. */
     public static String suggest(String name, List<String> known) {
         List<String> nearest = known.stream()
                 .sorted(Comparator.comparingInt((String candidate) -> distance(name, candidate))
@@ -26,7 +26,7 @@ public final class NearestNames {
     }
 
     /**
-     * The end of a sentence that names the nearest one if it may be a typo, and else all.
+     * A message suffix with the nearest known name if this may be a typo, or else with all known names.
      *
      * @param lead the words before the list of all, such as {@code the labs are}
      */
@@ -36,7 +36,7 @@ public final class NearestNames {
                 .orElse("; " + lead + " " + String.join(", ", known) + ".");
     }
 
-    /** The nearest one, if it is near enough for a typo. */
+    /** The nearest known name, if it is close enough for a typo. */
     public static Optional<String> typoOf(String name, Collection<String> known) {
         ToIntFunction<String> distance = one -> distance(name.toLowerCase(Locale.ROOT), one.toLowerCase(Locale.ROOT));
         return known.stream()
@@ -45,8 +45,8 @@ public final class NearestNames {
     }
 
     /**
-     * As {@link #typoOf}, but stricter, since the names of different people are often alike. It allows one slip, and two
-     * in a long name. Two swapped letters are one slip.
+     * As {@link #typoOf}, but stricter, since the names of different people are often alike. It allows one edit, and
+     * two in a long name. Swapping two adjacent letters is one edit.
      */
     public static Optional<String> misspelt(String name, Collection<String> known) {
         ToIntFunction<String> slips = one -> isSwapped(name, one) ? 1 : distance(name, one);
@@ -63,7 +63,7 @@ public final class NearestNames {
                         one.substring(0, first) + one.charAt(first + 1) + one.charAt(first) + one.substring(first + 2));
     }
 
-    /** How many letters to insert, delete or replace to turn one name into the other. */
+    /** The Levenshtein distance. */
     private static int distance(String from, String to) {
         int[] row = new int[to.length() + 1];
         for (int column = 0; column < row.length; column++) {

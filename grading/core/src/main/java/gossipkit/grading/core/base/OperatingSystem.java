@@ -7,7 +7,6 @@ public enum OperatingSystem {
     /** macOS, and the rest of the Unix family. */
     OTHER;
 
-    /** Whether the kit runs on this one now. */
     public boolean isCurrent() {
         String name = System.getProperty("os.name");
         return this == (name.equals("Linux") ? LINUX : name.startsWith("Windows") ? WINDOWS : OTHER);

@@ -4,7 +4,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** Permissions that keep other users out. Windows has none of this kind: a file gets the rights of its folder. */
+/** POSIX permissions that let only the owner use a file. On Windows a file gets the rights of its folder instead. */
 public final class OwnerOnly {
 
     private OwnerOnly() {}

@@ -8,10 +8,9 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The natural order of paths ignores case on Windows, and so would change reports and checksums. */
+/** Sorts and names paths alike on every system. Windows ignores case, which would change reports and checksums. */
 public final class PathOrder {
 
-    /** The same order on every system. */
     public static final Comparator<Path> PORTABLE = Comparator.comparing(PathOrder::withSlashes);
 
     private PathOrder() {}

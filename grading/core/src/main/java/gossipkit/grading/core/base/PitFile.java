@@ -15,16 +15,15 @@ import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /**
- * PIT's {@code mutations.xml}.
+ * The parsed {@code mutations.xml}, in which PIT reports the result of each mutation.
  *
  * @param entries in PIT's order, which depends on its threads
  */
 public record PitFile(List<Entry> entries, FileTime written) {
 
-    /** One mutation. */
     public record Entry(Element element) {
 
-        /** PIT's word for what came of it, such as {@code KILLED}. */
+        /** PIT's result, such as {@code KILLED}. */
         public String status() {
             return element.getAttribute("status");
         }

@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** A search in a directed graph. */
+/** Finds the reachable nodes of a directed graph by breadth-first search. */
 public final class Reachable {
     private Reachable() {}
 
-    /** The nodes of the start, and all that edges lead to from them. */
+    /** The start nodes, and all nodes that can be reached from them. */
     public static <T> Set<T> from(Collection<T> start, Function<T, Collection<T>> successors) {
         Set<T> reached = new LinkedHashSet<>();
         Deque<T> next = new ArrayDeque<>(start);

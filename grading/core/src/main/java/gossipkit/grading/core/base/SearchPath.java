@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 public record SearchPath(String folders) {
 
-    /** Windows leaves these out of a program's name. */
+    /** The extensions of programs, which a Windows command omits. */
     private static final List<String> ENDINGS = File.separatorChar == '/' ? List.of("") : List.of(".exe", ".cmd");
 
     public static SearchPath ofThisProcess() {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** The rules by which a shell reads a command. */
+/** Quotes and wraps the commands that the kit prints, so that the user can paste them into a shell. */
 public enum Shell {
     /** bash and zsh, also Git Bash on Windows. */
     POSIX("(?![~=])[A-Za-z0-9_./:=+@,~-]+") {
@@ -40,7 +40,7 @@ public enum Shell {
             return '"' + text.replace("\"", "\"\"").replaceFirst("\\\\+$", "$0$0") + '"';
         }
 
-        /** PowerShell takes a line that begins with a quote for a text, so the quote opens after the first folder. */
+        /** PowerShell reads a leading quote as a string, not a command, so the quote opens after the first folder. */
         @Override
         String program(String path) {
             String own = path.replace('/', '\\');
@@ -73,11 +73,11 @@ public enum Shell {
         return plain.matcher(safe).matches() ? safe : quoted(safe);
     }
 
-    /** A command in lines of that width, which can be pasted together; none if that is not possible. */
+    /** Wraps a command into lines of that width that still run when pasted; empty if the shell cannot do that. */
     public abstract List<String> lines(String command, int columns);
 
     abstract String quoted(String text);
 
-    /** The first word of a command. */
+    /** Quotes a program's path as the first word of a command. */
     abstract String program(String path);
 }

@@ -17,13 +17,13 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
-/** Reduces sources to what can decide a grade, so that a hash of them ignores comments, layout and unused files. */
+/** Normalises the sources of checks for fingerprints, so that a hash ignores comments, layout and unused files. */
 public final class SourceCode {
 
-    /** Starters, cards, which are hashed by their values, and what editors leave behind. */
+    /** Starters, editors' temporary files, and {@code lab.yaml}, whose values are hashed separately. */
     private static final Pattern LEFT_OUT = Pattern.compile(
             "gossipkit/exercise/.*|gossipkit/tests/[a-z]+/lab\\.yaml|.*/(package-info\\.java|\\.[^/]*|[^/]*~)");
-    /** The code of vivas, debriefs and simulations, and pages and pictures, count only if a check uses them. */
+    /** Files that count only if a check uses them: pages, pictures, and code for vivas, debriefs and simulations. */
     private static final Pattern OPTIONAL = Pattern.compile(
             "gossipkit/(?:.*/)?(?=(?:viva|debrief|simulation)/|tests/Experiments\\.)(\\w+)/(\\w+)\\.java"
                     + "|.*\\.(md|html|png|svg|jpe?g|gif)");
@@ -35,10 +35,10 @@ public final class SourceCode {
 
     private SourceCode() {}
 
-    /** Those of the files that can decide a grade, each in its reduced form. The keys are their paths in a jar. */
+    /** The files that can affect a grade, each in its normalised form. The keys are their paths in a jar. */
     public static SortedMap<String, String> of(Map<String, byte[]> files) {
         SortedMap<String, String> code = new TreeMap<>();
-        // For each file that may be unused: the words of which a source must have all to use it.
+        // For each file that may be unused: the words that a source must all contain to count as using it.
         Map<String, List<String>> unused = new TreeMap<>();
         files.forEach((path, content) -> {
             Matcher optional = OPTIONAL.matcher(path);
@@ -72,7 +72,6 @@ public final class SourceCode {
         return words;
     }
 
-    /** A hash of files, by their names and texts. */
     public static String hash(SortedMap<String, String> files) {
         Sha256 hash = new Sha256();
         files.forEach((path, text) -> hash.addPart(path).addPart(text));
@@ -107,7 +106,7 @@ public final class SourceCode {
         }
     }
 
-    /** The tokens of a Java source, followed by the imports that it uses, in the order of the alphabet. */
+    /** The tokens of a Java source, followed by the imports that it uses, sorted. */
     public static String ofJava(String source) {
         List<String> body = new ArrayList<>();
         List<List<String>> imports = new ArrayList<>();

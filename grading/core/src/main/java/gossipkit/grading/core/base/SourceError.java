@@ -3,7 +3,7 @@ package gossipkit.grading.core.base;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** An error with its place. The file is empty, and the line 0, where they are not known. */
+/** An error in a source file. The file is empty and the line is 0 if they are unknown. */
 public record SourceError(String file, int line, String text) {
 
     public static SourceError of(String text) {

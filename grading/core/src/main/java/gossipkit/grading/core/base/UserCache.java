@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** The kit's folder among the caches of the user. {@code grading/kit} follows the same rules. */
+/** Finds the kit's folder in the user's cache directory. The launcher {@code grading/kit} follows the same rules. */
 public final class UserCache {
 
     private UserCache() {}
@@ -15,7 +15,7 @@ public final class UserCache {
         return folder(System.getenv(), System.getProperty("os.name"));
     }
 
-    /** That folder of a cache, or a temporary one if it cannot be written. */
+    /** Creates and returns the folder, or a temporary folder if it cannot be written. */
     public static Path writable(Path cache) {
         try {
             return Files.isWritable(Files.createDirectories(cache)) ? cache : TemporaryFolder.untilExit("cache");

@@ -29,8 +29,8 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Lets tests call a method or constructor that a submission declares with other types than the reference, such as
- * {@code Collection} for {@code List}, or {@code long} for {@code int}. It adds the missing one, which converts and calls.
+ * Adds bridge methods to a submission, so that tests compiled against the reference can call it although its types
+ * differ, such as {@code Collection} for {@code List}. A stub here is a reference class without code.
  */
 final class Bridges {
     private static final List<Class<?>> NUMBERS =
@@ -45,14 +45,14 @@ final class Bridges {
         this.loader = new TestLoader(declarations, LinkedClasses.NONE, Optional.empty());
     }
 
-    /** Removes the methods that the submission has nothing for. A test must not take a linkage error for its answer. */
+    /** Removes the methods that the submission lacks, or a test could accept a linkage error as its exception. */
     void removeMissing(ClassNode stub) {
         stub.methods = stub.methods.stream()
                 .filter(wanted -> target(stub, wanted).isPresent())
                 .toList();
     }
 
-    /** Returns the submission's class for that stub, with a bridge for each method that the tests call and it lacks. */
+    /** Returns the submission's class file, with a bridge for each missing method of the stub that the tests call. */
     byte[] addTo(byte[] classFile, ClassNode stub, Collection<byte[]> tests) {
         return ClassFiles.edited(
                 classFile,
@@ -131,7 +131,7 @@ final class Bridges {
                 && (wanted.returnType() == void.class || result != void.class && converts(result, wanted.returnType()));
     }
 
-    /** By widening, boxing, unboxing or a cast: none of them changes a value. */
+    /** Whether widening, boxing, unboxing or a cast converts the type. None of these changes a value. */
     private static boolean converts(Class<?> from, Class<?> to) {
         MethodType boxed = MethodType.methodType(to, from).wrap();
         return boxed.returnType().isAssignableFrom(boxed.parameterType(0))

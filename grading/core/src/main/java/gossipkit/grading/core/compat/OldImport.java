@@ -27,8 +27,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads a lab that release 1.2.0 or 1.3.0 has imported as a project. These releases moved all classes into packages of
- * the kit, and put stubs beside the tests. The stubs are left out, and the rest moves into one package.
+ * Reads a lab that release 1.2.0 or 1.3.0 imported, and converts it to today's project layout. Those releases moved all
+ * classes into the kit's packages, and put stubs beside the tests. The conversion drops the stubs, and moves the rest
+ * into one package.
  */
 public final class OldImport {
 
@@ -108,8 +109,8 @@ public final class OldImport {
     }
 
     /**
-     * Whether an exercise that was written in no package must return there. It does so only if its tests would notice,
-     * because submissions may import members of their own classes, which Java allows only in a package.
+     * Whether the tests depend on class names, so that the lab must move back to the default package. Other labs stay
+     * in a package, because Java cannot import the members of a class in the default package.
      */
     private boolean dependsOnFullNames() {
         Pattern nameInText = Pattern.compile("\"(class )?(" + anyType() + ")[#$@:]");
@@ -140,7 +141,7 @@ public final class OldImport {
         sources.withHiddenChecks(lab, hidden);
     }
 
-    /** For {@code Class.forName("shop.model.Cart")} and {@code @MethodSource("shop.test.Samples#carts")}. */
+    /** Renames classes in strings, such as {@code Class.forName("shop.model.Cart")} or in {@code @MethodSource}. */
     private String withNamesInStrings(String text, ProjectOutline outline) {
         String moved = text;
         for (String old : outline.otherPackages()) {

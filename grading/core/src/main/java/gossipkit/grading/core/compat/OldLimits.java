@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Up to release 1.5.0, a {@code limitFactor} above what the reference needs made a lab strict. */
+/** Infers {@code strictLimits} for a {@code lab.yaml} of release 1.5.0 or earlier, which lacks that key. */
 public final class OldLimits implements Strictness {
 
     /** Whether the lab's {@code limitFactor} is above what its reference needs. A factor of 1 never is. */

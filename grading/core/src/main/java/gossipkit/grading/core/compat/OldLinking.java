@@ -49,12 +49,12 @@ public final class OldLinking implements Rerun {
         return second.ending().kind() == Kind.PASSED || explainsMore ? second : first;
     }
 
-    /** A crash outside the submission's lines means a declaration that does not fit, which javac explains better. */
+    /** A crash outside the submission's code comes from a mismatched declaration, which javac explains better. */
     private static boolean showsBug(Ending ending) {
         return ending.kind() == Kind.FAILED || ending.kind() == Kind.CRASHED && ending.line() > 0;
     }
 
-    /** Empty if a second run would be the same as the first, or is not possible. */
+    /** The subject with tests compiled against the reference; empty if that changes nothing or is impossible. */
     private static Optional<CompiledSubject> againstReference(CompiledSubject subject) {
         SortedMap<String, byte[]> stubs = subject.lab().project().allDeclarations();
         stubs.keySet().retainAll(subject.classes().keySet());
@@ -100,7 +100,7 @@ public final class OldLinking implements Rerun {
         return all;
     }
 
-    /** javac copies a constant into the test, which must not check the reference's value. */
+    /** Gives the stub the submission's fields. javac inlines constants, so a test would see the reference's values. */
     private static void copyFields(CompiledSubject subject, ClassNode stub) {
         List<FieldNode> own = fields(stub.name, subject, new HashSet<>()).toList();
         List<FieldNode> kept = new ArrayList<>();
@@ -126,7 +126,7 @@ public final class OldLinking implements Rerun {
                 type.fields.stream(), parents.filter(seen::add).flatMap(parent -> fields(parent, subject, seen)));
     }
 
-    /** A class without members if it is not the subject's. */
+    /** Parses a class of the subject; an empty node if the subject has no such class. */
     private static ClassNode parse(String internalName, CompiledSubject subject) {
         byte[] classFile = subject.classes().get(internalName.replace('/', '.'));
         return classFile == null ? new ClassNode() : ClassFiles.parse(classFile);

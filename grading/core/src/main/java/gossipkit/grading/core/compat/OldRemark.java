@@ -2,7 +2,7 @@ package gossipkit.grading.core.compat;
 
 import java.util.Optional;
 
-/** Reads a remark in the {@code final.csv} of a release that kept no record of its exports. */
+/** Recovers what was exported to the gradebook from a remark in {@code final.csv}. Older releases kept no record. */
 public final class OldRemark {
 
     private OldRemark() {}

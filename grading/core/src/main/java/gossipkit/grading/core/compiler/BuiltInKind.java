@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** A lab that was written for the kit. Its checks call one class through an interface. */
+/** Compiles, gates and loads subjects of a lab that is not imported. Its checks call one class through an interface. */
 record BuiltInKind(Lab lab) implements LabKind {
 
     @Override
@@ -42,7 +42,7 @@ record BuiltInKind(Lab lab) implements LabKind {
         SortedMap<String, byte[]> classes = javac.compile(
                 sources,
                 files -> MemoryFiles.vocabularyOnly(files, lab),
-                // Before the types are resolved: in the wrong package every one of them may be an error.
+                // Check the package before types are resolved: in the wrong package, every type may cause an error.
                 units -> packageName.set(SubjectPackage.of(sources, units)),
                 messages);
         return new CompiledSubject(sources.name(), lab, packageName.get(), classes);

@@ -12,9 +12,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Sources in which each file without a package line has got that of its lab. Lines keep their numbers.
+ * A learner's sources, after each file without a package line was moved into the lab's package. Lines keep their
+ * numbers.
  *
- * @param remarks a sentence for each such file, safe to print
+ * @param remarks a note to the learner for each moved file, safe to print
  */
 public record DefaultPackage(SortedMap<String, String> files, List<String> remarks) {
 

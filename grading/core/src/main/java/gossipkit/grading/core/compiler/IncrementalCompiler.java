@@ -43,7 +43,7 @@ public final class IncrementalCompiler {
     }
 
     /**
-     * Compiles those sources, without checking them for forbidden code. Empty if all files must be compiled again.
+     * Compiles an edited copy, without the gate. Empty if the edit needs a full compilation.
      *
      * @param edited may lack files that its other files do not use, such as those of a bonus
      */

@@ -20,7 +20,7 @@ import java.util.function.Function;
 /** How the subjects of a lab are recognised, compiled, gated and loaded. The defaults are those of a built-in lab. */
 public interface LabKind {
 
-    /** The service that gives an imported lab its kind. */
+    /** The service that creates the {@link LabKind} of an imported lab. */
     interface Factory extends Function<Lab, LabKind> {}
 
     static LabKind of(Lab lab) {
@@ -29,17 +29,17 @@ public interface LabKind {
 
     Lab lab();
 
-    /** Whether the lab's class belongs into that package. */
+    /** Whether the lab's class may be in this package. */
     default boolean accepts(String packageName) {
         return SubjectPackage.isAccepted(lab(), packageName);
     }
 
-    /** The files in the packages in which they are compiled. */
+    /** The files, after they are moved into the packages in which they are compiled. */
     default SortedMap<String, String> moved(SortedMap<String, String> files) {
         return DefaultPackage.move(lab(), files).files();
     }
 
-    /** What their author is told about that move. */
+    /** The notes that tell the learner what {@link #moved} has changed. */
     default List<String> remarksOnMove(SortedMap<String, String> files) {
         return DefaultPackage.move(lab(), files).remarks();
     }
@@ -106,10 +106,10 @@ public interface LabKind {
         compile(javac, sources, messages);
     }
 
-    /** What is forbidden in a subject, and not behind a trap. */
+    /** The uses of forbidden code that the gate has not replaced with a trap, which throws when reached. */
     List<Violation> violations(CompiledSubject compiled);
 
-    /** The subject with substitutes and traps in place of forbidden code. */
+    /** The subject after the gate has replaced its forbidden code. */
     CompiledSubject gated(CompiledSubject compiled) throws Ungradable;
 
     /** Loads a subject into this process, without running any of it. */

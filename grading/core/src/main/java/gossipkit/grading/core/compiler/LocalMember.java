@@ -8,12 +8,11 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 
 /**
- * An object of a compiled subject in this process. As in a host, each call sees the member's own static fields, and
- * fails if it has reached forbidden code.
+ * Calls one object of a subject in the grader's own process. As in the sandbox, each call sees the member's own static
+ * fields, and fails if it has reached forbidden code.
  *
- * @param object the object
- * @param statics its static fields
- * @param submission its classes
+ * @param statics this member's copy of the static fields
+ * @param submission the loader of the subject's classes
  */
 public record LocalMember(Object object, Statics statics, SubmissionLoader submission) implements InvocationHandler {
 

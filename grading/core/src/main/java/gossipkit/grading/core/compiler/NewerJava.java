@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Recognises errors that come from a newer Java than the lab's, where compiling for that release cannot tell. */
+/** Recognises compile errors that come from using a newer Java than the lab's, even if this JDK lacks that release. */
 final class NewerJava {
     /** javac names what it cannot find, and where it has looked. */
     private static final Pattern MISSING = Pattern.compile(
@@ -28,7 +28,7 @@ final class NewerJava {
     private NewerJava() {}
 
     /**
-     * What an error needs, such as {@code getFirst needs Java 21}.
+     * The cause of an error, such as {@code getFirst needs Java 21}; empty if it is not recognised.
      *
      * @param message as javac writes it in English
      * @param line the line of source with the error

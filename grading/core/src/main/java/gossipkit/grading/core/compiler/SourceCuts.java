@@ -22,8 +22,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Sources from which the smallest part around each compile error is cut, so that the rest can run. The body of a method
- * becomes a trap; another member, or else the file, is removed. Lines keep their numbers.
+ * Cuts the smallest part around each compile error out of test sources, so that the other tests can run. A broken
+ * method body becomes a trap, which throws when reached. Any other broken member, or else the whole file, is removed.
+ * Lines keep their numbers.
  */
 public final class SourceCuts {
 
@@ -54,7 +55,7 @@ public final class SourceCuts {
         return new SourceCuts(files, false, reasons);
     }
 
-    /** For a teacher's code. No cut may weaken a test, so a member that works without being named takes its class with it. */
+    /** For an instructor's tests. No cut may weaken a test, so removing an implicit member removes its class too. */
     public static SourceCuts ofChecks(SortedMap<String, String> files, Function<Located, String> reasons) {
         return new SourceCuts(files, true, reasons);
     }
@@ -78,7 +79,7 @@ public final class SourceCuts {
         return members.without(names);
     }
 
-    /** What is left, by path. */
+    /** The remaining sources, by path. */
     public SortedMap<String, String> files() {
         return files;
     }
@@ -92,7 +93,7 @@ public final class SourceCuts {
         return removed;
     }
 
-    /** Cuts out what has those errors, and returns whether any of them is in these sources. */
+    /** Cuts out the code that has the errors. Returns false if no error is in these sources. */
     public boolean cut(List<Located> errors) {
         rounds++;
         Map<String, List<Located>> byFile = errors.stream()
@@ -106,7 +107,7 @@ public final class SourceCuts {
         return !byFile.isEmpty();
     }
 
-    /** The use of a member that an earlier round has removed fails for that member's reason. */
+    /** If the error is the use of a member that an earlier round removed, returns the reason for that removal. */
     private String reason(Located error, Map<String, String> earlier) {
         String reason = error.unknownName()
                 .map(earlier::get)
@@ -120,7 +121,7 @@ public final class SourceCuts {
         SourceMembers members = new SourceMembers(file);
         StringBuilder text = new StringBuilder(file.getCharContent(true));
         List<Located> left = ofChecks ? errors : blankUnknownLabels(text, errors, members);
-        // From the end, so that the positions of the others stay right.
+        // Cut from the end, so that the positions of earlier members stay valid.
         SortedMap<Member, Located> broken = new TreeMap<>(
                 Comparator.comparingInt((Member member) -> member.span().start())
                         .reversed());
@@ -144,7 +145,7 @@ public final class SourceCuts {
         files.put(file.fileName(), text.toString());
     }
 
-    /** Editors import labels such as {@code @NotNull} from libraries that the kit lacks. Returns the other errors. */
+    /** Blanks annotations such as {@code @NotNull} from libraries that the kit lacks. Returns the other errors. */
     private static List<Located> blankUnknownLabels(StringBuilder text, List<Located> errors, SourceMembers members) {
         List<Integer> unknown = errors.stream()
                 .filter(error -> error.unknownName().isPresent())

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The class of a lab as far as a compiler needs it. Unlike the reference, it is also there in a learner's kit. */
+/** Generates a stub of a lab's class that only has to compile. It takes the reference's place, also in a handout. */
 public final class StandIn {
 
     private StandIn() {}
@@ -27,7 +27,7 @@ public final class StandIn {
                 new TreeMap<>(Map.of(lab.exercise().file(), LabKind.of(lab).standIn())));
     }
 
-    /** What becomes of a subject if the compiler fails on the stand-in too: that says nothing about the subject. */
+    /** The grader error for a subject when even the stub does not compile, so that the subject is not to blame. */
     public static Ungradable failed(SubjectSources subject, String problem) {
         return new Ungradable(
                 Verdict.GRADER_ERROR,

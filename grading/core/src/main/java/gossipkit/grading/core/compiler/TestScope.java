@@ -17,11 +17,11 @@ public interface TestScope {
 
     /** The sources that are compiled with the tests, in place of the class under test. */
     default Map<String, String> standIns() {
-        // No path of a learner has an empty folder name.
+        // The double slash prevents a clash with the path of a learner's file.
         return Map.of("kit//" + lab().exercise().file(), StandIn.source(lab()));
     }
 
-    /** Where a learner finds the methods that tests may call. */
+    /** The name of the API that tests may call, for error messages. */
     default String nameOfApi() {
         return lab().exercise().type().getSimpleName();
     }
@@ -31,7 +31,7 @@ public interface TestScope {
         return false;
     }
 
-    /** A class of the tests, with the effects that are simulated for it. */
+    /** Rewrites a test class to use simulated effects, such as the clock. */
     default byte[] simulated(byte[] classFile) {
         return Simulated.CLOCK.in(classFile);
     }
@@ -42,7 +42,7 @@ public interface TestScope {
         return Simulated.CLOCK.allowedBy(Gate.forTests(lab().vocabulary(), types, Trap.class));
     }
 
-    /** The lab's classes beside those tests. The gate needs them only to know what they declare and inherit. */
+    /** The lab's classes that the gate must see with the tests, only to know what they declare and inherit. */
     default SortedMap<String, byte[]> classesBeside(Map<String, byte[]> tests) {
         return new TreeMap<>();
     }

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import javax.tools.ToolProvider;
 
-/** Compiles many of the kit's own implementations of one lab in one run of javac, each in a package of its own. */
+/** Compiles many trusted implementations of a lab, such as its mutants, in one javac run. Each gets its own package. */
 public final class TrustedCompiler {
 
     /** javac holds all trees in memory until it has finished. */
@@ -66,7 +66,7 @@ public final class TrustedCompiler {
         SortedMap<String, byte[]> classes = compile(new SubjectSources("an implementation of the kit", lab, files));
         List<CompiledSubject> compiled = new ArrayList<>();
         for (int i = 0; i < group.size(); i++) {
-            // A slash is the character after the dot.
+            // '/' follows '.' in ASCII, so this range holds exactly the classes of the package.
             compiled.add(new CompiledSubject(
                     group.get(i).name(), lab, packageOf(i), classes.subMap(packageOf(i) + ".", packageOf(i) + "/")));
         }

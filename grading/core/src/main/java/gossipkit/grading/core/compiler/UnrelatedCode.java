@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds the tests that never use the lab's classes, although their file does. It follows names through the sources,
- * since the tests of another lab do not compile here. A mistake costs no points: such a test still runs, after the others.
+ * Finds a learner's tests that never use this lab's classes, such as tests of another lab in the same file. It follows
+ * names in the sources, since such tests do not compile here. A misjudged test still runs, after the others.
  */
 final class UnrelatedCode {
 
@@ -84,7 +84,7 @@ final class UnrelatedCode {
         }
     }
 
-    /** A fixture or a constructor is used with its class, and with each field of its file that it may set. */
+    /** The names that lead to this code. A fixture or constructor is reached by its class and the fields it sets. */
     private Stream<String> namesLeadingTo(Code code, Set<String> fields) {
         String name = code.member().name();
         if (code.member().test().isPresent()) {

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Removes the imports that javac refuses. Editors add them by mistake, and they compile on the author's machine. The next
- * run of javac shows whether they were unused: the text cannot tell that of a star, or of a name that a variable has too.
+ * Removes a learner's imports that do not compile in the grader; editors add them by mistake. The next javac run shows
+ * whether they were unused, which the text alone cannot show for a wildcard or an ambiguous name.
  */
 public final class UnusedImports {
     private static final int REMARKS_MAX = 10;
@@ -60,7 +60,7 @@ public final class UnusedImports {
         return edited.toString();
     }
 
-    /** Empty unless the words are a well-formed import: a syntax error compiles nowhere. */
+    /** The imported name; empty if the import is malformed, since a syntax error must not be forgiven. */
     private static String importedBy(List<String> words) {
         int start = JavaLexer.at(words, 1).equals("static") ? 2 : 1;
         List<String> parts = JavaLexer.dottedName(words, start);
@@ -102,7 +102,7 @@ public final class UnusedImports {
         return Character.isUpperCase(name.charAt(0)) || simpleNames.contains(name) || simpleNames.contains("*");
     }
 
-    /** A sentence for each of the first removed imports, safe to print. They are true once the files compile. */
+    /** A note for each of the first removed imports, safe to print. Show them only if the files then compile. */
     public List<String> remarks() {
         return remarks.stream().limit(REMARKS_MAX).toList();
     }

@@ -9,8 +9,8 @@ import java.util.Properties;
 import java.util.stream.Stream;
 
 /**
- * The course on the class path of this process, if there is one. So each process that the kit starts with its own class
- * path has the same course. A handout has the settings and the labs of its course in its own jars, and no folder.
+ * Reads the course that is on this process's class path, if there is one. Child processes inherit the class path, and
+ * so the course. A handout has the course's settings and labs in its jars, but no course folder.
  */
 public final class ActiveCourse {
 
@@ -34,17 +34,17 @@ public final class ActiveCourse {
         return path(FOLDER).map(CourseFolder::new);
     }
 
-    /** The text of its {@code course.yaml}. */
+    /** The text of {@code course.yaml}. */
     public static Optional<String> settings() {
         return text(SETTINGS);
     }
 
-    /** The jar with the vocabularies of its own labs. */
+    /** The jar with the API types of the course's own labs. */
     public static Optional<Path> vocabularies() {
         return path(VOCABULARIES);
     }
 
-    /** The jar with the checks that it adds, and with the checks and cards of its own labs. */
+    /** The jar with the course's added checks, and the checks and {@code lab.yaml} of its own labs. */
     public static Optional<Path> checks() {
         return path(CHECKS);
     }
@@ -68,7 +68,7 @@ public final class ActiveCourse {
         return Optional.ofNullable(ENTRIES.getProperty(SHARED));
     }
 
-    /** Whether that class was compiled from its sources. */
+    /** Whether the class was compiled from the course's sources. */
     public static boolean has(Class<?> type) {
         return !classes().isEmpty()
                 && type.getClassLoader() == ActiveCourse.class.getClassLoader()

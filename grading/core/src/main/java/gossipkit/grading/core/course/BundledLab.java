@@ -3,7 +3,7 @@ package gossipkit.grading.core.course;
 import gossipkit.grading.core.base.JavaRelease;
 import java.util.SortedMap;
 
-/** A lab of a course that is built into a jar of its own, with its hidden checks. */
+/** An imported lab of a course. It is built into a jar of its own, with its hidden checks. */
 public interface BundledLab {
 
     /** The text of its {@code lab.yaml}. */
@@ -12,11 +12,11 @@ public interface BundledLab {
     /** The sources of its reference, by the names that mutants use. */
     SortedMap<String, String> reference();
 
-    /** A hash of the files that decide its grades, without the card. */
+    /** A hash of the files that decide its grades, without {@code lab.yaml}. */
     String hash(boolean withHiddenChecks);
 
     /**
-     * Compiles it, and returns the entries of its jar.
+     * Compiles the lab, and returns the entries of its jar.
      *
      * @throws gossipkit.grading.core.base.UsageError with the file and the line of the first mistake
      */

@@ -33,9 +33,8 @@ import java.util.function.Function;
 import org.apache.commons.io.FilenameUtils;
 
 /**
- * Turns a course into three jars: its vocabularies, its checks, and its settings; and one for each imported lab.
- * Each is named by a hash of what it is
- * made from, so an edit never changes a jar that another command is using, and only an edit of sources compiles.
+ * Builds a course into cached jars: one each for its API types, checks and settings, and one for each imported lab. A
+ * jar is named by a hash of its inputs, so an edit never changes a jar that another command is using.
  */
 public final class CourseBuild {
 
@@ -51,11 +50,11 @@ public final class CourseBuild {
     }
 
     /**
-     * What a kit must have to compile a course.
+     * The facts about the kit that are needed to compile a course.
      *
      * @param classPath without any course
      * @param labs the names of its labs
-     * @param hash another one for each kit whose classes differ
+     * @param hash changes whenever the kit's classes change
      */
     public record Kit(List<Path> classPath, List<String> labs, String hash) {}
 
@@ -63,7 +62,7 @@ public final class CourseBuild {
      * The jars to add to the class path.
      *
      * @param cache where to keep them. If it cannot be written, they last as long as this process
-     * @param imports reads an own lab, if it is an imported one
+     * @param imports reads a lab of the course; empty if the lab is not imported
      * @throws UsageError if a file of the course is out of place or does not compile
      */
     public static List<Path> jars(
@@ -82,7 +81,7 @@ public final class CourseBuild {
         }
     }
 
-    /** A jar with nothing but the place of a course, for a command that must run although its labs do not build. */
+    /** A jar that holds only the course's path, for a command that must run even if the labs do not build. */
     public static List<Path> placeOnly(CourseFolder course, Path cache) {
         new CourseLayout(course, List.of()).requireCourse();
         try {
@@ -134,7 +133,7 @@ public final class CourseBuild {
         return jars;
     }
 
-    /** Of two classes with one name, a batch would run the kit's, and a handout would get the course's. */
+    /** If a name clashed, a batch would run the kit's class, but a handout would get the course's. */
     private void requireNewNames(String lab, Set<String> compiled, Kit kit) throws IOException {
         Set<String> paths = new TreeSet<>(compiled);
         paths.removeIf(path -> !path.matches("gossipkit/tests/" + lab + "/[^/$]+"));
@@ -149,7 +148,7 @@ public final class CourseBuild {
         }
     }
 
-    /** A handout has no hidden check, and maybe no other lab. Class files do not show each use, so this asks javac. */
+    /** A handout has no hidden checks, and maybe no other lab. Class files omit some uses, so this asks javac. */
     private static void requireSelfContained(
             String lab, CourseSources sources, Kit kit, Function<String, JavaRelease> releaseOfLab) throws IOException {
         List<Source> visible = sources.checks().stream()
@@ -228,7 +227,7 @@ public final class CourseBuild {
         index.setProperty(ActiveCourse.FOLDER, course.root().toString());
         StringWriter text = new StringWriter();
         index.store(text, null);
-        // Without the comment, which is the time.
+        // Skip the first line, which is a timestamp.
         return String.join("\n", text.toString().lines().skip(1).sorted().toList());
     }
 
@@ -252,7 +251,7 @@ public final class CourseBuild {
             Files.write(unfinished, JarBytes.of(entries));
             Files.move(unfinished, jar, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            // Windows does not replace the same jar of another command that was quicker.
+            // Another command may have written the same jar first, and Windows refuses to replace it.
             if (!Files.exists(jar)) {
                 throw e;
             }

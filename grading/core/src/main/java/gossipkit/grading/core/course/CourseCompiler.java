@@ -30,7 +30,7 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
-/** Compiles sources of a course with the JDK alone. */
+/** Compiles a course's API types and checks with javac, without Maven. */
 final class CourseCompiler {
 
     private CourseCompiler() {}
@@ -134,7 +134,7 @@ final class CourseCompiler {
                 + (errors.size() > 1 ? " (the first of " + errors.size() + " errors)" : ""));
     }
 
-    /** The text that was hashed, even if the file is saved again meanwhile. */
+    /** Gives javac the text that was hashed, even if the file has changed since. */
     private static final class Unit extends SimpleJavaFileObject {
 
         private final Source source;
@@ -144,7 +144,7 @@ final class CourseCompiler {
             this.source = source;
         }
 
-        /** This unit itself, if none of those errors points at an {@link OldForm} in it. */
+        /** A copy with each {@link OldForm} replaced that the errors point at; this unit if there is none. */
         Unit withoutOldForms(List<Diagnostic<? extends JavaFileObject>> errors) {
             String text = OldForm.replaceAll(
                     source.text(),

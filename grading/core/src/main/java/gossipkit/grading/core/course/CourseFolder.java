@@ -15,16 +15,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The folder with all that an instructor changes or adds. It lies outside the kit, so it survives an upgrade.
+ * The paths in a course folder. It holds all that an instructor adds or changes, and survives an upgrade of the kit.
  *
  * @param root the folder with {@code course.yaml} in it
  */
 public record CourseFolder(Path root) {
 
-    /** The name of the file with the settings. */
     public static final String SETTINGS = "course.yaml";
 
-    /** What the class of a hidden check gets before its name, if an imported lab has a class of that name. */
+    /** The prefix for the class of a hidden check whose name an imported lab already uses. */
     public static final String NAMESAKE = "Hidden_";
 
     /** What git, editors and file managers leave behind. */
@@ -34,7 +33,6 @@ public record CourseFolder(Path root) {
     private static final Pattern NOTES =
             Pattern.compile("(README|LICENSE)(\\.(?!java|diff).*)?", Pattern.CASE_INSENSITIVE);
 
-    /** The file with the settings. */
     public Path settings() {
         return root.resolve(SETTINGS);
     }
@@ -73,7 +71,7 @@ public record CourseFolder(Path root) {
         return root.resolve("labs");
     }
 
-    /** Whether the folder of that lab has a card and a teacher's project, in place of four modules. */
+    /** Whether the lab's folder has a {@code lab.yaml} and an imported project, instead of four Maven modules. */
     public boolean isProject(String lab) {
         return Stream.of("lab.yaml", "project")
                 .map(labs().resolve(lab)::resolve)
@@ -86,7 +84,7 @@ public record CourseFolder(Path root) {
                         lab + "/mutants" + (isProject(lab) ? "" : "/src/main/resources/gossipkit/mutants/" + lab));
     }
 
-    /** The file of a top-level test class of an imported lab, or else the lab's card. */
+    /** The file of a top-level test class of an imported lab, or else the lab's {@code lab.yaml}. */
     public Path sourceOfTest(String lab, String className) {
         String name = className.replaceFirst("^" + NAMESAKE, "") + ".java";
         return Stream.of(checks(), labs())
@@ -117,7 +115,7 @@ public record CourseFolder(Path root) {
                 .findFirst();
     }
 
-    /** The diffs of all its mutants, each with the name of its lab. */
+    /** The diffs of all mutants of the course, each with the name of its lab. */
     public SortedMap<Path, String> diffs() {
         SortedMap<Path, String> diffs = new TreeMap<>(PathOrder.PORTABLE);
         for (String lab : labsIn(mutants())) {
@@ -168,7 +166,7 @@ public record CourseFolder(Path root) {
         return files;
     }
 
-    /** The names that the folder of one of its labs may have in it. */
+    /** The entries that are allowed in the folder of one of the course's own labs. */
     List<String> namesIn(String lab) {
         return isProject(lab)
                 ? List.of("lab.yaml", "project", "starter", "lib", "offered", "mutants")

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import javax.lang.model.SourceVersion;
 
-/** Refuses each file of a course that the kit would not use: a hidden check in the wrong place must not go unnoticed. */
+/** Validates a course folder. It refuses files that the kit would ignore, such as a misplaced hidden check. */
 public final class CourseLayout {
 
     private static final List<String> TOP =
@@ -18,7 +18,7 @@ public final class CourseLayout {
 
     private static final Pattern LAB_NAME = Pattern.compile("[a-z]+");
 
-    /** The folders and packages beside those of labs. */
+    /** Folder and package names that the kit uses itself, so no lab may have them. */
     public static final List<String> SHARED = List.of(
             "drafts exercise grading mutants net protocol purity sim simulation solution story tests viva".split(" "));
 
@@ -131,7 +131,7 @@ public final class CourseLayout {
         }
     }
 
-    /** A class in a package of the kit would lose against the kit's own. */
+    /** The kit's own classes would shadow a class that a lab puts into one of the kit's packages. */
     private static void requireOwnPackages(Path lab, String module, List<String> packages) {
         for (String kind : List.of("java", "resources")) {
             Path top = lab.resolve(module + "/src/main/" + kind);

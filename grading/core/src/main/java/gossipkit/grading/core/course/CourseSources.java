@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The files of a course that go onto the class path. Starters, references and mutants do not. */
+/** Collects and hashes the files of a course that go onto the class path: API types and checks with their resources. */
 final class CourseSources {
 
     private static final Pattern LAB_PACKAGE = Pattern.compile("gossipkit\\.(tests\\.[a-z]+(\\.hidden\\b)?|[a-z]+)");
@@ -31,10 +31,10 @@ final class CourseSources {
     /**
      * A Java source or a resource.
      *
-     * @param lab whose file it is
+     * @param lab the lab that it belongs to
      * @param name its path in a jar
-     * @param file where it is
-     * @param content for sources and cards in UTF-8, with the line ends of Unix
+     * @param file its path on disk
+     * @param content Java and YAML files are in UTF-8, with Unix line ends
      */
     record Source(String lab, String name, Path file, byte[] content) {
 
@@ -107,12 +107,12 @@ final class CourseSources {
         }
     }
 
-    /** What the module {@code exercise} has of the course's own labs. */
+    /** The API types of the course's own labs. */
     List<Source> vocabularies() {
         return List.copyOf(vocabularies.values());
     }
 
-    /** What the module {@code tests} has of the course's own labs, and all checks that it adds. */
+    /** The checks of the course's own labs, and all checks that the course adds to other labs. */
     List<Source> checks() {
         return List.copyOf(checks.values());
     }

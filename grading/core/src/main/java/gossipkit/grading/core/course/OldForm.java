@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import javax.tools.Diagnostic;
 
 /**
- * A form in the checks of release 1.1.0 that no adapter can offer, because a later release took its name. Only the
- * compiler knows the types, so a form is replaced only where it causes an error. Each line keeps its number.
+ * Rewrites uses of the 1.1.0 API in a course's checks, where a later release reused the name and so no adapter is
+ * possible. Only javac knows the types, so code is rewritten only where it causes an error. Lines keep their numbers.
  */
 enum OldForm {
     NEW_MOVE(OldForm.MOVE + " is abstract", "^new(\\s+[\\w.]*Move)\\b", "$1.of"),
@@ -30,7 +30,7 @@ enum OldForm {
         this.replacement = replacement;
     }
 
-    /** The source without the old forms that those errors in it point at. */
+    /** The source, with each old use rewritten that one of the errors points at. */
     static String replaceAll(String source, List<? extends Diagnostic<?>> errors) {
         NavigableMap<Integer, Edit> edits = new TreeMap<>();
         for (Diagnostic<?> error : errors) {

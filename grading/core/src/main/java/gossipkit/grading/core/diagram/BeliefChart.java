@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A whole run at a glance: a lane for each member with what it believed, and the faults. All text is safe to print.
+ * The timeline of a failing run in a report: one lane for each member, and the injected faults. A lane shows the
+ * member's belief over time, which is its state or the messages it has delivered. All text is safe to print.
  *
  * @param topic what the beliefs are about; empty if they are all that a member holds
  * @param end when the check stopped the run
- * @param legend the latest beliefs; earlier ones are not told apart
+ * @param legend the texts of the latest beliefs; all earlier beliefs look the same
  * @param faults what was done to the members and the network, oldest first
  * @param leftOut counts of what is not drawn
  */

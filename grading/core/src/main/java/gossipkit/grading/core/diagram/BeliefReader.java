@@ -20,7 +20,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Makes a {@link BeliefChart}. A belief is what a member has delivered or, in a run without deliveries, what it holds. */
+/**
+ * Builds a {@link BeliefChart} from a recorded run. A member's belief is the messages that it has delivered to the
+ * application or, in a run without deliveries, its state.
+ */
 final class BeliefReader {
 
     private static final int LANES_MAX = 16;
@@ -50,14 +53,14 @@ final class BeliefReader {
         List<String> told = story.events().stream()
                 .flatMap(event -> event instanceof Event.Changed changed ? Stream.of(changed.about()) : Stream.empty())
                 .toList();
-        // Changes of members or of a replica's keys are no deliveries. A story that lacks its beginning misses some.
+        // A change to a member or a key is not a delivery. If the run's start was not recorded, deliveries are missing.
         boolean delivers =
                 story.earlier() == 0 && !told.isEmpty() && told.stream().noneMatch(membersAndKeys::contains);
         readEvents(calls, delivers);
     }
 
     private void readEvents(Map<Integer, StoryCalls.Call> calls, boolean delivers) {
-        // A restart does not undo what the application has got.
+        // Deliveries to the application survive a restart.
         Map<String, Map<String, String>> delivered = new HashMap<>();
         for (int index = 0; index < story.events().size(); index++) {
             Event event = story.events().get(index);
@@ -146,7 +149,7 @@ final class BeliefReader {
         return count == 0 ? Optional.empty() : Optional.of(what + ": " + count);
     }
 
-    /** The member that the failure is about; or else a few things on which the members differ at the end, if they do. */
+    /** The member that the failure is about, or else a few keys on which the members disagree at the end. */
     private List<String> topics(Optional<String> about) {
         List<String> names = last.values().stream()
                 .flatMap(beliefs -> beliefs.keySet().stream())

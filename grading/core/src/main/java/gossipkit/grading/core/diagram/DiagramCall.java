@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The call of the subject that a row of a diagram begins. All text in it is safe to print.
+ * The details of the subject's call that starts at one row of a sequence diagram. All text is safe to print.
  *
  * @param number see {@link RecordedCall#number}
  * @param timers the timers that it sets, and when the one that fires was set; empty if there are none
  * @param setBy the number of the call that has set the timer that fires
- * @param held what the member held afterwards, the changes first; empty if that is not known
+ * @param held the member's state after the call, changed entries first; empty if it is unknown
  * @param moreHeld how many entries are left out
  */
 public record DiagramCall(
@@ -22,7 +22,7 @@ public record DiagramCall(
     private static final String NOTHING = "-";
 
     /**
-     * One thing that a member holds.
+     * One entry of a member's state.
      *
      * @param before its earlier value, if the call has changed it
      */

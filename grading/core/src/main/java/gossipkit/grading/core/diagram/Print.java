@@ -9,21 +9,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one call of a run printed.
+ * The output that the subject printed during one call, to be shown in the run's diagram.
  *
- * @param moment where the call is in the story
- * @param member whose call it was, if its object has a name
+ * @param moment the call's position among the run's events
+ * @param member the called member, if its name is known
  * @param call such as {@code handleMessage(Ping)}
- * @param text as it came: not yet safe to print
+ * @param text the raw output, not yet safe to print
  */
 public record Print(Moment moment, Optional<String> member, String call, String text) {
 
-    /** In place of the call, for what the check has printed between two calls. */
+    /** The value of {@code call} for output that the check itself printed between two calls. */
     public static final String CHECK = "the check";
 
     private static final int LINE_CHARS_MAX = 200;
 
-    /** An object without a name is the member that the story has just called, or handed a message. */
+    /** The called member. If it is unknown, this infers it from the last call or message in the story. */
     Optional<String> memberIn(Story story) {
         if (member.isPresent() || moment.events() == 0 || call.equals(CHECK)) {
             return member;
@@ -42,7 +42,7 @@ public record Print(Moment moment, Optional<String> member, String call, String 
                 .flatMap(sent -> ((Event.Sent) sent).to());
     }
 
-    /** Its lines, the first with the call, placed after those of the rows that began before the call ended. */
+    /** The output's lines, placed after the rows that began before the call ended. The first line names the call. */
     List<PrintedLine> lines(Story story, List<Row> rows) {
         int before =
                 (int) rows.stream().filter(row -> row.event() < moment.events()).count();

@@ -3,7 +3,7 @@ package gossipkit.grading.core.diagram;
 import gossipkit.grading.core.base.Harmless;
 
 /**
- * A line that the subject printed, between the rows of a run.
+ * A line that the subject printed, placed between the rows of a sequence diagram.
  *
  * @param rowsBefore how many rows stand above it
  * @param at when it was printed
@@ -11,7 +11,6 @@ import gossipkit.grading.core.base.Harmless;
  */
 public record PrintedLine(int rowsBefore, long at, String text) {
 
-    /** Makes the text safe to print. */
     public PrintedLine {
         text = Harmless.part(text, Diagram.CHARS_MAX);
     }

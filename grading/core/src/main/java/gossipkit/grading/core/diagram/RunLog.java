@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  * The steps of a run as a list, with what the subject printed between them. Unlike a {@link Diagram}, it leaves out
  * only the beginning of a very long run.
  *
- * @param unit what the numbers of time count
+ * @param unit the unit of time: {@code ms} or {@code call}
  * @param leftOut how many earlier steps are not listed
  * @param lines oldest first
  */
@@ -22,12 +22,11 @@ public record RunLog(String unit, long leftOut, List<Line> lines) {
     /**
      * A step, or a printed line. Its text is safe to print.
      *
-     * @param member who acts, or nothing
+     * @param member the acting member; empty if there is none
      * @param last whether the run ended with this step
      */
     public record Line(long at, String member, String text, boolean printed, boolean last) {}
 
-    /** The log of that run. */
     public static RunLog of(Story story, List<Print> prints, List<RecordedCall> calls) {
         List<Row> all = RowReader.rows(story, calls, 0);
         int first = Math.max(0, all.size() - STEPS_MAX);
@@ -46,7 +45,7 @@ public record RunLog(String unit, long leftOut, List<Line> lines) {
     }
 
     private static Line step(String unit, Row row, boolean last) {
-        // With the acting member as the only column, each message is told in words.
+        // With the acting member as the only column, a row describes each message in words instead of an arrow.
         String said = ShortHashes.in(row.text(row.member().stream().toList()));
         String text = Diagram.numbered(unit, row.begins().map(StoryCalls.Call::number), Row.joined(said, row.timers()))
                 .stripTrailing();

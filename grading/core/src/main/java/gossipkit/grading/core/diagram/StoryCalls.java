@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Matches the recorded calls of a run with the events of its story, and each timer with the call that has set it. */
+/**
+ * Matches the recorded calls of a run with the events in its {@link Story}, the check's own log of the run. It also
+ * finds the call that set each timer. Diagrams use both.
+ */
 final class StoryCalls {
 
     private final List<Event> events;
@@ -20,7 +23,7 @@ final class StoryCalls {
     private final Map<Integer, Call> byEvent = new TreeMap<>();
     private final Map<TimerKey, List<Pending>> pending = new HashMap<>();
 
-    /** A {@link DiagramCall} before its texts are made safe, which is worth it only for the few that are drawn. */
+    /** A {@link DiagramCall} with raw texts. Only the few calls that are drawn need to be made safe to print. */
     record Call(
             int number,
             String member,
@@ -47,7 +50,7 @@ final class StoryCalls {
         }
     }
 
-    /** The calls that the story tells, by the index of the event that tells each. */
+    /** The calls that appear in the story, by the index of their event. */
     static Map<Integer, Call> of(Story story, List<RecordedCall> calls) {
         StoryCalls matched = new StoryCalls(story);
         calls.stream()
@@ -58,7 +61,7 @@ final class StoryCalls {
         return matched.byEvent;
     }
 
-    /** A check may make calls that its story does not tell, so several can stand at one event. */
+    /** A check may make calls that it does not log, so several calls can belong to one event. */
     private void match(int index, List<RecordedCall> calls) {
         Event event = events.get(index);
         if (event instanceof Event.Called called) {
@@ -74,7 +77,7 @@ final class StoryCalls {
                                     && call.method().equals(first.method()))
                             .toList());
         } else if (event instanceof Event.Sent sent) {
-            // This story tells a delivery only after the call has returned.
+            // This kind of story logs a delivery only after the call has returned.
             sent.to().ifPresent(member -> add(index, member, List.of(calls.get(calls.size() - 1))));
         } else if (event instanceof Event.Arrived arrived && sendEvents.containsKey(arrived.number())) {
             int sendIndex = sendEvents.get(arrived.number());

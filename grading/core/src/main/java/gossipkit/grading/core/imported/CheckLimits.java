@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The limits of an imported test in a grade. They grade speed only if the teacher does. */
+/** The step, call and CPU limits of an imported test. They are tight only with a timeout or {@code strictLimits}. */
 public final class CheckLimits {
 
     /** The key in {@code lab.yaml} that makes all tests grade speed. */
     public static final String STRICT_KEY = "strictLimits";
 
-    /** A built lab is strict if it has this index. */
+    /** The build writes this index file into a lab that has strict limits. */
     static final String STRICT_INDEX = "chosen-limit.txt";
 
     private static final int SLOW_CALLS_FACTOR = 10;
@@ -35,7 +35,7 @@ public final class CheckLimits {
         return lab.project().index(STRICT_INDEX, false).isPresent();
     }
 
-    /** The limits in the sandbox, or else in the grader's process. */
+    /** The limits of a check, which runs in the sandbox or else in the grader's process. */
     public static CallLimits of(CheckInfo check, boolean sandboxed) {
         Lab lab = check.lab();
         CallLimits strict = CallLimits.times(lab.limitFactor());
@@ -62,7 +62,7 @@ public final class CheckLimits {
                         sandboxed ? 1 : LOCAL_TIME_FACTOR)));
     }
 
-    /** The steps and calls of a test without a timeout. */
+    /** The step and call limits of a test without a timeout. */
     public static CallLimits withoutTimeout(Lab lab) {
         CallLimits strict = CallLimits.times(lab.limitFactor());
         return isStrict(lab) ? strict : widened(strict, Limits.STEPS_OF_SLOW_CALL);
@@ -72,19 +72,19 @@ public final class CheckLimits {
         return new CallLimits(Math.max(strict.steps(), steps), strict.calls() * SLOW_CALLS_FACTOR);
     }
 
-    /** The CPU time of a test without a timeout. */
+    /** The CPU time limit of a test without a timeout. */
     public static Duration computing(Lab lab, boolean sandboxed) {
         return Collections.max(List.of(Limits.COMPUTING_OF_CHECK, CheckSandbox.timeLimit(lab)))
                 .multipliedBy(sandboxed ? 1 : LOCAL_TIME_FACTOR);
     }
 
-    /** The CPU time of a task in the sandbox, given the highest limit among its tests. */
+    /** The CPU time limit of a task in the sandbox, given the highest limit among its tests. */
     public static Duration computingOfTask(int limitFactor, Duration ofTest) {
         return Collections.max(
                 List.of(Limits.COMPUTING_OF_TASK.multipliedBy(limitFactor), ofTest.multipliedBy(TURNS_OF_TASK)));
     }
 
-    /** The CPU time of a test with a timeout in the sandbox, for all its rows and repetitions. */
+    /** The CPU time limit of a test with a timeout in the sandbox, for all its rows and repetitions. */
     static Duration computingOfTimedTest(CallLimits limits) {
         return limits.computing(Duration.ZERO).multipliedBy(TURNS_OF_TASK + limits.rows());
     }

@@ -49,7 +49,7 @@ public final class CheckSandbox implements Hosting {
     private static final Seed SEED = Seed.of(1);
     private static final int TIME_FACTOR_MAX = 6;
 
-    /** A test for races may start a thousand, and on a loaded machine all are alive at once. */
+    /** A test for races may start a thousand threads, and on a loaded machine all are alive at once. */
     private static final int THREADS_MAX = 2_048;
 
     private final Lab lab;
@@ -60,7 +60,6 @@ public final class CheckSandbox implements Hosting {
     private final TestHostArchive archive;
     private final SpareHost hosts;
 
-    /** Prepares the files. */
     public CheckSandbox(Lab lab) {
         this(lab, UserCache.folder().resolve("sandboxes"));
     }
@@ -76,12 +75,12 @@ public final class CheckSandbox implements Hosting {
             folder.close();
             throw new GraderFault("the host of submissions cannot be prepared: " + e.getMessage(), e);
         }
-        // The command changes when the archive is written.
+        // The command is built anew each time, because it changes once the class archive exists.
         this.hosts = new SpareHost(() ->
                 TestProcess.hosts(Jvm.checkHost(box, jars), timeLimit(lab)).next());
     }
 
-    /** What one check may compute outside a grade. It stops only work inside the JDK, which takes no steps. */
+    /** The CPU time limit of a check outside a grade. It is for work inside the JDK, which takes no steps. */
     public static Duration timeLimit(Lab lab) {
         return Limits.COMPUTING_OF_TEST.multipliedBy(Math.min(TIME_FACTOR_MAX, lab.limitFactor()));
     }
@@ -107,7 +106,7 @@ public final class CheckSandbox implements Hosting {
         return new LinkedSubject(compiled, Optional.of(open(budget)));
     }
 
-    /** Only a course has the reference of an imported lab. A pass with any seed shows that this machine fits. */
+    /** Whether the reference passes on this machine, with any seed. True without a course, which has the reference. */
     @Override
     public boolean isFair(Supplier<CompiledSubject> reference, boolean manyGrades) {
         if (!ActiveCourse.owns(lab.id())) {
@@ -128,7 +127,7 @@ public final class CheckSandbox implements Hosting {
         hosts.prepare();
     }
 
-    /** Makes all later processes start faster. That takes seconds the first time, so it does not pay for one grade. */
+    /** Writes a class archive that speeds up later processes. That takes seconds, too long for a single grade. */
     public void speedUp(Supplier<CompiledSubject> reference, CheckCatalogue checks) {
         try {
             archive.write(
@@ -139,7 +138,7 @@ public final class CheckSandbox implements Hosting {
         }
     }
 
-    /** What the reference loses here. */
+    /** Grades the reference in this sandbox, and returns the checks that it fails. */
     public List<Loss> failures(CompiledSubject reference, CheckCatalogue checks) {
         return failures(reference, checks, hosts);
     }
@@ -160,7 +159,7 @@ public final class CheckSandbox implements Hosting {
         folder.close();
     }
 
-    /** The service. */
+    /** Registers this sandbox with the service loader. */
     public static final class Provider implements Hosting.Kind {
         @Override
         public Hosting open(Lab lab, Hosting shared) {

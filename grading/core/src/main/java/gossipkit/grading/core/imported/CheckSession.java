@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The processes of one submission. A process that has had hidden tests never runs a visible check again: the JDK's caches
- * could carry hidden data into the report.
+ * Runs the checks of an imported lab in the sandbox processes of one submission. A process that has run hidden tests
+ * never runs a visible check again: the JDK's caches could carry hidden data into the report.
  */
 final class CheckSession implements LinkedSubject.Sandbox {
     private final Supplier<TestProcess> starter;

@@ -43,7 +43,7 @@ final class ChecksCompiler {
     private static final Javac JAVAC =
             new Javac(ToolProvider.getSystemJavaCompiler(), "-g", "-parameters", "-XDstringConcat=inline");
 
-    /** Tests that have compiled whole. Many submissions, and most mutants, have the same declarations. */
+    /** The tests that compiled without cuts. Many submissions, and most mutants, have the same declarations. */
     private static final Map<Key, CompiledChecks.Classes> CACHE = new ConcurrentHashMap<>();
 
     private record Key(Project project, JavaRelease release, boolean hidden, String declarations) {}

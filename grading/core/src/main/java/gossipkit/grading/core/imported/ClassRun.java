@@ -20,8 +20,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Answers one check of an imported lab by running its class, since tests share static fields under JUnit. The subject
- * caches the answers of the other checks. If a test is cut off, the class runs again without it.
+ * Gets the result of one check of an imported lab by running its whole test class, since JUnit tests may share static
+ * fields. The subject caches the other checks' results. If a test is stopped, the class runs again without it.
  */
 public final class ClassRun {
     private final CheckInfo check;
@@ -34,7 +34,7 @@ public final class ClassRun {
     private boolean hasBegun;
     private boolean traced;
 
-    /** Prepares the run. The limits apply to each test of the class. */
+    /** The limits apply to each test of the class. */
     public ClassRun(CheckInfo check, LinkedSubject subject, LinkedSubject.Sandbox place, long seed, CallLimits limits) {
         this(check, subject, place, seed, any -> limits);
     }
@@ -58,12 +58,12 @@ public final class ClassRun {
         return !check.lab().project().outline().isolateTests() && !check.isOfJqwik();
     }
 
-    /** The answer, if it takes no run. */
+    /** The answer if it needs no run: it is cached, or the test does not compile. */
     public Optional<CheckAnswer> cached() {
         return subject.notCompiled(check).or(() -> Optional.ofNullable(known.get(request(check, check.hidden(), 0))));
     }
 
-    /** The answer that counts. A failing property gets so many tries to find a smaller sample. */
+    /** The answer that is graded. A failing property gets {@code shrinkTries} tries to find a smaller sample. */
     public CheckAnswer answer(int shrinkTries) {
         if (cached().isEmpty() && isShared(check)) {
             runClass();
@@ -76,14 +76,14 @@ public final class ClassRun {
         return answer;
     }
 
-    /** Runs the check again, and records its calls. These answers are cached apart from those that count. */
+    /** Runs the check again, and records its calls. These answers are cached separately from the graded ones. */
     public CheckAnswer traced(int shrinkTries) {
         ClassRun again = new ClassRun(check, subject, place, seed, limits);
         again.traced = true;
         return isCutOff(cached().orElse(null)) ? again.alone(shrinkTries) : again.answer(shrinkTries);
     }
 
-    /** The answer if no other test runs before it. */
+    /** Runs the check without the other tests of its class. */
     public CheckAnswer alone(int shrinkTries) {
         CheckRequest request = request(check, check.hidden(), shrinkTries);
         return execute(List.of(request)).getOrDefault(request, CheckAnswer.of(Kind.SKIPPED, ""));
@@ -111,7 +111,7 @@ public final class ClassRun {
         }
     }
 
-    /** A hidden test may build on a visible one, which then runs once more, and whose second answer is not shown. */
+    /** A hidden test may depend on a visible test, which therefore runs again. Its second result is not shown. */
     private boolean takesPart(CheckInfo other) {
         return (check.hidden() || !other.hidden())
                 && subject.runs(other)
@@ -178,7 +178,7 @@ public final class ClassRun {
         return CheckAnswer.of(CheckAnswer.Ending.of(Kind.HUNG, gone.getMessage() + where, line));
     }
 
-    /** It holds a hash of the grade's seed, from which no other check's seed follows. */
+    /** The request holds only a hash of the grade's seed, which does not reveal the seed of any other check. */
     private CheckRequest request(CheckInfo one, boolean hidden, int shrinkTries) {
         Subject.bind(null, seed);
         return new CheckRequest(

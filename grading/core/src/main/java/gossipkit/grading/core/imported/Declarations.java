@@ -18,7 +18,7 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InnerClassNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Class files without their code: all that javac needs of them to compile tests. */
+/** Strips class files down to the declarations that javac needs to compile an imported lab's tests against them. */
 public final class Declarations {
 
     private final Map<String, byte[]> classes;
@@ -33,7 +33,7 @@ public final class Declarations {
         this.secret = secret;
     }
 
-    /** The classes that are among the words of the tests, and those that their declarations name. */
+    /** Strips the classes whose names are among the tests' words, and the classes that their declarations name. */
     public static SortedMap<String, byte[]> of(Map<String, byte[]> classes, Set<String> words) {
         return new Declarations(classes, words, false).collect();
     }
@@ -91,14 +91,14 @@ public final class Declarations {
     private boolean keeps(MethodNode method) {
         boolean isNamed = words.contains(method.name) || method.name.equals("<init>");
         if (Modifier.isPrivate(method.access)) {
-            // Only so that javac can say that it is private.
+            // A private method is kept only so that javac can report that it is private.
             return isNamed && !secret;
         }
         int inheritable = Opcodes.ACC_PUBLIC | Opcodes.ACC_PROTECTED | Opcodes.ACC_ABSTRACT;
         return isNamed || (method.access & inheritable) != 0 || !secret && !Modifier.isStatic(method.access);
     }
 
-    /** The list of inner classes also has those that only the code uses. */
+    /** Skips the list of inner classes, which also names classes that only method bodies use. */
     private void reachTypesIn(ClassNode type) {
         List<InnerClassNode> inner = type.innerClasses;
         type.innerClasses = List.of();

@@ -12,24 +12,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** What the submissions and the tests of an imported lab get in simulated form. */
+/** Which I/O (standard input, files) the grader simulates for the submissions and the tests of an imported lab. */
 public record Effects(Simulated ofSubmissions, Simulated ofTests) {
 
-    /** The name of the list, in the index of a project, that has both. */
+    /** The index file in which a built lab stores both values. */
     public static final String INDEX = "effects.txt";
 
     private static final String FILES = "java/io/File(?!NotFound|Descriptor)|java/nio/file/|/remote/files/(?!Resource)";
 
-    /** The effects that the build has found for that lab. */
+    /** The effects that were found when the lab was built. */
     public static Effects of(Lab lab) {
         List<String> names = lab.project().index(INDEX, false).orElseThrow();
         return new Effects(Simulated.valueOf(names.get(0)), Simulated.valueOf(names.get(1)));
     }
 
     /**
-     * Finds out who uses files. Tests and submissions share the classes of a library, so what either reaches there counts.
+     * Finds out whether the reference or the tests use files. Both share the classes of a library, so file access in a
+     * library class that either reaches counts for both.
      *
-     * @param reference with the given classes
+     * @param reference the class files of the reference and of the given types
      */
     public static Effects find(Lab lab, Map<String, byte[]> reference, Map<String, byte[]> tests) {
         Map<String, byte[]> all = new HashMap<>(reference);
@@ -52,7 +53,7 @@ public record Effects(Simulated ofSubmissions, Simulated ofTests) {
                 .anyMatch(Pattern.compile(names).asPredicate());
     }
 
-    /** The lines of the index. */
+    /** The content of {@link #INDEX}. */
     public List<String> lines() {
         return List.of(ofSubmissions.name(), ofTests.name());
     }

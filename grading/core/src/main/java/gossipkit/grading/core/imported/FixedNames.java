@@ -34,12 +34,12 @@ import javax.tools.Diagnostic;
  * The names in tests that a submission must not take over. Otherwise its class {@code Math}, or its method
  * {@code assertEquals} behind a static import, would change what a test checks.
  *
- * <p>The list has the simple names of foreign types and packages, the full names of the tests' classes, and
- * {@code file:line:name} for each use that does not mean the reference's code.
+ * <p>The list has the simple names of outside types and packages, the full names of the tests' classes, and
+ * {@code file:line:name} for each use that does not refer to the reference's code.
  */
 public final class FixedNames {
 
-    /** The name of the list in the index of a project. */
+    /** The index file in which a built lab stores the list. */
     public static final String INDEX = "fixed-names.txt";
 
     private final Project project;
@@ -48,7 +48,7 @@ public final class FixedNames {
     FixedNames(Project project, List<String> lines) {
         this.project = project;
         this.lines = new TreeSet<>(lines);
-        // For the traps in place of tests that do not compile.
+        // The traps that replace tests with compile errors are in this package.
         this.lines.add("gossipkit");
     }
 
@@ -67,7 +67,7 @@ public final class FixedNames {
                 || project.libraryLoader().getResource(name.replace('.', '/') + ".class") != null;
     }
 
-    /** Fills the list, while tests are compiled against those classes of the reference. */
+    /** Fills the list while the tests are compiled against the reference. */
     Javac.Inspection recorder(Set<String> reference) {
         return Javac.Inspection.afterAnalysis((task, unit) -> {
             Set<String> free = new HashSet<>();
@@ -83,7 +83,7 @@ public final class FixedNames {
         });
     }
 
-    /** Makes an error of each fixed name that means one of those classes of a submission, or its member. */
+    /** Reports a compile error for each listed name that resolves to a class or member of the submission. */
     Javac.Inspection enforcer(Set<String> submission) {
         return Javac.Inspection.afterAnalysis((task, unit) -> {
             for (Use use : usesIn(task, unit)) {
@@ -113,7 +113,7 @@ public final class FixedNames {
                 .orElse("");
     }
 
-    /** The JVM would call such a method anyway. */
+    /** Whether the method overrides one from outside the submission. The JVM would call it anyway. */
     private boolean overridesForeign(Element element, Set<String> submission, JavacTask task) {
         return element instanceof ExecutableElement method
                 && method.getEnclosingElement() instanceof TypeElement owner
@@ -150,12 +150,12 @@ public final class FixedNames {
         return uses;
     }
 
-    /** A name in a test, and what it means. */
+    /** A name in a test, and the element that it resolves to. */
     private record Use(Tree tree, Element element, String key) {
 
         /**
-         * After a dot, a submission may answer with a type of its own, but not with one that poses as a final class
-         * such as {@code String}, or as a collection by an overload of {@code equals}.
+         * Whether a submission must not take this name over. A name after a dot may resolve to the submission, unless
+         * it is a member of a final class such as {@code String}, or {@code equals} of an interface.
          */
         boolean isFixed() {
             if (!(tree instanceof MemberSelectTree)) {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Finds a submission's own copies of the given types of an imported lab. The grader's copies count. */
+/** Finds a submission's own copies of an imported lab's given types, which the grader replaces with its own. */
 final class GivenCopies {
 
     private final Relocation relocation;
@@ -23,7 +23,7 @@ final class GivenCopies {
         }
     }
 
-    /** The simple names of the given types that a source declares with other code. */
+    /** The simple names of the given types that the source declares with changed code. */
     List<String> changedIn(String source) {
         String text = relocation.move(source);
         return Outline.of(text).qualifiedTypes().stream()
@@ -50,7 +50,7 @@ final class GivenCopies {
         return tokens;
     }
 
-    /** A source in the project's packages, without the given types. */
+    /** Removes the given types from a source that is already in the project's packages. */
     String removeFrom(String text) {
         List<String> types = Outline.of(text).qualifiedTypes();
         List<String> copies = types.stream().filter(given::containsKey).toList();

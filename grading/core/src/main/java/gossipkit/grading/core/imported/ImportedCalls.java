@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Repeats a test of an imported lab to see its calls. No score depends on these runs. */
+/** Reruns a test of an imported lab to record its calls, for reports and debugging. No score depends on it. */
 public record ImportedCalls(LoadedSubject subject, KillSwitch killSwitch) {
     private static final int FOLDED_CALLS_MIN = 4;
 
@@ -52,7 +52,7 @@ public record ImportedCalls(LoadedSubject subject, KillSwitch killSwitch) {
         return calls.isEmpty() ? shown : shown.withRun(() -> story).withCalls(calls);
     }
 
-    /** How many equal calls share the row of that one. The test's last call keeps its own row. */
+    /** How many identical calls after {@code index} are folded into its row. The last call keeps its own row. */
     private static int foldedAfter(List<String> lines, int index) {
         int equal = (int) lines.subList(index, lines.size() - 1).stream()
                 .takeWhile(lines.get(index)::equals)
@@ -60,7 +60,7 @@ public record ImportedCalls(LoadedSubject subject, KillSwitch killSwitch) {
         return equal < FOLDED_CALLS_MIN ? 0 : equal - 1;
     }
 
-    /** The calls behind a result; none if its run cannot be repeated. */
+    /** The calls that led to a result; none if its run cannot be repeated. */
     public Trace trace(CheckResult shown) {
         // A result has no run if its process or thread was lost.
         if (shown.run().isEmpty() || killSwitch.hasHadEnough()) {
@@ -70,7 +70,7 @@ public record ImportedCalls(LoadedSubject subject, KillSwitch killSwitch) {
                 .lastEndings()
                 .get(shown.check().id());
         if (first != null && first.message().equals(CallMeter.TOO_SLOW)) {
-            // Which call comes last is chance, and a repetition would wait for the whole timeout again.
+            // The last call differs from run to run, and a rerun would wait for the whole timeout again.
             return Trace.NONE;
         }
         try {

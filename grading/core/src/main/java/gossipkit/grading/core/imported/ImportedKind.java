@@ -29,13 +29,13 @@ import org.objectweb.asm.ClassTooLargeException;
 import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.Opcodes;
 
-/** A teacher's project. Its tests are compiled against each submission, and call it directly. */
+/** How the grader compiles and loads a submission for an imported lab, whose tests call the submission directly. */
 record ImportedKind(Lab lab, Relocation relocation) implements LabKind {
 
     /** The tests are compiled too, several times if parts of them must be cut. */
     private static final int TIME_FACTOR = 4;
 
-    /** The service. */
+    /** Registers this kind of lab with the service loader. */
     public static final class Provider implements Factory {
         @Override
         public LabKind apply(Lab lab) {

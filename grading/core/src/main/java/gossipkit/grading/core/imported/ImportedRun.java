@@ -70,7 +70,7 @@ public final class ImportedRun implements RunKind {
         return result.run().isPresent();
     }
 
-    /** Each endless call takes all its steps again, so only the first is repeated. */
+    /** An endless call uses up all its steps again, so only the first timeout is rerun. */
     @Override
     public boolean showsMore(CheckReport check, CheckResult result, boolean isFirst) {
         return check.isViolated() || check.outcome() == Outcome.TIMED_OUT && isFirst;
@@ -139,7 +139,7 @@ public final class ImportedRun implements RunKind {
         return new ClassRun(check, subject, place, seed, subject::limitsOf);
     }
 
-    /** What an ending means for its check; empty if it has passed. */
+    /** Turns the end of a test run into the diagnosis of its check; empty if the test passed. */
     public static Optional<Diagnosis> diagnosis(Ending ending) {
         String text = TestFailure.text(ending.message(), placeOf(ending));
         return switch (ending.kind()) {
@@ -172,7 +172,7 @@ public final class ImportedRun implements RunKind {
         Optional<Failure.Place> place = Optional.of(
                         new Failure.Place(Harmless.line(ending.file(), Harmless.CHARS_MAX), ending.line()))
                 .filter(known -> known.line() > 0);
-        // A stub that has stopped a static initialiser in an earlier test comes back as the JVM's record of that.
+        // If a stub threw in a static initialiser in an earlier test, the JVM now reports this error in its place.
         Optional<Todo> todo = ending.exception()
                 .filter(type ->
                         StarterTodo.isType(type) || type.equals(ExceptionInInitializerError.class.getSimpleName()))

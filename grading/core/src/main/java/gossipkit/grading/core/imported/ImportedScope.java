@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/** A learner's tests may use the project's declarations and libraries, and the effects of the teacher's tests. */
+/** What a learner's own tests may use in an imported lab: its classes, its libraries and its simulated I/O. */
 record ImportedScope(Lab lab) implements TestScope {
 
     @Override

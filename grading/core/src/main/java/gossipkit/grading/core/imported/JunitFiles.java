@@ -15,7 +15,7 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AnnotationNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Leads the parts of JUnit that name files by themselves to the files of the check. */
+/** Redirects the JUnit features that choose files themselves, such as temporary folders, to {@link CheckFiles}. */
 public final class JunitFiles {
 
     /** Tests that name this class get a redirected copy of it. */
@@ -62,7 +62,7 @@ public final class JunitFiles {
         method.instructions.insert(code.instructions);
     }
 
-    /** Makes {@code @CsvFileSource(files = ...)} find the data files from the resources, which lie beside them. */
+    /** Makes {@code @CsvFileSource(files = ...)} read its files as resources, from the project's data folder. */
     private static void readAsResources(AnnotationNode source) {
         int key =
                 source.desc.endsWith("/CsvFileSource;") && source.values != null ? source.values.indexOf("files") : -1;

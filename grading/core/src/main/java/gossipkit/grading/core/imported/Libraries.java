@@ -29,14 +29,14 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** The libraries that submissions may call. A class of them passes the gate when it is first needed, and counts its steps. */
+/** The jars that code in an imported lab may call. On first use, a class is gated and made to count its steps. */
 public final class Libraries {
 
     private static final Map<Project, Libraries> READ = new ConcurrentHashMap<>();
     private static final Map<Project, Libraries> READ_FOR_TESTS = new ConcurrentHashMap<>();
     private static final String CLASS = ".class";
 
-    /** Where a class file has its major version. */
+    /** The offset of the major version in a class file. */
     private static final int VERSION_AT = 6;
 
     private final Lab lab;
@@ -65,16 +65,15 @@ public final class Libraries {
         }
     }
 
-    /** The libraries of an imported lab that has been built. */
     public static Libraries of(Lab lab) {
         return READ.computeIfAbsent(lab.project(), first -> new Libraries(lab));
     }
 
-    /** What learners' own tests may call, beside the libraries for which the gate has a list of types. */
+    /** The libraries that learners' own tests may call, except those for which the gate has a list of types. */
     static Libraries ofOwnTests(Lab lab) {
         return READ_FOR_TESTS.computeIfAbsent(lab.project(), project -> {
             Libraries all = new Libraries(lab, project.librariesOfOwnTests());
-            // Truth must meet the same classes of Guava as the tests.
+            // Truth must see the same Guava classes as the tests.
             boolean hasTruth = TestLibrary.offeredIn(lab).contains(TestLibrary.TRUTH);
             all.originals
                     .keySet()
@@ -84,19 +83,18 @@ public final class Libraries {
         });
     }
 
-    /** The given classes and the library classes that they use. The gate needs both to find inherited members. */
+    /** The classes plus the library classes that they use. The gate needs both to find inherited members. */
     public SortedMap<String, byte[]> with(Map<String, byte[]> classes) {
         SortedMap<String, byte[]> all = gatedFor(classes);
         all.putAll(classes);
         return all;
     }
 
-    /** Whether a library has a class with that binary name. */
     public boolean has(String name) {
         return originals.containsKey(name);
     }
 
-    /** The classes that those use, ready to run. */
+    /** The library classes that {@code users} need, gated and counting their steps. */
     synchronized SortedMap<String, byte[]> linkedFor(Map<String, byte[]> users) {
         SortedMap<String, byte[]> used = gatedFor(users);
         used.replaceAll((name, bytes) -> counted.computeIfAbsent(name, first -> {
@@ -109,7 +107,7 @@ public final class Libraries {
         return used;
     }
 
-    /** The gated classes that those use. */
+    /** The library classes that {@code users} need, after the gate has rewritten them. */
     public synchronized SortedMap<String, byte[]> gatedFor(Map<String, byte[]> users) {
         SortedMap<String, byte[]> used = reachedFrom(users);
         if (!gated.keySet().containsAll(used.keySet())) {
@@ -126,8 +124,8 @@ public final class Libraries {
     }
 
     /**
-     * Without line numbers, a report names the learner's line that has called the library. The gate refuses old versions
-     * only so that members cannot share a field, and an imported lab has no members.
+     * Removes line numbers, so that a report names the learner's line that called the library. Also raises the class
+     * version: the gate refuses old versions only so that members cannot share a field, and this lab has no members.
      */
     private static void prepare(ClassNode type) {
         type.version = Opcodes.V17;
@@ -140,7 +138,7 @@ public final class Libraries {
         }
     }
 
-    /** The unchanged classes that those name, directly or through each other. */
+    /** The unchanged library classes that {@code users} refer to, directly or indirectly. */
     SortedMap<String, byte[]> reachedFrom(Map<String, byte[]> users) {
         return reached(users, originals);
     }

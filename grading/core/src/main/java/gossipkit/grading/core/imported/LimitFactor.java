@@ -4,15 +4,15 @@ import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.remote.testrunner.CheckAnswer.Usage;
 import java.util.Collection;
 
-/** The {@code limitFactor} that an import writes. */
+/** Computes the {@code limitFactor} that an import writes into lab.yaml. It multiplies the step and call limits. */
 public final class LimitFactor {
 
-    /** The limits of a lab are at least so many times what its reference needs. */
+    /** The limits of a lab are at least this multiple of what its reference needs. */
     public static final int HEADROOM = 10;
 
     private LimitFactor() {}
 
-    /** The factor for a reference that has used so much in each check. */
+    /** The smallest factor that leaves the headroom, given the reference's usage in each check. */
     public static int neededFor(Collection<Usage> checks) {
         double share = (double) checks.stream().mapToLong(Usage::steps).sum() / Limits.STEPS_OF_TASK;
         for (Usage used : checks) {

@@ -25,7 +25,7 @@ import java.util.function.LongSupplier;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.ClassNode;
 
-/** Links the implementations of an imported lab with the tests of one learner, each of them once. */
+/** Prepares the implementations of an imported lab, such as its mutants, to run under one learner's own tests. */
 final class LinkedBench {
     private final Map<String, byte[]> tests;
     private final TestProcess process;
@@ -58,7 +58,7 @@ final class LinkedBench {
         process.use(link(lab, lab.project().declarations()));
     }
 
-    /** However a test declares the rule, it must not get a thread and the real clock from it. */
+    /** Disables JUnit 4's {@code Timeout} rule, which would give a test another thread and the real clock. */
     private static void disableRule(ClassNode rule) {
         rule.methods.stream()
                 .filter(method -> method.name.equals("createFailOnTimeoutStatement"))
@@ -70,7 +70,7 @@ final class LinkedBench {
                 });
     }
 
-    /** The next tests run on that implementation. */
+    /** Makes the next tests run on that implementation. Each implementation is linked only once. */
     void use(Implementation implementation) {
         CompiledSubject compiled = implementation.compiled();
         process.use(linked.computeIfAbsent(
@@ -90,7 +90,7 @@ final class LinkedBench {
         return usesMockito ? GuardedMockito.extensible(classFile) : classFile;
     }
 
-    /** The service. */
+    /** Registers this class with the service loader. */
     public static final class Provider implements BenchKind {
         @Override
         public Optional<LocalHost> host(CompiledSubject compiled, LongSupplier secret) {

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** The classes of a submission for an imported lab. Its tests make the objects themselves. */
+/** A submission for an imported lab, ready for its tests to call, with the cached results of their runs. */
 public final class LinkedSubject implements Instances {
     private final LinkedClasses classes;
     private final CompiledSubject compiled;
@@ -46,7 +46,7 @@ public final class LinkedSubject implements Instances {
         /** Runs checks of one class in one JUnit execution, with the hidden or the visible tests. */
         void run(LinkedSubject subject, boolean hidden, List<CheckRequest> requests, Consumer<CheckProgress> listener);
 
-        /** Another task begins, with limits of its own. */
+        /** Called when another task begins, which has its own limits. */
         default void beginTask() {}
 
         @Override
@@ -72,7 +72,6 @@ public final class LinkedSubject implements Instances {
         return relinked;
     }
 
-    /** Its class files, ready to run. */
     public LinkedClasses classes() {
         return classes;
     }
@@ -96,7 +95,7 @@ public final class LinkedSubject implements Instances {
         return answers;
     }
 
-    /** How the last run of each check has ended, by the check's id. */
+    /** How the last run of each check ended, by the check's id. */
     Map<String, Ending> lastEndings() {
         return lastEndings;
     }
@@ -146,12 +145,12 @@ public final class LinkedSubject implements Instances {
                 : limits.computeIfAbsent(check.id(), id -> CheckLimits.of(check, sandbox.isPresent()));
     }
 
-    /** Empty if it runs in this process. */
+    /** Empty if the checks run in this process. */
     public Optional<Sandbox> sandbox() {
         return sandbox;
     }
 
-    /** Remembers that a check has led it to forbidden code. */
+    /** Records that the submission reached forbidden code during a check. */
     public void reachedForbidden(String message) {
         observations = observations.withForbiddenCall(message);
     }
@@ -171,7 +170,7 @@ public final class LinkedSubject implements Instances {
         sandbox.ifPresent(Sandbox::close);
     }
 
-    /** Its tests call it directly, so a wrapper would see nothing. */
+    /** Ignores the wrapper, because the tests call the submission directly. */
     @Override
     public Instances wrapped(UnaryOperator<Instances> wrapper) {
         return this;

@@ -20,7 +20,7 @@ public final class Linker {
 
     private Linker() {}
 
-    /** Makes classes that have passed the gate, or are trusted, count their steps. Adds what they or the tests use of libraries. */
+    /** Adds step counting to gated or trusted classes, and the library classes that they or the tests use. */
     public static LinkedClasses link(Lab lab, Map<String, byte[]> own, Map<String, byte[]> tests) {
         SortedMap<String, byte[]> classes = Libraries.of(lab).linkedFor(own);
         classes.putAll(Libraries.of(lab).linkedFor(tests));

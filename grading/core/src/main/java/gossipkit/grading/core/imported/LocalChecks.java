@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Runs the checks of an imported lab in this process. */
+/** Runs the checks of an imported lab in the grader's own process, without a sandbox. */
 record LocalChecks(Lab lab, KillSwitch usual) implements LinkedSubject.Sandbox {
-    /** The kill switches for labs with a higher limit. Each has a thread, so they are kept. */
+    /** The kill switches for labs with a higher time limit. Each has a thread, so they are reused. */
     private static final Map<Duration, KillSwitch> SLOWER = new HashMap<>();
 
     @Override
@@ -58,6 +58,6 @@ record LocalChecks(Lab lab, KillSwitch usual) implements LinkedSubject.Sandbox {
 
     @Override
     public void close() {
-        // It holds nothing between runs.
+        // Nothing is held between runs.
     }
 }

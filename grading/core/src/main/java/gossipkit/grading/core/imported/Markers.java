@@ -8,7 +8,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the comments with which courses mark solutions and hidden parts. A marker is a comment of its own. */
+/** Finds the parts of a teacher's file that comments such as {@code BEGIN SOLUTION} mark as solution or hidden. */
 public final class Markers {
 
     private static final String TOPIC = "(?:(?:MODEL |SAMPLE |REFERENCE )?SOLUTIONS?(?: CODE)?|STRIP|ANSWER|HIDE"
@@ -37,7 +37,7 @@ public final class Markers {
      */
     public record Region(int start, int end, boolean isSolution, String replacement) {}
 
-    /** A comment: its body lacks the comment signs, and its words also lack punctuation and lower case. */
+    /** {@code body} is the text without comment signs. {@code words} is also upper case, without punctuation. */
     private record Comment(int start, int end, String body, String words) {
 
         static Comment of(MatchResult match) {
@@ -78,7 +78,7 @@ public final class Markers {
         read(JAVA_COMMENT, gap, text.length());
     }
 
-    /** The marked parts of that file, in order. They do not overlap. */
+    /** The marked parts of a file, in order. They do not overlap. */
     public static List<Region> in(String path, String text) {
         return new Markers(path, text).regions();
     }
@@ -123,7 +123,7 @@ public final class Markers {
                 regions.add(new Region(first.start(), text.length(), first.isSolution(), ""));
                 break;
             } else if (isJava && first.is(CLOSES) && first.isUnmistakable()) {
-                // Its opening marker is missing or misspelt, so all before it is in doubt.
+                // The opening marker is missing or misspelt, so all the text before may be private.
                 int start =
                         regions.isEmpty() ? 0 : regions.get(regions.size() - 1).end();
                 regions.add(new Region(start, first.end(), first.isSolution(), ""));
@@ -134,12 +134,12 @@ public final class Markers {
         return regions;
     }
 
-    /** A page may show a marker of Java in an example. */
+    /** A text file may quote a Java marker in an example. */
     private boolean mayBeQuoted(Comment marker) {
         return !isJava && text.startsWith("/", marker.start());
     }
 
-    /** The index of the marker that closes the part opened before that comment, or -1. */
+    /** The index of the marker that closes the part opened just before the comment at {@code from}, or -1. */
     private int closing(int from) {
         int depth = 1;
         int first = -1;

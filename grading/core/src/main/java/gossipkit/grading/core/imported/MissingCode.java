@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
 import org.objectweb.asm.tree.ClassNode;
 
-/** Turns javac's error in a test into a sentence about the submission. */
+/** Rewrites javac's error in a test or given file as a sentence that says what the submission lacks. */
 final class MissingCode {
 
     private static final Pattern NO_SYMBOL = Pattern.compile(
@@ -35,7 +35,7 @@ final class MissingCode {
     private final Lab lab;
     private final Map<String, ClassNode> classes = new TreeMap<>();
 
-    /** @param classFiles of the submission, in which near names are looked for */
+    /** @param classFiles the submission's classes, which are searched for misspelt names */
     MissingCode(Lab lab, Collection<byte[]> classFiles) {
         this.lab = lab;
         classFiles.stream()
@@ -43,7 +43,7 @@ final class MissingCode {
                 .forEach(type -> classes.put(type.name.replaceFirst(".*[/$]", ""), type));
     }
 
-    /** @param user what has the error, such as {@code the test} */
+    /** @param user the code that has the error, such as {@code the test} */
     String explain(CompilerMessages.Located error, String user) {
         String message = PACKAGE.matcher(error.message()).replaceAll("").replace("<nulltype>", "null");
         Matcher call = NOT_APPLICABLE.matcher(message);
@@ -113,7 +113,7 @@ final class MissingCode {
                 .map(type -> "your code has no class " + name + nearName(name, classes.keySet().stream()));
     }
 
-    /** A name that the tests use as well is no misspelling. */
+    /** Suggests a declared name that may be a typo of {@code wanted}. A name that the tests use is no typo. */
     private String nearName(String wanted, Stream<String> declared) {
         Set<String> used = new HashSet<>();
         lab.project().tests(false).values().forEach(text -> used.addAll(JavaLexer.tokens(text)));

@@ -58,7 +58,7 @@ public final class ProjectBuild {
         addJunitSettings();
         ReferenceCompiler compiler = new ReferenceCompiler(lab, sources::origin);
         SortedMap<String, byte[]> reference = compiler.reference(sources.reference());
-        // All tests first: then an error in the visible ones means that they need something private.
+        // Compile all tests first. A later error in the visible tests then means that they need a private file.
         ReferenceCompiler.Tests all = compiler.tests(reference, true);
         if (lab.project().hasHiddenTests()) {
             add(all, true);
@@ -102,7 +102,7 @@ public final class ProjectBuild {
         addIndex(FixedNames.INDEX, hidden, tests.fixedNames());
     }
 
-    /** They apply only under {@code given}. Earlier imports list the file with the tests, and their marks must stay. */
+    /** JUnit's settings apply only if listed under {@code given}. Older labs list them as tests, to no effect. */
     private void addJunitSettings() {
         String resources = Folder.RESOURCES.path(false);
         boolean isGiven = card.get("exercise").get("imported").find("files").stream()
@@ -117,7 +117,7 @@ public final class ProjectBuild {
         entries.put(Folder.INDEX.path(hidden) + name, String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The catalogue finds the classes of a task by their annotation, in every kind of lab. */
+    /** Adds {@link Checks} to a task's test classes, since the catalogue finds them by that annotation. */
     private void markClassesOf(String task, CardNode item) {
         for (String name : item.texts("class")) {
             List<String> paths = Stream.of(false, true)

@@ -27,7 +27,7 @@ import java.util.TreeMap;
 /** Compiles a submission for an imported lab together with the given files. It sees no test and no test library. */
 final class ProjectCompiler {
 
-    /** Stands before the name of each given file. No package has a space in its name. */
+    /** The prefix of each given file's name. It cannot clash, since no package name has a space. */
     static final String GIVEN = "given files/";
 
     private final Javac javac;
@@ -44,9 +44,10 @@ final class ProjectCompiler {
     }
 
     /**
-     * The class files of both. Given code that needs what the submission lacks is cut, so that the rest can be graded.
+     * Returns the class files of the submission and the given files. Given code that needs something that the
+     * submission lacks is cut, so that the rest can be graded.
      *
-     * @param messages gets the errors of the first attempt, which has all files whole
+     * @param messages gets the errors of the first attempt, before anything is cut
      */
     SortedMap<String, byte[]> compile(CompilerMessages messages) throws Ungradable {
         SortedMap<String, String> own = ownFiles();
@@ -75,12 +76,12 @@ final class ProjectCompiler {
         }
     }
 
-    /** What the author of the compiled files is told about them. */
+    /** Notes for the learner about imports that were removed. */
     List<String> remarks() {
         return imports.remarks();
     }
 
-    /** The search skips such files, but only javac knows the package of one that is written with Unicode escapes. */
+    /** Refuses classes in the grader's packages. The source search misses a package written with Unicode escapes. */
     private SortedMap<String, byte[]> requireOwnPackages(SortedMap<String, byte[]> classes) throws Ungradable {
         for (String name : classes.keySet()) {
             if (SubjectPackage.isProvided(ClassFiles.packageName(name))

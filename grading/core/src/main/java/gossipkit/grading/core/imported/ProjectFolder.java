@@ -30,10 +30,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The folder of an imported lab: the teacher's project, and a card that gives each file a role. */
+/** Reads the folder of an imported lab: the teacher's project, and the lab.yaml that gives each file a {@link Role}. */
 public final class ProjectFolder {
 
-    /** How the hash of a starter begins if the teacher has named it with {@code --starter}. */
+    /** The prefix of {@code starterHash} if the teacher named the starter with {@code --starter}. */
     public static final String NAMED_STARTER = "named-";
 
     private final Path root;
@@ -41,7 +41,7 @@ public final class ProjectFolder {
     private final CardNode imported;
     private final SortedMap<String, Role> roles = new TreeMap<>();
 
-    /** @throws UsageError if the card names a file that is not there, or a Java file has no role */
+    /** @throws UsageError if lab.yaml names a file that is not there, or a Java file has no role */
     public ProjectFolder(Path root) {
         this.root = root;
         this.card = CardNode.read(cardFile().toString(), TextFile.read(cardFile()));
@@ -96,7 +96,6 @@ public final class ProjectFolder {
         return root.resolve("lab.yaml");
     }
 
-    /** The folder with the teacher's files. */
     public Path project() {
         return root.resolve("project");
     }
@@ -163,11 +162,7 @@ public final class ProjectFolder {
                 .wrong("names " + member + ", which no test class has: write it as package.Class#method, or remove it");
     }
 
-    /**
-     * Reads the files that grading needs.
-     *
-     * @throws UsageError if they do not fit the card
-     */
+    /** Reads the files that grading needs, and throws a {@link UsageError} if they do not match lab.yaml. */
     public ProjectSources sources() {
         List<String> tests = types(Role.TESTS, Role.PRIVATE);
         for (String member : imported.texts("hidden")) {
@@ -204,7 +199,7 @@ public final class ProjectFolder {
         return sources;
     }
 
-    /** The names that only marked parts of the reference have. */
+    /** The identifiers that occur only in parts of the reference that are marked as solution or hidden. */
     private Set<String> markedNames() {
         Set<String> names = JavaLexer.words(texts(Role.LEARNER).values());
         texts(Role.LEARNER)
@@ -220,7 +215,7 @@ public final class ProjectFolder {
         return names;
     }
 
-    /** The name that the search gives the same file in a submission. */
+    /** The name that the source search would give this file in a submission. */
     private String nameOf(String path, String text, ProjectOutline project) {
         Outline file = Outline.of(text);
         return file.qualifiedTypes().contains(project.mainClass())
@@ -258,7 +253,7 @@ public final class ProjectFolder {
                 .toList();
     }
 
-    /** The Java files with one of those roles, by their paths. */
+    /** The texts of the Java files that have one of the roles, by their paths. */
     public SortedMap<String, String> texts(Role... wanted) {
         SortedMap<String, String> texts = new TreeMap<>();
         roles.forEach((path, role) -> {
@@ -269,7 +264,7 @@ public final class ProjectFolder {
         return texts;
     }
 
-    /** Whether learners get that file without its marked parts. Tests need their data whole. */
+    /** Whether learners get the file without its marked parts. Data files of tests stay whole. */
     public boolean isCutPage(String path) {
         return roles.get(path) == Role.GIVEN
                 && !(hasNamedStarter() && published().contains(path));

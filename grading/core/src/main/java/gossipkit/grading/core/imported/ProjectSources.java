@@ -30,7 +30,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Collects the files of an imported lab for its build. */
+/** Collects the sources, data files and libraries of an imported lab, as input for {@link ProjectBuild}. */
 public final class ProjectSources implements BundledLab {
 
     private final Path cardFile;
@@ -42,7 +42,6 @@ public final class ProjectSources implements BundledLab {
     private final Set<String> markedNames = new TreeSet<>();
     private final ProjectOutline outline;
 
-    /** Starts with the card and the outline alone. */
     public ProjectSources(Path cardFile, ProjectOutline outline) {
         this.cardFile = cardFile;
         this.card = text(cardFile);
@@ -51,7 +50,7 @@ public final class ProjectSources implements BundledLab {
         entries.put(Folder.INDEX.path(false) + Project.OUTLINE, json.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The text of a source in any usual encoding, with the line ends of Unix. */
+    /** Reads a source file in any usual encoding, and converts its line ends to LF. */
     public static String text(Path file) {
         return TextFile.read(file).replace("\r\n", "\n").replace('\r', '\n');
     }
@@ -63,7 +62,7 @@ public final class ProjectSources implements BundledLab {
         declare(file, reference.get(name));
     }
 
-    /** Adds a given file or a test with that text. Errors name the file. */
+    /** Adds a given file or a test. {@code file} is the origin of the text, which error messages name. */
     public void addSource(Folder folder, boolean hidden, Path file, String text) {
         Outline source = Outline.of(text);
         String name = source.qualified("").replace('.', '/')
@@ -100,8 +99,9 @@ public final class ProjectSources implements BundledLab {
     }
 
     /**
-     * Adds the hidden checks that a course has for the lab; call this last. Those in the kit's package for hidden
-     * checks move to the main class, so they see the project's types without an import. They may be named like a test.
+     * Adds the course's hidden checks for the lab; call this last. Checks in the kit's package for hidden checks move
+     * to the package of the main class, so they see the project's types without an import. A check that has the name of
+     * an existing class is renamed.
      */
     public ProjectSources withHiddenChecks(String lab, List<Path> files) {
         Map<Path, String> texts = new LinkedHashMap<>();
@@ -149,7 +149,7 @@ public final class ProjectSources implements BundledLab {
         return lab.project().entries();
     }
 
-    /** The names of methods that the learners' grader must not declare. */
+    /** The method names that occur only in marked solution code. The handout's grader must not reveal them. */
     Set<String> markedNames() {
         return markedNames;
     }

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Takes out of a teacher's files what is private but no code: marked parts of pages, and comments. */
+/** Removes private text from a teacher's files before learners get them: marked parts of documents, and comments. */
 public final class PublicText {
 
     private static final Pattern PAGE =
@@ -16,7 +16,7 @@ public final class PublicText {
 
     private PublicText() {}
 
-    /** A file without its marked parts. Any other file keeps its bytes. */
+    /** A document or build file without its marked parts. Any other file keeps its bytes. */
     public static byte[] of(String path, byte[] content) {
         String text = PAGE.matcher(path).matches() ? TextFile.decode(content) : "";
         return Markers.in(path, text).isEmpty()
@@ -24,7 +24,7 @@ public final class PublicText {
                 : Markers.strip(path, text).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** A source without the markers around comments and those hidden members. Other markers stay, for the search for leaks. */
+    /** Removes the comments of marked parts that have no visible code. Other markers stay for the leak search. */
     static String withoutMarkedComments(String path, String source, List<String> hidden) {
         StringBuilder text = new StringBuilder();
         int copied = 0;
@@ -51,7 +51,7 @@ public final class PublicText {
                         .anyMatch(token -> region.start() <= token.start() && token.start() < region.end());
     }
 
-    /** The same code as in the solution's source, with the comments and lines of the starter's copy, or else with no comments. */
+    /** The solution's source with the starter's comments and layout if their code matches, or else without comments. */
     static String asInStarter(String source, String ofStarter) {
         SourceMembers starter = new SourceMembers(ofStarter);
         String shared = starter.without(starter.differingFrom(new SourceMembers(source)));

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import javax.tools.ToolProvider;
 
-/** Compiles an imported lab with its reference. Each error is one for the teacher. */
+/** Compiles an imported lab's reference, and its tests against the reference. Errors are reported to the teacher. */
 public final class ReferenceCompiler {
 
     private static final String NAME = "the reference";
@@ -39,17 +39,13 @@ public final class ReferenceCompiler {
     public record Tests(
             SortedMap<String, byte[]> classes, SortedMap<String, byte[]> declarations, SortedSet<String> fixedNames) {}
 
-    /** @param origins gives the teacher's file for the name of a source */
+    /** @param origins maps the name of a source to the teacher's file */
     public ReferenceCompiler(Lab lab, Function<String, Path> origins) {
         this.lab = lab;
         this.origins = origins;
     }
 
-    /**
-     * The class files of the reference and of the given types.
-     *
-     * @throws UsageError if they do not compile
-     */
+    /** Compiles the reference and the given types, or throws a {@link UsageError}. */
     public SortedMap<String, byte[]> reference(SortedMap<String, String> files) {
         CompilerMessages messages = new CompilerMessages(SubjectCompiler.AVAILABLE, lab);
         try {
@@ -60,11 +56,7 @@ public final class ReferenceCompiler {
         }
     }
 
-    /**
-     * Compiles the visible tests, or all.
-     *
-     * @throws UsageError if they do not compile
-     */
+    /** Compiles the visible tests, or all tests if {@code hidden}. Throws a {@link UsageError} if that fails. */
     public Tests tests(SortedMap<String, byte[]> reference, boolean hidden) {
         CompilerMessages messages = new CompilerMessages(SubjectCompiler.AVAILABLE, lab);
         Project project = lab.project();
@@ -98,7 +90,7 @@ public final class ReferenceCompiler {
                 () -> new ChecksCompiler(NAME, reference.lab(), reference.classes()).compileFurther(tests));
     }
 
-    /** A subject whose tests and given classes are compiled against those declarations, in place of its own. */
+    /** The subject, with its tests and given classes compiled against {@code declarations} instead of its own code. */
     public static CompiledSubject against(SortedMap<String, byte[]> declarations, CompiledSubject subject)
             throws Ungradable {
         Lab lab = subject.lab();

@@ -40,7 +40,7 @@ public final class Relocation {
         names.put(ClassFiles.simpleName(project.mainClass()), project.mainClass());
     }
 
-    /** For what learners hand in.  */
+    /** The relocation for submissions. */
     static Relocation of(Lab lab) {
 
         ProjectOutline project = lab.project().outline();
@@ -53,13 +53,13 @@ public final class Relocation {
         return new Relocation(project, from);
     }
 
-    /** For checks that are written in the kit's packages. */
+    /** The relocation for checks that are written in the kit's packages. */
     public static Relocation ofChecks(String lab, ProjectOutline project) {
         String tests = "gossipkit.tests." + lab;
         return new Relocation(project, List.of(tests, tests + ".hidden", "gossipkit." + lab));
     }
 
-    /** Whether a file would be moved. */
+    /** Whether the file would be moved. */
     boolean covers(Outline file) {
         if (file.packageName().isEmpty()) {
             return Collections.disjoint(file.types(), project.types());
@@ -97,7 +97,7 @@ public final class Relocation {
         return moved;
     }
 
-    /** Moves one file if its package is an old one, and corrects the names in it. */
+    /** Moves a file if it is in one of the old packages, and updates the qualified names in it. */
     public String move(String text) {
         Outline file = Outline.of(text);
         boolean moves = file.packageName().isEmpty() ? covers(file) : from.contains(file.packageName());
@@ -119,7 +119,7 @@ public final class Relocation {
     private String withoutPackage(String old, String text, String target) {
         String main = project.mainPackage();
         String all = main.isEmpty() || main.equals(target) ? "" : "import " + main + ".*;";
-        // Names in strings move too, for reflection. But one that begins with the teacher's package may be an answer.
+        // Names in strings move too, for reflection. Outside the kit's packages, such a string may be expected output.
         String notAfter = old.startsWith("gossipkit.") ? "(?<![\\w.])" : "(?<![\\w.\"])";
         String moved = Pattern.compile(notAfter + Pattern.quote(old) + "\\.(\\p{Lu}[\\p{L}\\w]*)")
                 .matcher(JavaLexer.replaceDeclarations(text, "import", (old + ".*")::equals, all))

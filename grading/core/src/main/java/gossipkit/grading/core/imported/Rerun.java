@@ -4,10 +4,10 @@ import gossipkit.grading.core.lab.Lab;
 import gossipkit.grading.remote.testrunner.CheckAnswer;
 import java.util.function.Function;
 
-/** Lets the rule of an earlier release give a failed test another run. */
+/** An extension point for labs that an earlier release imported: it may give a failed test a second run. */
 public interface Rerun {
 
-    /** The answer that counts. The function runs one test. */
+    /** Returns the answer that is graded. {@code run} runs the test once. */
     CheckAnswer answer(Lab lab, LinkedSubject subject, Function<LinkedSubject, CheckAnswer> run);
 
     static Rerun of(Lab lab) {

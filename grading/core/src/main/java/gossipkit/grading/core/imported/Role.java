@@ -2,20 +2,20 @@ package gossipkit.grading.core.imported;
 
 import java.util.Locale;
 
-/** Who gets a file of the teacher's project. */
+/** The role of a file in an imported lab's project, which decides whether learners get it and how it is graded. */
 public enum Role {
     /** A part of the reference, which a submission replaces. */
     LEARNER,
     /** Handed out. The grader uses its own copy. */
     GIVEN,
-    /** A visible test, or what it needs. */
+    /** A visible test, or a file that visible tests need. */
     TESTS,
-    /** A hidden test, or what only hidden tests need. */
+    /** A hidden test, or a file that only hidden tests need. */
     PRIVATE,
     /** Neither compiled nor handed out. */
     UNUSED;
 
-    /** Its key in {@code lab.yaml}. */
+    /** The role's key in lab.yaml. */
     public String key() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -8,14 +8,14 @@ import gossipkit.grading.remote.testrunner.CheckAnswer.Rows;
 import java.util.Optional;
 
 /**
- * Gives partial credit to a check whose rows count singly. Rows may come from the submission, as the constants of an
- * enum do, so the card says how many there must be.
+ * Gives partial credit to a parameterised check whose rows each earn points. Rows may come from the submission, as the
+ * constants of an enum do, so lab.yaml says how many there must be.
  */
 final class RowCredit {
 
     private RowCredit() {}
 
-    /** Returns why the check did not pass, with the rows that earn points all the same. */
+    /** Adds to the diagnosis how many rows still earn points. A check with the wrong number of rows fails. */
     static Optional<Diagnosis> addTo(Optional<Diagnosis> found, CheckInfo check, Rows rows) {
         Optional<Integer> listed = check.lab().weights().rows(check.id());
         if (listed.isEmpty() || found.isEmpty() && rows.ended() == listed.get()) {

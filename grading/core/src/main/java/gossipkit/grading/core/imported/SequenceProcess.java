@@ -34,7 +34,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** A sandboxed process that records and plays sequences of calls in an imported lab. */
+/** A sandboxed process that records and plays call sequences on an imported lab's classes, to suggest new tests. */
 public final class SequenceProcess implements AutoCloseable {
 
     private static final int BATCH_SIZE = 100;
@@ -53,26 +53,25 @@ public final class SequenceProcess implements AutoCloseable {
         process.loadChecks(Map.of());
     }
 
-    /** Plays on those classes from now on, which get a new budget. */
+    /** Plays all later sequences on this implementation, with a new budget. */
     public SequenceProcess use(CompiledSubject compiled) {
         subject = new LinkedSubject(compiled, Optional.empty());
         process.use(subject.classes());
         return withNewBudget();
     }
 
-    /** Forgets what the classes have used up. */
+    /** Resets the CPU time and the count of lost processes. */
     public SequenceProcess withNewBudget() {
         computedBefore = process.computed();
         losses = 0;
         return this;
     }
 
-    /** The usual limits of the lab. */
     public CallLimits limits() {
         return CallLimits.times(subject.classes().limitFactor());
     }
 
-    /** Runs a check, and returns the calls of each case. The first check of a class brings those of the whole class. */
+    /** Runs a check, and returns the calls of each case. A class's first check returns those of the whole class. */
     public List<Sequence> record(CheckInfo check, long seed) {
         record(true);
         new ClassRun(check, subject, new CheckSession(() -> process, jars, new Budget()), seed, limits()).traced(0);
@@ -98,7 +97,7 @@ public final class SequenceProcess implements AutoCloseable {
         return passed;
     }
 
-    /** The answers of trusted classes, one for each sequence until {@link #hasGivenUp}. */
+    /** Plays sequences on trusted classes, and returns one playback for each until {@link #hasGivenUp}. */
     public List<Playback> observe(List<Sequence> sequences, PlaySettings settings) {
         List<Playback> all = new ArrayList<>();
         while (all.size() < sequences.size() && !hasGivenUp()) {
@@ -110,7 +109,7 @@ public final class SequenceProcess implements AutoCloseable {
         return all;
     }
 
-    /** Compares the answers for the first of those sequences, and maybe for more. Returns none if it {@link #hasGivenUp}. */
+    /** Compares the results of the first sequence, and maybe of more. Returns none once {@link #hasGivenUp}. */
     public List<Comparison> compareSome(List<Sequence> sequences, PlaySettings settings) {
         return playSome(
                 settings.alone() ? sequences.subList(0, 1) : sequences,
@@ -136,7 +135,7 @@ public final class SequenceProcess implements AutoCloseable {
         });
     }
 
-    /** If a batch costs the process, its sequences are played one by one, up to the one that is to blame. */
+    /** If a batch crashes or hangs the process, its sequences are played one by one, up to the culprit. */
     private <T> List<T> playSome(
             List<Sequence> sequences, Function<List<Sequence>, List<T>> play, BiFunction<Sequence, HostGone, T> lost) {
         List<Sequence> batch = sequences.subList(0, Math.min(BATCH_SIZE, sequences.size()));
@@ -175,7 +174,7 @@ public final class SequenceProcess implements AutoCloseable {
         });
     }
 
-    /** Whether the classes have used up the CPU time of a grade, or have cost too many processes. */
+    /** Whether the implementation has used up its CPU time, or has crashed or hung too many processes. */
     public boolean hasGivenUp() {
         Duration limit = Limits.COMPUTING_OF_TASK.multipliedBy(subject.classes().limitFactor());
         return losses >= LOSSES_MAX || process.computed().minus(computedBefore).compareTo(limit) > 0;

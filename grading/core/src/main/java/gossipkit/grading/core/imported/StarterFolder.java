@@ -9,20 +9,20 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads a starter that is handed out as it is. */
+/** Lists the files of a teacher's starter folder, and recognises folders that hold a starter or a solution. */
 public final class StarterFolder {
 
     /** What version control, builds, editors and file managers leave behind, and Exercism's folder for its reference. */
     private static final Pattern LEFTOVER = Pattern.compile(
             "(?i)(.*/)?(\\.(git|svn|hg|gradle|meta|metadata|history|idea|env|DS_Store|_[^/]*)|__MACOSX|Thumbs\\.db|desktop\\.ini|#[^/]*|[^/]*(~|\\.swp))(/.*)?");
 
-    /** A top folder with one version of a project that has starter and solution side by side. */
+    /** Matches a top folder of a project that keeps its starter and its solution side by side. */
     private static final Pattern VERSION = Pattern.compile(
             "(?i)^([^/]*[-_.])?(sol(n|utions?|ved)?|ref(erence)?|answers?|\\w*l(oe|ö)sung|corrig.|(?<starter>starter|skeleton|template|student))([-_][^/]*)?/");
 
     private StarterFolder() {}
 
-    /** Its files by their paths, with settings such as {@code .gitignore}. None if there is no such folder. */
+    /** The files by their paths, with settings such as {@code .gitignore}. Empty if there is no such folder. */
     public static SortedMap<String, Path> filesIn(Path folder) throws IOException {
         SortedMap<String, Path> files =
                 Files.isDirectory(folder) ? CodeSources.filesIn(folder.toRealPath()) : new TreeMap<>();

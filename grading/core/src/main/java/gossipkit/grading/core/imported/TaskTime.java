@@ -17,7 +17,7 @@ final class TaskTime {
     private final Map<String, Duration> spent = new HashMap<>();
     private Duration sharedLimit = Duration.ZERO;
 
-    /** An account is used up, so its tests cannot run. */
+    /** Thrown when an account has no time left, so that its tests cannot run. */
     static final class UsedUp extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -33,7 +33,7 @@ final class TaskTime {
         }
     }
 
-    /** Widens the shared limit to fit the longest of those tests. */
+    /** Raises the shared limit to fit the longest of the tests. */
     void expect(List<CheckRequest> requests, int limitFactor) {
         for (CheckRequest request : requests) {
             Duration limit =

@@ -26,14 +26,14 @@ import java.util.function.Consumer;
 import java.util.zip.ZipFile;
 
 /**
- * The archive of loaded classes for the process of an imported lab's checks. It has the JDK and the jars, and nothing of
- * any test or subject. Labs with the same jars share one, in the user's cache. Without it, a grade only takes longer.
+ * The class data sharing (CDS) archive that speeds up the start of an imported lab's test process. It holds classes of
+ * the JDK and the jars, and none of any test or subject. Labs with the same jars share one in the user's cache.
  */
 final class TestHostArchive {
-    /** An archive knows each jar by its size and its time. */
+    /** The JVM accepts an archive only if the size and time of each jar are unchanged. */
     private static final FileTime TIME_OF_JARS = FileTime.from(Instant.parse("2026-01-01T00:00:00Z"));
 
-    /** Each takes about 20 MB. */
+    /** Each archive takes about 20 MB. */
     private static final int CACHED_MAX = 8;
 
     private final Path jars;
@@ -66,9 +66,9 @@ final class TestHostArchive {
     }
 
     /**
-     * Writes it if it is missing and the box can show it.
+     * Writes the archive if it is missing and the sandbox can use it.
      *
-     * @param training runs trusted code in the process that this command starts
+     * @param training runs trusted code in the process that the given command starts
      */
     void write(Box box, Consumer<List<String>> training) throws IOException {
         // With such an archive, the process has died on Java 17 in a test with Mockito's spies.
@@ -92,7 +92,7 @@ final class TestHostArchive {
         Files.writeString(loaded, "");
         allow(loaded, "rw-rw-rw-");
         training.accept(Jvm.checkHost(box.writing(loaded), jars, "-XX:DumpLoadedClassList=" + loaded));
-        // Others could write to that file. The copy can only name classes of the JDK and of the jars.
+        // Anyone could write to the list, so the copy keeps only classes of the JDK and of the jars.
         Path list = Files.write(
                 jars.resolveSibling("classes.txt"),
                 Files.readAllLines(loaded, StandardCharsets.ISO_8859_1).stream()
@@ -122,7 +122,7 @@ final class TestHostArchive {
                 .forEach(File::delete);
     }
 
-    /** A box runs its process as another user. */
+    /** The sandbox runs its process as another user. */
     private static void allow(Path path, String access) throws IOException {
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(access));
     }

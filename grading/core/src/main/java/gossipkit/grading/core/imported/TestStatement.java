@@ -33,7 +33,7 @@ final class TestStatement {
                 .flatMap(source -> at(source.lines().toList(), Integer.parseInt(found.group(2))));
     }
 
-    /** The lines of the statement around that line, which counts from 1. */
+    /** The lines of the statement around {@code line}, which counts from 1. */
     static Optional<String> at(List<String> lines, int line) {
         if (line < 1 || line > lines.size()) {
             return Optional.empty();
@@ -65,7 +65,7 @@ final class TestStatement {
         return List.of(";", "{", "}").contains(JavaLexer.at(tokens, tokens.size() - 1));
     }
 
-    /** How many parentheses are open after so many lines. */
+    /** How many parentheses are open after the first {@code count} lines. */
     private static int depth(List<String> lines, int count) {
         List<String> tokens = tokens(lines, count);
         return Collections.frequency(tokens, "(") - Collections.frequency(tokens, ")");

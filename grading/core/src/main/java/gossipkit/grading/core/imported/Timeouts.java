@@ -23,7 +23,7 @@ import org.objectweb.asm.tree.IntInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
-/** Reads the timeout of an imported test from its class files, in milliseconds. An empty value is one that cannot be read. */
+/** Reads the timeout of an imported test from its class files, in milliseconds. Empty means none, or unreadable. */
 final class Timeouts {
 
     private static final long MILLIS_MAX = TimeUnit.MINUTES.toMillis(10);

@@ -16,9 +16,9 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * TestMyCode's library asks the system class loader for the learner's classes. In the kit each run has a loader of its
- * own, so the lab's copy of the library asks the context class loader. Under Maven the two are the same. The library
- * also replaces the standard streams only once, while the kit restores them after each run. The copy does so each time.
+ * Patches TestMyCode's test library for the grader. The original asks the system class loader for the learner's
+ * classes, but each run has its own loader, so the copy asks the context class loader. The original also replaces the
+ * standard streams only once, but the grader restores them after each run, so the copy does so each time.
  */
 final class TmcLibrary {
     private static final String PACKAGE = "fi/helsinki/cs/tmc/edutestutils/";
@@ -26,7 +26,7 @@ final class TmcLibrary {
 
     private TmcLibrary() {}
 
-    /** The bytes of a file. Any but that library stays as it is. */
+    /** The patched jar if the file is TestMyCode's library, or else the file's bytes unchanged. */
     static byte[] adapted(Path file) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         if (!new String(bytes, StandardCharsets.ISO_8859_1).contains(PACKAGE)) {

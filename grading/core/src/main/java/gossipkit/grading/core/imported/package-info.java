@@ -1,2 +1,2 @@
-/** Builds an imported lab, and compiles, links and runs its submissions. The grader reaches it only as a service. */
+/** Builds an imported lab, and compiles, links and runs its submissions. The grader calls it only through services. */
 package gossipkit.grading.core.imported;

@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Finds the code that belongs to a class of checks: what it uses of its own package, and of any lab's checks. */
+/** Finds the class files that checks use, directly or not, in their own package or in any lab's package of checks. */
 public final class CheckCode {
 
     private CheckCode() {}

@@ -23,7 +23,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
  */
 public record CheckMethod(Class<?> type, List<Class<?>> nested, Method method) {
 
-    /** All checks of a class that is marked {@link Checks}. A nested class with its own mark is a class of its own. */
+    /** All checks of a class with {@link Checks}, except those of nested classes that have this annotation too. */
     public static List<CheckMethod> in(Class<?> type) {
         return in(type, type, List.of()).toList();
     }
@@ -65,7 +65,7 @@ public record CheckMethod(Class<?> type, List<Class<?>> nested, Method method) {
         return nested.isEmpty() ? type : nested.get(nested.size() - 1);
     }
 
-    /** Its id, unless another check has the same. */
+    /** The check's id, before clashes with other checks are resolved. */
     public String id() {
         return Stream.concat(nested.stream().map(Class::getSimpleName), Stream.of(method.getName()))
                 .map(CheckInfo::kebab)

@@ -29,7 +29,7 @@ public final class CourseSettings {
     /**
      * @param file its name, for errors
      * @param labs the names of all labs
-     * @param cards gives each of them as its card has it
+     * @param cards returns a lab as its {@code lab.yaml} defines it
      * @throws UsageError if something in it is wrong or unknown, with the line
      */
     static CourseSettings read(String file, String text, List<String> labs, Function<String, Lab> cards) {
@@ -45,7 +45,7 @@ public final class CourseSettings {
         return new CourseSettings(name, changed);
     }
 
-    /** The usual slip is a line that is not indented. */
+    /** The top-level keys. A lab's key among them gets its own error, since missing indentation is common. */
     private static Map<String, CardNode> top(CardNode root, List<String> labs) {
         root.entriesIfAny().forEach((key, node) -> {
             if (labs.contains(key) || LabSettings.KEYS.contains(key) && !key.equals(JavaSetting.KEY)) {
@@ -69,13 +69,13 @@ public final class CourseSettings {
         return CourseTerms.named(name);
     }
 
-    /** That lab as the course sets it. */
+    /** The lab with the course's settings applied. */
     public Lab applyTo(Lab card) {
         return changed.getOrDefault(
                 card.id(), card.with(card.passMark(), Item::points, card.classicMistakes(), terms(), card.java()));
     }
 
-    /** A file that sets those labs as they are, without the comments and the other labs of the instructor's file. */
+    /** The text of a {@code course.yaml} with only these labs' settings, and none of the instructor's comments. */
     public static String textFor(Collection<Lab> labs) {
         ObjectNode root = JsonNodeFactory.instance.objectNode();
         for (Lab lab : labs) {

@@ -12,15 +12,14 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /**
- * What a course says of a lab, beside its points and its pass mark.
+ * The settings of {@code course.yaml} for one lab, apart from its points and its pass mark.
  *
  * @param course the course's name
  * @param deadline as it is shown: {@code 2027-03-01 23:59}
  * @param hints how many hints a report gives for a failure, if the learner may not choose
- * @param dropped the ids of the tasks and single checks that are not graded, and that of {@link Item#GUARANTEES} if
- *     these are not
+ * @param dropped the ids of the tasks and checks that are not graded; {@link Item#GUARANTEES} stands for all guarantees
  * @param late what it costs to miss the deadline
- * @param parts what each part of the final mark is worth, in the course's order; empty if the code is all
+ * @param parts what each part of the final mark is worth, in the course's order; empty if only the code counts
  * @param maxIfNotPassed the highest final mark without a pass
  * @param autograderPoints what Gradescope awards if all that the kit grades there is correct
  * @param rules whether rules earn points. If not, a task's essential checks decide all its points
@@ -36,10 +35,9 @@ public record CourseTerms(
         Optional<BigDecimal> autograderPoints,
         boolean rules) {
 
-    /** The terms of a lab as its card has it. */
+    /** The terms of a lab outside any course. */
     public static final CourseTerms NONE = named(Optional.empty());
 
-    /** Copies the collections. */
     public CourseTerms {
         dropped = Collections.unmodifiableSortedSet(new TreeSet<>(dropped));
         parts = Collections.unmodifiableMap(new LinkedHashMap<>(parts));
@@ -71,12 +69,11 @@ public record CourseTerms(
                 Optional.empty());
     }
 
-    /** The deadline, to calculate with. */
     public Optional<Deadline> due() {
         return deadline.map(text -> Deadline.parse(text, UsageError::new));
     }
 
-    /** Whether the checks of the item with that id do not run. */
+    /** Whether the checks of the task with that id do not run. */
     public boolean drops(String item) {
         return dropped.contains(item);
     }

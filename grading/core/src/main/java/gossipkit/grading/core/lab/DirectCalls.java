@@ -24,8 +24,8 @@ import net.jqwik.api.ForAll;
 import org.apache.commons.lang3.ClassUtils;
 
 /**
- * Decides whether the kit may repeat a try of a property by calling its method, with the arguments from a token. That
- * short cut lets it shorten histories. It is allowed only where jqwik does nothing but choose the arguments.
+ * Decides whether the kit may repeat a try of a property by calling its method directly, without jqwik. The kit needs
+ * such calls to shrink histories. They are allowed only where jqwik does nothing but choose the arguments.
  */
 final class DirectCalls {
 
@@ -117,7 +117,7 @@ final class DirectCalls {
         return isDefault && isScalar(parameter.getType()) || isHistory(parameter);
     }
 
-    /** A history is a list of steps that are plain data, of a type that the checks declare. {@code List<String>} is none. */
+    /** Whether the parameter is a history: a list of plain data of a type that the checks declare. */
     private static boolean isHistory(Parameter parameter) {
         Type type = parameter.getParameterizedType();
         String ownPackage =

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The key {@code dropChecks} of {@code course.yaml}. Learners see its ids, so it takes no hidden check. */
+/** Reads the key {@code dropChecks} of {@code course.yaml}. Learners see the list, so it must name no hidden check. */
 final class DroppedChecks {
 
     static final String KEY = "dropChecks";
@@ -16,7 +16,7 @@ final class DroppedChecks {
     private DroppedChecks() {}
 
     /**
-     * The ids of the named checks, and of the further runs of each named guarantee.
+     * The ids of the listed checks. A listed guarantee adds its checks with later tasks and at scale.
      *
      * @param droppedTasks their checks may be named, but are not returned
      * @throws UsageError if an id is unknown, or a task would have no visible check left

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What the class of a lab is for. Nobody passes unless it holds in a whole run, whatever the score.
+ * An end-to-end outcome that a submission must achieve to pass, whatever its score.
  *
- * @param check the id of the check that plays that run
+ * @param check the id of the check that decides whether the guarantee holds
  * @param sentence such as {@code no write is lost}
- * @param laterTasks tasks that a pass does not need. A further check for each plays runs with its operations, and
- *     decides nothing
- * @param dependsOn the rules and clauses whose failure may show the opposite of the sentence
+ * @param laterTasks tasks that a pass does not need. Each has a further check of the guarantee that uses the task's
+ *     operations, and does not affect the pass
+ * @param dependsOn the rules and clauses whose violation can break the guarantee
  */
 public record Guarantee(String check, String sentence, List<Item> laterTasks, List<String> dependsOn) {
 
@@ -19,12 +19,12 @@ public record Guarantee(String check, String sentence, List<Item> laterTasks, Li
         return check + "-with-" + CheckInfo.kebab(laterTask.id());
     }
 
-    /** The id of an optional check with more members or news than a pass needs. It decides nothing. */
+    /** The id of an optional check with a larger run than a pass needs. It does not affect the pass. */
     public String checkAtScale() {
         return check + "-at-scale";
     }
 
-    /** The ids of the checks that it needs, beginning with the one that decides the pass. */
+    /** The ids of the guarantee's required checks, beginning with the check that decides the pass. */
     public Stream<String> checks() {
         return Stream.concat(Stream.of(check), laterTasks.stream().map(this::checkWith));
     }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
-/** The key {@code java} of {@code course.yaml}. It is read apart from the others, which need the compiled course. */
+/** Reads the key {@code java} of {@code course.yaml} on its own, since the other keys need the compiled course. */
 public final class JavaSetting {
     static final String KEY = "java";
 

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** The part of {@code course.yaml} that is about one lab. */
+/** Reads, validates and writes the settings for one lab in {@code course.yaml}. */
 final class LabSettings {
 
     private static final String DEADLINE = "deadline";
@@ -48,7 +48,7 @@ final class LabSettings {
 
     private LabSettings() {}
 
-    /** That lab as those settings make it. */
+    /** Applies the settings to a lab as its {@code lab.yaml} defines it. */
     static Lab apply(CardNode settings, Lab card, Optional<String> course) {
         Map<String, CardNode> keys = keys(settings, card);
         Map<String, Integer> points =
@@ -100,7 +100,7 @@ final class LabSettings {
         return Optional.ofNullable(keys.get(key));
     }
 
-    /** Marks, pass marks and gradebooks all count in points of 100. */
+    /** The points must add up to 100, because marks, pass marks and gradebooks all assume that. */
     private static Map<String, Integer> points(CardNode all, Lab card) {
         Map<String, Integer> points = new HashMap<>();
         all.entriesAmong(card.items().stream().map(Item::id).toList(), "task")
@@ -193,7 +193,7 @@ final class LabSettings {
         ArrayNode letters = settings.putArray(MISTAKES);
         lab.classicMistakes().forEach(mistake -> letters.add(mistake.letter()));
         ObjectNode points = settings.putObject(POINTS);
-        // Here, 0 would drop a task that the card keeps without points.
+        // Here, 0 would drop a task that lab.yaml keeps without points.
         lab.items().stream().filter(item -> item.points() > 0).forEach(item -> points.put(item.id(), item.points()));
         terms.dropped().stream()
                 .filter(item -> !item.equals(Item.GUARANTEES.id())

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What it costs to hand in late.
+ * The penalty for a late submission, from the key {@code late} of {@code course.yaml}.
  *
  * @param grace a delay up to this is free; a longer one counts from the deadline
  * @param percent whether {@code perDay} is a percentage of the earned mark, and not points

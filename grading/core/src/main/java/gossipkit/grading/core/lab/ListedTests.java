@@ -28,7 +28,7 @@ public final class ListedTests extends ClassLoader {
         declarations = project.read(Folder.DECLARATIONS, true);
     }
 
-    /** Either the private classes of the tests or the visible ones, by name. */
+    /** The hidden or the visible test classes, sorted by name. */
     public List<Class<?>> classes(boolean hidden) {
         return all.keySet().stream()
                 .filter(name -> visible.containsKey(ClassFiles.topLevel(name)) != hidden)
@@ -61,7 +61,7 @@ public final class ListedTests extends ClassLoader {
                 .collect(Collectors.toSet());
     }
 
-    /** In a learner's build, the class path has classes of the same names. */
+    /** Prefers the lab's own classes, because a learner's build has classes of the same names on its class path. */
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         return all.containsKey(name) || declarations.containsKey(name) ? define(name) : super.loadClass(name, resolve);

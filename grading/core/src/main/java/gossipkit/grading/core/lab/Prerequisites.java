@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The tasks that a lab's guarantees and classic mistakes need: {@code needs} in its card. */
+/** The tasks that a lab's guarantees and classic mistakes depend on: the key {@code needs} of {@code lab.yaml}. */
 public final class Prerequisites {
 
     private static final String GUARANTEES = "guarantees";
@@ -15,7 +15,7 @@ public final class Prerequisites {
     private final Lab lab;
     private final Map<String, List<Item>> needs = new HashMap<>();
 
-    /** @throws UsageError if the card names a task or a mistake that the lab does not have */
+    /** @throws UsageError if {@code lab.yaml} names a task or a mistake that the lab does not have */
     Prerequisites(Lab lab, CardNode card) {
         this.lab = lab;
         List<String> keys = new ArrayList<>(List.of(GUARANTEES));
@@ -28,12 +28,12 @@ public final class Prerequisites {
                                 .forEach(mistake -> needs.put(mistake.letter(), tasksUpTo(mistake))));
     }
 
-    /** The prerequisites in a lab's own card, whatever the course sets. */
+    /** The prerequisites in a lab's {@code lab.yaml}, whatever the course sets. */
     public static Prerequisites of(Lab lab) {
         return new Prerequisites(Labs.whole(lab.id()), Labs.card(lab.id()));
     }
 
-    /** If the card is silent, skipping any earlier task may give a correct submission the symptom. */
+    /** The default for a mistake: its task and all earlier ones, since skipping any of them may cause the symptom. */
     private List<Item> tasksUpTo(ClassicMistake mistake) {
         List<Item> tasks = lab.exercise().items();
         long before = tasks.stream()

@@ -21,8 +21,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The teacher's project behind an imported lab, without the reference. Where a method takes {@code hidden}, true asks
- * for what a hidden check sees: the private files together with the visible ones.
+ * Reads the instructor's project of an imported lab from its jar, without the reference. If {@code hidden} is true, a
+ * method returns the hidden files together with the visible ones. The index is a folder of metadata in the jar.
  */
 public final class Project {
 
@@ -58,7 +58,7 @@ public final class Project {
         return empty;
     }
 
-    /** The project as far as learners get it as one. A converted lab is handed out in the kit's modules. */
+    /** This project, or an empty one for a converted lab, which is handed out in the kit's modules instead. */
     public Project handedOut() {
         return isConverted() ? EMPTY : this;
     }
@@ -96,7 +96,7 @@ public final class Project {
         return texts(Folder.TESTS, hidden);
     }
 
-    /** Whether any source of the tests is private, or has a private part. */
+    /** Whether any source of the tests is hidden, or has a hidden part. */
     public boolean hasHiddenTests() {
         return !jar.read(Folder.TESTS.path(true)).isEmpty();
     }
@@ -172,7 +172,7 @@ public final class Project {
         return listed;
     }
 
-    /** All its files with the card, by their paths on the class path. */
+    /** All its files and {@code lab.yaml}, by their paths on the class path. */
     public SortedMap<String, byte[]> entries() {
         SortedMap<String, byte[]> entries = new TreeMap<>();
         jar.read("").forEach((path, content) -> entries.put(ProjectJar.rootOf(lab) + path, content));

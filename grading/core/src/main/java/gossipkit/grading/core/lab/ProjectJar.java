@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 
-/** The layout of the files that an imported lab has on the class path, beside its card. */
+/** Reads the files of an imported lab, which lie beside its {@code lab.yaml} on the class path. */
 @FunctionalInterface
 public interface ProjectJar {
 
@@ -34,7 +34,7 @@ public interface ProjectJar {
         /** The classes of the reference that these tests need, without any code. */
         DECLARATIONS;
 
-        /** Its path from the card, with a slash at the end. */
+        /** The path relative to {@code lab.yaml}, with a slash at the end. */
         public String path(boolean hidden) {
             return (hidden ? "hidden/" : "project/") + name().toLowerCase(Locale.ROOT) + "/";
         }
@@ -43,12 +43,12 @@ public interface ProjectJar {
     /** The files whose paths begin with the prefix, by the rest of their paths. */
     SortedMap<String, byte[]> read(String prefix);
 
-    /** Where the card of that lab is on the class path. */
+    /** The folder of the lab's {@code lab.yaml} on the class path. */
     static String rootOf(String lab) {
         return "gossipkit/tests/" + lab + "/";
     }
 
-    /** A view of files in memory, by their paths from the card. */
+    /** A view of files in memory, by their paths relative to {@code lab.yaml}. */
     static ProjectJar of(Map<String, byte[]> entries) {
         return prefix -> {
             SortedMap<String, byte[]> files = new TreeMap<>();

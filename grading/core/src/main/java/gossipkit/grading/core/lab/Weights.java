@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** How the checks of an imported lab share the points of their tasks: {@code weights} and {@code byRow} of its card. */
+/** How the checks of an imported lab share a task's points: {@code weights} and {@code byRow} in {@code lab.yaml}. */
 public final class Weights {
 
-    /** For a lab that has neither. */
+    /** For a lab that sets neither key. */
     static final Weights EQUAL = new Weights(Map.of());
 
     private static final String WEIGHTS = "weights";
@@ -46,18 +46,18 @@ public final class Weights {
                 });
     }
 
-    /** The weight of the check with that id; 1 if the card gives none. */
+    /** The weight of the check with that id; 1 if {@code lab.yaml} gives none. */
     public BigDecimal of(String check) {
         return weights.getOrDefault(check, BigDecimal.ONE);
     }
 
-    /** How many rows the check with that id has, if they count singly. */
+    /** How many rows the check with that id has, if each row earns points separately. */
     public Optional<Integer> rows(String check) {
         return Optional.ofNullable(rows.get(check));
     }
 
     /**
-     * Compares the card with all checks of its lab. Those in a course's folder of checks need no weight.
+     * Validates the weights against the lab's checks. Checks in the course's {@code checks} folder need no weight.
      *
      * @throws UsageError if it names an unknown check, a new test would take points from the listed ones, or no check
      *     can earn a task's points

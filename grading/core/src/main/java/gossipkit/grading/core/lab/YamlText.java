@@ -49,7 +49,7 @@ public final class YamlText {
     private Optional<Node> parse() {
         try {
             Optional<Node> root = new Compose(LoadSettings.builder().build()).composeString(text);
-            // To YAML, "nodes:5" alone is a text.
+            // To YAML, "nodes:5" alone is a string.
             if (root.isPresent() && root.get() instanceof ScalarNode scalar) {
                 int line = line(scalar.getStartMark()).orElse(0);
                 Optional<UsageError> typo = typoIn(line);
@@ -98,7 +98,7 @@ public final class YamlText {
         return e.getProblem() + (misplaced ? ": check the indentation" : "");
     }
 
-    /** A line without a proper colon is read as a text, which goes on into the next line: only there it fails. */
+    /** A line without a proper colon is parsed as a string, so the parser fails only on the next line. */
     private Optional<UsageError> typoUpTo(int line) {
         List<Integer> earlier = IntStream.range(0, Math.min(line, lines.size()))
                 .filter(one -> !lines.get(one).strip().matches("(#.*|---)?"))

@@ -22,13 +22,13 @@ import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** The changes to the class files of ordinary tests, and of a submission that runs beside them. */
+/** Rewrites the bytecode of JUnit tests, and of a submission in the same JVM, to limit steps instead of seconds. */
 public final class Instrumentation {
     private static final String METER = Type.getInternalName(CallMeter.class);
 
     private Instrumentation() {}
 
-    /** A class of a test with a simulated clock and seeded random numbers, and without limits in seconds. */
+    /** Gives a test class a simulated clock and seeded random numbers, and removes its timeouts. */
     public static byte[] untimed(byte[] classFile) {
         return ClassFiles.edited(Simulated.CLOCK.in(classFile), type -> {
             type.fields.stream()
@@ -71,7 +71,7 @@ public final class Instrumentation {
                 .forEach(one -> one.values.set(one.values.indexOf("timeout") + 1, 0L));
     }
 
-    /** A class of a test without the marks that disable its tests. */
+    /** Removes {@code @Disabled} and {@code @Ignore} from a test class. */
     public static byte[] enabled(byte[] classFile) {
         return ClassFiles.edited(
                 classFile,
@@ -81,7 +81,7 @@ public final class Instrumentation {
                         .forEach(marks -> marks.removeIf(mark -> mark.desc.matches(".*/(Disabled|Ignore);"))));
     }
 
-    /** A class of a test that reports its calls to the {@link CallMeter}, and takes its seeds from the run. */
+    /** Makes a test class report its calls to the {@link CallMeter}, and take its seeds from the run. */
     public static byte[] metered(byte[] classFile) {
         return ClassFiles.edited(
                 classFile,
@@ -129,12 +129,12 @@ public final class Instrumentation {
         }
     }
 
-    /** A class of a submission that counts its steps, and reports what it throws. */
+    /** Makes a submission's class count its steps, and report what it throws. */
     public static byte[] counted(byte[] classFile) {
         ClassNode type = new ClassNode();
         new ClassReader(classFile).accept(new EqualsGuard(type), ClassReader.EXPAND_FRAMES);
         forEachInstruction(type, (method, instruction) -> {
-            // An engine calls toString for its own messages, and does without it.
+            // A test engine calls toString for its own messages, and tolerates an exception there.
             if (instruction.getOpcode() == Opcodes.ATHROW && !method.name.equals("toString")) {
                 method.instructions.insertBefore(instruction, new InsnNode(Opcodes.DUP));
                 method.instructions.insertBefore(

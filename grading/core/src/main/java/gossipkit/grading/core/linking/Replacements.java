@@ -17,7 +17,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** The static methods of some classes that stand for members of the JDK, as their {@link Replaces} say. */
+/** Finds and calls the static methods that simulate JDK members. Each names its members with {@link Replaces}. */
 final class Replacements {
 
     private static final Set<String> OVERLOADS = Set.of("java.lang.String", "java.io.File", "java.nio.charset.Charset");
@@ -36,7 +36,7 @@ final class Replacements {
         }
     }
 
-    /** The method that stands for a member with that descriptor. */
+    /** The method that replaces the member with that descriptor. */
     Optional<Method> find(String owner, String name, String descriptor, boolean hasReceiver) {
         return byMember.getOrDefault(owner + "." + name, List.of()).stream()
                 .filter(method -> fits(method, Type.getArgumentTypes(descriptor), hasReceiver ? 1 : 0))
@@ -60,7 +60,7 @@ final class Replacements {
         return code -> code.visitMethodInsn(opcode, owner, method.getName(), Type.getMethodDescriptor(method), false);
     }
 
-    /** Calls the method, and with its result a constructor of that class. */
+    /** Emits a call of the method, and passes its result to a constructor of {@code owner}. */
     static Consumer<MethodVisitor> construct(String owner, Method method) {
         Class<?> result = method.getReturnType();
         return call(method).andThen(code -> {

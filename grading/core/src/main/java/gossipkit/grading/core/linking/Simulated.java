@@ -26,8 +26,8 @@ import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.SimpleRemapper;
 
 /**
- * The effects that code gets in simulated form, the same in every run. The gate runs afterwards and still forbids the
- * originals, so whatever is missed here becomes a trap.
+ * Rewrites bytecode to use repeatable simulations of the clock, randomness, input and files. Each constant is one set
+ * of simulations. The gate runs afterwards, and blocks any real call that was missed here.
  */
 public enum Simulated {
 
@@ -74,7 +74,7 @@ public enum Simulated {
         return Stream.concat(standIns.stream(), more).map(Class::getName).toList();
     }
 
-    /** That gate, which also allows the types of the JDK that go with these effects. */
+    /** Extends the gate to allow the JDK types that these simulations need. */
     public Gate allowedBy(Gate gate) {
         return switch (this) {
             case CLOCK -> gate;
@@ -104,7 +104,7 @@ public enum Simulated {
                 Opcodes.INVOKESTATIC, owner, "now", "(" + CLOCK_TYPE + ")" + type.substring(result), false);
     }
 
-    /** The call itself stays, because a test sees other properties than a submission. */
+    /** Keeps the call of {@code getProperty}, because a test sees different properties than a submission. */
     private static void readProperty(MethodVisitor code, String type) {
         code.visitInsn(Opcodes.DUP);
         code.visitMethodInsn(Opcodes.INVOKESTATIC, "java/lang/System", "getProperty", type, false);

@@ -25,8 +25,8 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
- * Looks for assertions in the bytecode of tests, of their helpers, and of the given classes that they call. Whatever
- * might be one counts, so that a doubt costs no points.
+ * Looks for assertions in the bytecode of a learner's tests, of their helpers, and of the given classes that they call.
+ * Anything that might be an assertion counts, so that a doubt costs no points.
  */
 final class AssertionSearch {
 
@@ -34,7 +34,7 @@ final class AssertionSearch {
     private static final Pattern ASSERTING_CALL = Pattern.compile("[aA]ssert(?!ionStatus|ion(Failed)?Error)|/truth/"
             + "|BDDMockito.then|junit/rules/(Err|Exp)|\\.(fail|check|verify|require|orElseThrow)(?![a-z])");
 
-    /** What a trap throws, and what javac adds to a switch that has all cases. */
+    /** The errors that the kit inserts for forbidden code, and that javac adds to an exhaustive switch. */
     private static final Pattern GENERATED_ERROR =
             Pattern.compile("gossipkit/grading/.*|java/lang/(MatchException|IncompatibleClassChangeError)");
 
@@ -57,7 +57,7 @@ final class AssertionSearch {
         tests.forEach(type -> searched.put(type.name, type));
     }
 
-    /** Whether the code has an assertion if those tests are ignored, unless other code calls them. */
+    /** Whether an assertion can be reached without starting at one of the ignored tests. */
     boolean findsOneOutside(List<MethodNode> ignored) {
         List<MethodNode> start = tests.stream()
                 .flatMap(type -> type.methods.stream().filter(method -> mayBeCalledByLibrary(type, method)))
@@ -156,7 +156,7 @@ final class AssertionSearch {
                 .filter(one -> one.getOpcode() >= 0);
     }
 
-    /** A test may inherit a library's assertions. The null check that javac adds to a method reference is none. */
+    /** A test may inherit a library's assertions. javac's null check for a method reference does not count. */
     private boolean isAssertion(MethodInsnNode call) {
         if (call.name.equals("requireNonNull")) {
             return before(call).limit(1).noneMatch(code -> code.getOpcode() == Opcodes.DUP);

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** How a learner's tests reach an implementation. The defaults are those of a built-in lab: through the grader. */
+/** Connects a learner's tests to an implementation. By default, as in a built-in lab, the grader relays the calls. */
 public interface BenchKind {
 
     static BenchKind of(Lab lab) {

@@ -6,9 +6,9 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * How often a test runs again before its kills earn points. The runs on the mutants and on their right original are
- * shuffled, and the test must fail in exactly those on a mutant. A test that cannot tell a mutant from the original has
- * to guess which runs are which: one of C(onMutant + onOriginal, onMutant) orders, whatever it tosses or counts.
+ * How often a learner's test is rerun before its kills earn points. Runs on the mutants and on their correct original
+ * are shuffled, and the test must fail in exactly the runs on a mutant. A test that fails at random, or counts its
+ * runs, must guess one of C(onMutant + onOriginal, onMutant) orders.
  *
  * @param onMutant the number of runs on each mutant
  * @param onOriginal the number of runs on the original, which all mutants share
@@ -52,7 +52,7 @@ record Confirmation(int onMutant, int onOriginal) {
         return mutants * onMutant + onOriginal;
     }
 
-    /** The runs in an order that nobody can know. The result of a reproducible test does not depend on it. */
+    /** The runs in an order that a test cannot predict. The result of a reproducible test does not depend on it. */
     <T> List<T> secretOrder(List<T> mutants, T original) {
         List<T> runs = new ArrayList<>(Collections.nCopies(onOriginal, original));
         mutants.forEach(mutant -> runs.addAll(Collections.nCopies(onMutant, mutant)));

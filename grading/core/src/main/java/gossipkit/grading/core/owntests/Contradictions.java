@@ -17,9 +17,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Finds kills that come from guessing. A mutant is disputed if one test kills it, and another test or row fails on the
- * reference but not on the mutant: the submission would score whichever of the two were correct. Outcomes show this
- * even where the calls differ. Honest mistakes dispute a few mutants too, so a few disputes cost nothing.
+ * Finds kills that a learner's tests get by guessing. A mutant is disputed if one test kills it, while another test or
+ * row fails on the reference but passes on the mutant: the learner would score whichever of the two were correct.
+ * Honest mistakes dispute a few mutants too, so a few disputes cost nothing.
  */
 final class Contradictions {
 
@@ -54,7 +54,7 @@ final class Contradictions {
                 killers.computeIfAbsent(mutant, first -> new ArrayList<>()).add(test));
     }
 
-    /** Runs the wrong tests on the killed mutants. In a bug hunt, learners have the only mutant: nobody guesses. */
+    /** Runs the wrong tests on the killed mutants. A hunt is exempt: learners can see its only mutant. */
     void search() throws Rejected {
         if (bench.wrong().size() > 1 && !killers.isEmpty()) {
             for (Map.Entry<Sequence, Test> next : wrong.entrySet()) {

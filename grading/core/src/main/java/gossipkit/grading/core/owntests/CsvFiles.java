@@ -47,7 +47,7 @@ final class CsvFiles {
                 .forEach(annotation -> redirect(annotation, type));
     }
 
-    /** JUnit reads the resources first, and then the files. */
+    /** Keeps JUnit's order: the resources first, and then the files. */
     private void redirect(AnnotationNode source, ClassNode type) {
         if (source.desc.equals(SOURCE + "s;")) {
             ((List<?>) source.values.get(1)).forEach(one -> redirect((AnnotationNode) one, type));
@@ -87,7 +87,7 @@ final class CsvFiles {
                 .orElse(name);
     }
 
-    /** Uploads lose their folders, so any file of that name will do. Of several, the longest common end of the path wins. */
+    /** Uploads may lose their folders, so any file of that name matches. The longest common path suffix wins. */
     private static Optional<byte[]> nearest(Map<String, byte[]> files, String wanted) {
         return files.keySet().stream()
                 .filter(path -> commonEnd(path, wanted) > 0)

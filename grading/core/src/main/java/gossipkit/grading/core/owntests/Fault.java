@@ -4,11 +4,11 @@ import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.result.Outcome;
 
 /**
- * Why a test that has run scores nothing. {@code tests.json} has the components as they are.
+ * Why a learner's test that has run scores nothing. The components are written to {@code tests.json} unchanged.
  *
  * @param on the implementation, as in {@link Implementation#name()}
- * @param outcome what came of it there
- * @param message why
+ * @param outcome the test's outcome on that implementation
+ * @param message the reason, for the learner
  * @param place the file and line at which it ended, or else those of the test
  */
 public record Fault(String on, Outcome outcome, String message, String place) {
@@ -21,7 +21,6 @@ public record Fault(String on, Outcome outcome, String message, String place) {
         place = Harmless.line(place, CHARS_MAX);
     }
 
-    /** In a line. */
     public String text() {
         return outcome + " on " + on + ", at " + place + ": " + message;
     }

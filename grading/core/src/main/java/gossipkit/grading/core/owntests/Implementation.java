@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * A trusted class that tests are run on. It lives in this process, in disguise, and serves one run at a time. That of an
- * imported lab is sent to the process of the tests instead.
+ * A reference, variant or mutant on which a learner's tests run, one run at a time. It runs in the grader's process,
+ * disguised so that tests cannot identify it. In an imported lab it is sent to the tests' process instead.
  */
 public final class Implementation {
 
@@ -16,7 +16,7 @@ public final class Implementation {
     private final Optional<LocalHost> host;
     private long secret;
 
-    /** @throws GraderFault if it is no class of its lab */
+    /** @throws GraderFault if the lab's class cannot be loaded from it */
     public Implementation(CompiledSubject compiled) {
 
         this.compiled = compiled;
@@ -36,7 +36,7 @@ public final class Implementation {
         return compiled;
     }
 
-    /** @param runSecret rules the random choices of the members that are made from now on */
+    /** @param runSecret the secret seed for the members that are created from now on */
     void beginRun(long runSecret) {
         secret = runSecret;
     }

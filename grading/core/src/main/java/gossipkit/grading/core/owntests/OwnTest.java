@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What came of one test that has run.
+ * The result of one of a learner's own tests that has run.
  *
  * @param name its class and method, safe to print
  * @param fault why it scores nothing, if so
  * @param kills the mutants that it kills; none if it has a fault
- * @param reaches the other mutants that give one of its calls another answer than the reference; none if it has a fault
+ * @param reaches the other mutants that answer a call differently from the reference; none if it has a fault
  * @param wrongRows the rows that fail on a correct implementation, while its other rows count
  * @param contradictedBy the tests that fail on the reference, but not on a mutant on which this test fails
- * @param disputed the mutants that it does not kill for that reason
+ * @param disputed the mutants that do not count as killed because of those tests
  */
 public record OwnTest(
         String name,
@@ -23,7 +23,7 @@ public record OwnTest(
         List<String> contradictedBy,
         List<String> disputed) {
 
-    /** Copies the lists. Older cached grades lack the last three. */
+    /** Older cached grades lack the last three lists. */
     public OwnTest {
         kills = List.copyOf(kills);
         reaches = List.copyOf(reaches);

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** What a handout needs to grade tests as the instructor's kit does, in a lab where learners write only tests. */
+/** The reference and mutants in the handout of a lab where learners write only tests, so they can grade locally. */
 public record PublicMutants(SortedMap<String, String> reference, List<Mutant> mutants) {
     /** The name of the file that holds this record in the project's index. */
     public static final String FILE = "mutants.json";

@@ -2,7 +2,7 @@ package gossipkit.grading.core.owntests;
 
 import gossipkit.grading.core.sandbox.TestResult;
 
-/** A test or a row scores nothing, because of its result on the named implementation. */
+/** Thrown when a learner's test or row scores nothing, because of its result on the implementation {@link #on()}. */
 final class Rejected extends Exception {
 
     private static final long serialVersionUID = 1L;

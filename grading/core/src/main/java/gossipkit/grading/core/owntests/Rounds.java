@@ -5,23 +5,23 @@ import gossipkit.grading.core.submission.SubjectSources;
 import java.util.SplittableRandom;
 
 /**
- * The conditions under which tests run. Implementations draw from secret random streams: what a test has seen of them is
- * of no use to a later version of it. The same tests, reference and seed always have the same streams.
+ * The four conditions under which each of a learner's tests runs. The implementations' random seeds are derived from
+ * the tests' source, so a learner cannot hard-code answers seen earlier. The same input gives the same seeds.
  *
- * @param first on the right implementations only
- * @param main on all implementations, with another stream
- * @param reordered the same stream again, while sets have the other order
- * @param last one more stream
+ * @param first used only on the correct implementations
+ * @param main used on all implementations, with a second seed
+ * @param reordered the second seed again, with the other iteration order of sets and maps
+ * @param last a third seed
  */
 record Rounds(Round first, Round main, Round reordered, Round last) {
 
     /**
-     * @param secret rules the random choices of implementations
-     * @param otherOrder whether the sets and maps of the tests show their elements in the other one of two orders
+     * @param secret the seed of the implementations
+     * @param otherOrder whether the tests' sets and maps iterate in the second of two orders
      */
     record Round(long secret, boolean otherOrder) {}
 
-    /** @param reference known to nobody who writes tests */
+    /** @param reference keeps the seeds secret, since learners do not have it */
     static Rounds of(SubjectSources tests, SubjectSources reference, long seed) {
         SplittableRandom numbers = new SplittableRandom(new Sha256()
                 .add(seed + "\n" + reference.files() + "\n" + tests.files())

@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Makes single runs of one learner's tests, within a budget of CPU time. */
+/** Runs one of a learner's tests on one implementation at a time, within a CPU budget for all runs. */
 final class Runs {
 
-    /** A run ends when more rows of its test have failed. */
+    /** A run is stopped when more rows than this have failed. */
     static final int FAILED_ROWS_MAX = 1_000;
 
     /** @param cutOff whether it was stopped at one of the limits of a {@link Session} */
@@ -32,7 +32,7 @@ final class Runs {
     private final Map<TestMethod, Boolean> endless = new HashMap<>();
     private Duration deadline;
 
-    /** @param linked present in an imported lab, where no call passes the grader, so that none can be replayed */
+    /** @param linked present in an imported lab, whose calls bypass the grader and so cannot be replayed */
     Runs(TestProcess process, Optional<Consumer<Implementation>> linked) {
         this.process = process;
         this.linked = linked;
@@ -43,7 +43,7 @@ final class Runs {
         deadline = computed().plus(Limits.COMPUTING_OF_TESTS);
     }
 
-    /** The next run is the first in its JVM. */
+    /** Makes the next run start in a new JVM. */
     void restart() {
         process.close();
     }
@@ -63,7 +63,7 @@ final class Runs {
         }
     }
 
-    /** Leaves out the earlier tests that must be stopped, which would stop this test too. */
+    /** The test after the earlier tests of its class, except those that hit a limit and would stop it too. */
     Sequence afterEarlierTests(TestList.Test test, Implementation on, Round round) throws Rejected {
         List<TestMethod> ending = new ArrayList<>();
         for (TestMethod next : test.earlier()) {

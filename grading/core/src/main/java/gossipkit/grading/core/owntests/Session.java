@@ -9,10 +9,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The calls of one run on one implementation. They use the grader's own time and memory, so this limits both. */
+/** Answers the calls of one test run on one implementation, and limits the grader's time and memory that they use. */
 final class Session implements TestProcess.Answers, AutoCloseable {
 
-    /** Which of the limits is met first may depend on the machine: a report tells them in the same words. */
+    /** One message for all limits, since it may depend on the machine which limit is reached first. */
     static final String STOPPED = String.format(
             Locale.ROOT,
             "the test was stopped: it may take %,d calls, %d s of CPU time and %d MB, and each call must return",
@@ -49,7 +49,7 @@ final class Session implements TestProcess.Answers, AutoCloseable {
             return Optional.empty();
         }
         byte[] answer = implementation.answer(call);
-        // A call that does not end would tell by where it was stopped whose it is.
+        // Send no answer to an endless call: the place where it was stopped would reveal the implementation.
         stopped = answer[0] == Protocol.ENDLESS || holdsTooMuch();
         return stopped ? Optional.empty() : Optional.of(answer);
     }

@@ -29,7 +29,10 @@ import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** What the class files of tests tell without running: where a test is, and where the traps are. */
+/**
+ * Inspects the class files of a learner's tests for source lines, forbidden types and traps. A trap is a call that the
+ * kit has put in place of forbidden or broken code; it throws when reached.
+ */
 final class TestCode {
 
     private static final Pattern TYPE = Pattern.compile("L([^;]+);");
@@ -84,7 +87,7 @@ final class TestCode {
         return List.copyOf(classes.keySet());
     }
 
-    /** That test as left out, at the line of its name. */
+    /** Reports the test as left out, at the line of its name. */
     LeftOut leftOut(Optional<String> name, TestMethod test, Verdict cause, String reason) {
         String file = Optional.ofNullable(classes.get(test.declaringClass()))
                 .map(type -> type.sourceFile)
@@ -128,7 +131,7 @@ final class TestCode {
                 .collect(Collectors.joining(", "));
     }
 
-    /** A forbidden type among the annotations and parameters of a test, or as its runner. No trap can stand there. */
+    /** A forbidden type among a test's annotations and parameters, or as its runner. No trap can replace such a use. */
     Optional<String> forbiddenTypeOf(TestMethod test) {
         return Stream.concat(method(test).stream().flatMap(TestCode::descriptorsOf), runnerOf(test))
                 .flatMap(descriptor -> TYPE.matcher(descriptor).results())

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The tests that can run, each under a name of its own, and those that cannot. */
+/** Discovers a learner's tests, gives each runnable test a unique name, and lists the tests that cannot run. */
 final class TestList {
 
     private static final int NAME_CHARS_MAX = 150;

@@ -4,11 +4,11 @@ import gossipkit.grading.core.submission.LeftOut;
 import java.util.List;
 
 /**
- * What came of all tests of one learner.
+ * The results of all of one learner's own tests.
  *
- * @param tests those that have run, by name
- * @param leftOut the others, and further code that is not graded, as they stand in the sources
- * @param remarks on the sources, in sentences
+ * @param tests the tests that have run, sorted by name
+ * @param leftOut the tests and other code that are not graded, in source order
+ * @param remarks notes for the learner about the sources
  * @param unrelated the names of the tests that never use the lab's classes, and the places of code that only they use
  */
 public record TestResults(List<OwnTest> tests, List<LeftOut> leftOut, List<String> remarks, List<String> unrelated) {
@@ -16,7 +16,7 @@ public record TestResults(List<OwnTest> tests, List<LeftOut> leftOut, List<Strin
     /** The results of a submission whose tests could not be graded. */
     public static final TestResults NONE = new TestResults(List.of(), List.of(), List.of());
 
-    /** Copies the lists. Older cached grades lack the last two. */
+    /** Older cached grades lack the last two lists. */
     public TestResults {
         tests = List.copyOf(tests);
         leftOut = List.copyOf(leftOut);
@@ -29,7 +29,7 @@ public record TestResults(List<OwnTest> tests, List<LeftOut> leftOut, List<Strin
         this(tests, leftOut, remarks, List.of());
     }
 
-    /** These results without what never uses the lab's classes, and so cannot have cost points. */
+    /** These results without the unrelated tests and code, which cannot have cost points. */
     public TestResults ofLab() {
         return new TestResults(
                 tests.stream().filter(test -> !unrelated.contains(test.name())).toList(),
@@ -39,12 +39,10 @@ public record TestResults(List<OwnTest> tests, List<LeftOut> leftOut, List<Strin
                 remarks);
     }
 
-    /** Whether a test kills the mutant with that name. */
     public boolean kills(String mutant) {
         return tests.stream().anyMatch(test -> test.kills().contains(mutant));
     }
 
-    /** How many tests are left out. */
     public long testsLeftOut() {
         return leftOut.stream().filter(one -> one.test().isPresent()).count();
     }

@@ -59,12 +59,12 @@ public final class TestRunner {
     }
 
     /**
-     * Runs tests.
+     * Compiles the tests, and runs them on the correct implementations and the mutants.
      *
-     * @param bench asked for once the tests are found, so that it can be prepared meanwhile
+     * @param bench called only after the tests are found, so that the bench can be prepared meanwhile
      * @param seed of all random numbers that the tests draw
      * @param progress told about each test that is done
-     * @throws Ungradable if not one test can run
+     * @throws Ungradable if no test can run
      */
     public static TestResults run(
             SubjectSources sources, Supplier<TestBench> bench, long seed, IsolatedTests isolated, Progress progress)
@@ -109,7 +109,7 @@ public final class TestRunner {
         all.stream()
                 .skip(Limits.TESTS)
                 .filter(test -> !unrelated.contains(test.name()))
-                .forEach(test -> leftOut.add(atItsName(test, Verdict.NOT_FOUND, tooMany)));
+                .forEach(test -> leftOut.add(leftOutAtDeclaration(test, Verdict.NOT_FOUND, tooMany)));
         return all.stream().limit(Limits.TESTS).toList();
     }
 
@@ -193,7 +193,7 @@ public final class TestRunner {
 
     private void reject(Test test, Rejected rejected) {
         if (rejected.result().trapped()) {
-            leftOut.add(where(test, rejected.result()));
+            leftOut.add(leftOutAtFailure(test, rejected.result()));
         } else {
             results.add(OwnTest.wrong(test.name(), fault(test, rejected)));
         }
@@ -205,26 +205,26 @@ public final class TestRunner {
                 rejected.on(),
                 result.outcome(),
                 result.message(),
-                where(test, result).place());
+                leftOutAtFailure(test, result).place());
     }
 
-    private LeftOut where(Test test, TestResult result) {
+    private LeftOut leftOutAtFailure(Test test, TestResult result) {
         LeftOut cut =
                 new LeftOut(Optional.empty(), result.file(), result.line(), Verdict.NOT_COMPILED, result.message());
         Verdict cause = result.trapped() && code.traps().contains(cut) ? cut.cause() : Verdict.FORBIDDEN;
         if (result.message().startsWith(DataClass.MISSING)) {
-            return atItsName(test, Verdict.NOT_FOUND, result.message());
+            return leftOutAtDeclaration(test, Verdict.NOT_FOUND, result.message());
         }
         return result.line() > 0
                 ? new LeftOut(Optional.of(test.name()), result.file(), result.line(), cause, result.message())
-                : atItsName(test, Verdict.FORBIDDEN, result.message());
+                : leftOutAtDeclaration(test, Verdict.FORBIDDEN, result.message());
     }
 
-    private LeftOut atItsName(Test test, Verdict cause, String reason) {
+    private LeftOut leftOutAtDeclaration(Test test, Verdict cause, String reason) {
         return code.leftOut(Optional.of(test.name()), test.method(), cause, reason);
     }
 
-    /** A trap that no test has reached is listed too: on another class, or after the next edit, one may. */
+    /** Also lists forbidden or broken code that no test has reached, since a test may reach it after the next edit. */
     private TestResults results() throws Ungradable {
         Set<String> places = leftOut.stream().map(LeftOut::place).collect(Collectors.toCollection(HashSet::new));
         code.traps().stream().filter(trap -> places.add(trap.place())).forEach(leftOut::add);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32;
 
-/** The calls of one run, with their answers. A test cannot end differently on a class that gives the same answers. */
+/** The calls and answers of one run of a learner's test. The test need not run on a class that answers the same. */
 final class Transcript {
 
     /** A longer transcript is not kept: the test then runs on every implementation. */
@@ -24,7 +24,7 @@ final class Transcript {
     private final CRC32 ofCalls = new CRC32();
     private long bytes;
 
-    /** Passes those answers on, and adds each to this transcript. */
+    /** Wraps the answers, so that each call and its answer are recorded here. */
     Answers recording(Answers answers) {
         return call -> {
             Optional<byte[]> answer = answers.to(call);
@@ -45,7 +45,7 @@ final class Transcript {
         }
     }
 
-    /** Whether another run has got different answers, however long the two are. */
+    /** Whether another run has got different answers, even if a transcript was too long to keep. */
     boolean differsFrom(Transcript other) {
         return checksum.getValue() != other.checksum.getValue();
     }

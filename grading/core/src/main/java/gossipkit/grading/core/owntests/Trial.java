@@ -16,10 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** All runs of one test: it must pass on the correct implementations, and kills the mutants on which it always fails. */
+/** Grades one learner's test. It must pass on all correct implementations, and kills the mutants it always fails on. */
 final class Trial {
 
-    /** A test that has been stopped on so many mutants waits for the other tests, which need their time too. */
+    /** After a test hits a limit on this many mutants, it waits until the other tests have had their time. */
     static final int STOPS_MAX = 3;
 
     private static final String NOT_REPRODUCIBLE = "not reproducible, it once passed and once failed:"
@@ -50,7 +50,7 @@ final class Trial {
         this.sequence = new Sequence(test.method(), List.of());
     }
 
-    /** @throws Rejected if the test is wrong, or has reached a trap */
+    /** @throws Rejected if the test is wrong, or has reached forbidden or broken code */
     void findKills() throws Rejected {
         Implementation reference = bench.right().get(0);
         passOnAll(firstRun(reference), rounds.first());
@@ -142,8 +142,8 @@ final class Trial {
     }
 
     /**
-     * Confirms kills, and drops those that do not repeat. After each dropped one it starts again in a new JVM, so that a
-     * test cannot use some runs to learn from.
+     * Confirms kills, and drops those that do not repeat. After each dropped kill it starts again in a new JVM, so that
+     * a test cannot learn from earlier runs.
      *
      * @param tests how many the learner has
      * @param inNewJvms whether the test must also tell each mutant from the original in the first run of a JVM
@@ -164,7 +164,7 @@ final class Trial {
         }
     }
 
-    /** A mutant comes first, so a test that remembers its first run in this JVM expects wrong answers. */
+    /** Finds the first run with an unexpected result. A mutant runs first, to mislead a test that memorises answers. */
     private Optional<Implementation> firstMissed(List<Implementation> mutants, int attempts, boolean inNewJvms)
             throws Rejected {
         int callsMax = mutants.stream().mapToInt(killed::get).max().orElseThrow();
@@ -186,7 +186,7 @@ final class Trial {
         return Optional.empty();
     }
 
-    /** A run on the original is cut off once it has got further than any run on a mutant: it has made its choice. */
+    /** A run on the original counts as passed once it has made more calls than the test needs to fail on any mutant. */
     private boolean isConfirmedOn(Implementation next, int callsMax) throws Rejected {
         Run run = run(next, rounds.main(), callsMax);
         return next == bench.original() ? run.cutOff() || outcome(run) == Outcome.PASSED : detects(run);
@@ -204,7 +204,7 @@ final class Trial {
         return run.result().ignoring(wrongRows.keySet()).outcome();
     }
 
-    /** The mutants on which it fails then count only as reached. */
+    /** Withdraws all kills. Their mutants then count only as reached. */
     void forfeitKills() {
         killed.keySet().forEach(mutant -> reached.add(mutant.name()));
         killed.clear();

@@ -3,6 +3,6 @@
  * can know of them, and what cheating can still earn.
  *
  * <p>A test runs on the reference, and the grader replays its calls on every other implementation. The test runs again
- * only where an answer differs. In an imported lab no call passes the grader, so each test runs on all implementations.
+ * only where an answer differs. In an imported lab calls bypass the grader, so each test runs on all implementations.
  */
 package gossipkit.grading.core.owntests;

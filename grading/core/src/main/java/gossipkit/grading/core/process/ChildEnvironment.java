@@ -36,7 +36,7 @@ public final class ChildEnvironment {
     private ChildEnvironment() {}
 
     /**
-     * The command, with this environment.
+     * A program that runs the command in this environment.
      *
      * @throws GraderFault if a JVM could not read the command
      */

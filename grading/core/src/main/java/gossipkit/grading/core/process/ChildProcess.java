@@ -13,15 +13,15 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A process at the other end of a pipe that answers frame by frame, and is killed when it does not. If it has a user of
- * its own, all that it has started is killed with it.
+ * A child process that unpacks, compiles or runs a submission. It answers requests in frames over a pipe, and is killed
+ * if it exceeds its CPU limits or stops answering. If it has an {@link OwnUser}, all it started dies too.
  */
 public final class ChildProcess implements AutoCloseable {
 
-    /** {@code -XX:+ExitOnOutOfMemoryError} ends a process with it. */
+    /** The exit code of {@code -XX:+ExitOnOutOfMemoryError}. */
     private static final int OUT_OF_MEMORY = 3;
 
-    /** SIGKILL and SIGTERM end a process with them. */
+    /** The exit codes after SIGKILL and SIGTERM. */
     private static final List<Integer> SIGNALLED = List.of(137, 143);
 
     private final Optional<OwnUser> user;
@@ -31,15 +31,14 @@ public final class ChildProcess implements AutoCloseable {
 
     /**
      * @param command what to run, with {@link OwnUser#ID} where the number of a user of its own is needed
-     * @param limit what it may compute for one exchange
-     * @param life what it may compute for all of them
+     * @param limit the CPU time limit for one request
+     * @param life the CPU time limit for all requests together
      * @throws GraderFault if it cannot be started
      */
     public ChildProcess(List<String> command, Duration limit, Duration life) {
         this(command, limit, life, CpuTimeSource.ofSystem());
     }
 
-    /** Starts a process whose CPU time comes from that source. */
     public ChildProcess(List<String> command, Duration limit, Duration life, CpuTimeSource source) {
         user = OwnUser.neededBy(command);
         try {
@@ -54,10 +53,10 @@ public final class ChildProcess implements AutoCloseable {
     }
 
     /**
-     * Waits until it says that it is there.
+     * Waits for the process's greeting.
      *
-     * @param who it is, in words
-     * @throws GraderFault if it is not, or speaks another version of the protocol
+     * @param who the process's name, for error messages
+     * @throws GraderFault if no greeting comes, or it has another protocol version
      */
     public void awaitHello(String who) {
         try {
@@ -76,17 +75,16 @@ public final class ChildProcess implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** From now on it may compute for so long in all. Returns what it has computed since that was last asked. */
+    /** Starts a new total CPU budget. Returns the CPU time that was used and not yet reported. */
     public Duration beginLife(Duration life) {
         return Duration.ofNanos(watchdog.beginLife(life));
     }
 
-    /** From now on it may compute for so long in one exchange. It may be idle no longer than before. */
+    /** Sets the CPU limit for one request. The limit on idle time stays the same. */
     public void allow(Duration computing) {
         watchdog.allow(computing);
     }
 
-    /** The process and all its descendants. */
     public List<ProcessHandle> tree() {
         return ProcessTree.of(process);
     }
@@ -103,13 +101,12 @@ public final class ChildProcess implements AutoCloseable {
         return answer;
     }
 
-    /** From now on its answer is due. */
+    /** Sends a request, and starts timing it until {@link #answered}. */
     public void send(Encoder request) throws IOException {
         watchdog.exchangeBegins();
         frames.send(request);
     }
 
-    /** The next frame. */
     public Decoder receive() throws IOException {
         return frames.receive();
     }
@@ -119,17 +116,17 @@ public final class ChildProcess implements AutoCloseable {
         return frames;
     }
 
-    /** The answer has come. */
+    /** Stops timing the current request. */
     public void answered() {
         watchdog.exchangeEnds();
     }
 
-    /** Whether it was killed because it computed for too long for one answer, or {@link #wasIdle}. */
+    /** Whether the process was killed for exceeding the CPU limit of one request, or because it {@link #wasIdle}. */
     public boolean wasTooSlow() {
         return watchdog.hasBitten() && !wasStalled();
     }
 
-    /** Whether it was killed because it neither answered nor computed, although it could have. */
+    /** Whether the process was killed because it neither answered nor used the CPU, although it was free to run. */
     public boolean wasIdle() {
         return watchdog.verdict() == Watchdog.Verdict.IDLE;
     }
@@ -139,17 +136,17 @@ public final class ChildProcess implements AutoCloseable {
         return watchdog.verdict() == Watchdog.Verdict.STALLED;
     }
 
-    /** Whether it was killed because it had computed for too long in all. */
+    /** Whether the process was killed for exceeding its total CPU budget. */
     public boolean wasTooCostly() {
         return watchdog.sawLifeSpent();
     }
 
-    /** What it has computed since this was last asked. */
+    /** The CPU time used since the last call of this method or of {@link #beginLife}. */
     public long takeComputedNanos() {
         return watchdog.takeComputedNanos();
     }
 
-    /** Whether it ended since it had no memory left; it has little time to end. */
+    /** Whether the process ran out of memory. Waits up to a second for its exit code. */
     public boolean ranOutOfMemory() {
         return endsWith(List.of(OUT_OF_MEMORY), 1);
     }
@@ -169,7 +166,7 @@ public final class ChildProcess implements AutoCloseable {
         }
     }
 
-    /** Kills it, and waits until it is dead: what it had may be needed again. */
+    /** Kills the process and waits until it is dead, since its memory and files may be needed again. */
     @Override
     public void close() {
         watchdog.close();
@@ -183,7 +180,7 @@ public final class ChildProcess implements AutoCloseable {
         }
     }
 
-    /** Lets it finish starting first: a box that is killed while it is being built may leave a process behind. */
+    /** Lets the process finish starting first: killing a sandbox during its setup may leave a process behind. */
     public void closeUnused() {
         try {
             receive();

@@ -13,7 +13,7 @@ public interface CpuTimeSource {
             .map(used -> ProcessorTime.ofWholeProcess(process.pid(), used.toNanos(), false, Duration.ZERO))
             .orElse(ProcessorTime.UNKNOWN);
 
-    /** The best source here. Any Unix whose JDK tells nothing falls back on {@code ps}. */
+    /** The best source for this system. On Unix it falls back on {@code ps} if the JDK reports nothing. */
     static CpuTimeSource ofSystem() {
         if (ProcFs.TELLS_OF_THREADS) {
             return new ProcFs();

@@ -14,22 +14,20 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
 /**
- * A user id that one process of a submission has for itself on this machine. All that this process starts has it too,
- * also when its parent has ended: so all of it can be found and killed.
+ * A Unix user id that is reserved for one process of a submission. All its descendants have the same id, even after
+ * their parent has ended, so the grader can find and kill them all.
  */
 public final class OwnUser implements AutoCloseable {
 
-    /** Stands for the number in the command line of a sandbox. */
+    /** The placeholder for the user id in a sandbox's command line. */
     public static final String ID = "{own user}";
 
-    /** Systems give these numbers to nobody, and containers with 65,536 users have them too. */
+    /** Systems leave this range unassigned, and it also exists in containers with only 65,536 ids. */
     static final int FIRST = 60_706;
 
     static final int LAST = 61_183;
 
-    /**
-     * Its byte N is locked while user N is taken. When a grader ends, in whatever way, the system unlocks its bytes.
-     */
+    /** Byte N of this file is locked while user N is taken. The system releases a grader's locks however it ends. */
     private static final Path LOCKS = Path.of("/run/gossipkit-users");
 
     private final int id;
@@ -40,7 +38,7 @@ public final class OwnUser implements AutoCloseable {
         this.lock = lock;
     }
 
-    /** Opened once and never closed: that would unlock all bytes of this process. */
+    /** The file is never closed, because closing it would release all locks of this process. */
     private static final class Locks {
         private static final FileChannel FILE = open();
 
@@ -74,7 +72,7 @@ public final class OwnUser implements AutoCloseable {
                 .orElseThrow(() -> new GraderFault("no user id from " + FIRST + " to " + LAST + " is free"));
     }
 
-    /** That one, if no submission has it and no real user. */
+    /** Reserves the id, unless a submission or a real user has it. */
     static Optional<OwnUser> take(int id) {
         return isNobody(id) ? lock(id) : Optional.empty();
     }
@@ -102,7 +100,7 @@ public final class OwnUser implements AutoCloseable {
         return new GraderFault("a user id for a submission cannot be reserved: " + why, why);
     }
 
-    /** Whether the number exists and no real user has it: then the owner of a file has no name but the number. */
+    /** Whether the id is valid and no real user has it. The name of a file's owner is then just the number. */
     private static boolean isNobody(int id) {
         try {
             Path file = Files.createTempFile("gossipkit-user", null);
@@ -123,14 +121,14 @@ public final class OwnUser implements AutoCloseable {
         return id;
     }
 
-    /** That command with the number in it. */
+    /** The command, with this user's id in place of {@link #ID}. */
     public List<String> in(List<String> command) {
         return command.stream()
                 .map(word -> word.equals(ID) ? Integer.toString(id) : word)
                 .toList();
     }
 
-    /** Kills all processes of this user. Only when none is left can another submission get it. Twice does no harm. */
+    /** Kills all processes of this user, and frees the id only if none is left. A second call does no harm. */
     @Override
     public synchronized void close() {
         if (!lock.isValid() || !UserProcess.endAllOf(id)) {

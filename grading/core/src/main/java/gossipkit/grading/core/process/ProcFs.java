@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads /proc on Linux, which also tells how long each thread has waited for a core. */
+/** Reads CPU times from /proc on Linux, which also tells how long each thread has waited for a core. */
 public final class ProcFs implements CpuTimeSource {
 
     static final boolean TELLS_OF_THREADS = Files.exists(Path.of("/proc/self/schedstat"));
@@ -43,7 +43,7 @@ public final class ProcFs implements CpuTimeSource {
         }
     }
 
-    /** Java reads about all processes of the machine to find them. Most kernels list them with each thread. */
+    /** Reads the children from each thread's entry if the kernel lists them. The JDK would scan all processes. */
     static List<ProcessHandle> childrenOf(ProcessHandle process) {
         if (!TELLS_OF_THREADS) {
             return process.children().toList();
@@ -61,7 +61,7 @@ public final class ProcFs implements CpuTimeSource {
         }
     }
 
-    /** The letter that {@code ps} shows for it; empty if it has ended, or the system does not tell. */
+    /** The state letter that {@code ps} shows; empty if the process has ended, or the system does not report it. */
     static Optional<Character> stateOf(ProcessHandle process) {
         try {
             String line = Files.readString(folderOf(process).resolve("stat"), StandardCharsets.ISO_8859_1);

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A process with all its descendants. They die together: any of them could keep the pipe open. */
+/** Lists and kills a process with all its descendants, since any of them could keep its pipe open. */
 final class ProcessTree {
 
     private static final long NANOS_TO_DIE = TimeUnit.SECONDS.toNanos(10);

@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * One reading of a {@link CpuTimeSource}.
+ * The CPU time and waiting time of a process's threads, as one reading of a {@link CpuTimeSource}.
  *
- * @param threads kept apart by their ids, because a thread takes its times with it when it ends
+ * @param threads the times by thread id, because a thread's times vanish when it ends
  * @param isStopped whether a signal or a debugger has stopped one of the processes
  * @param blindNanos for how long a process may compute on a loaded machine before a reading shows it
  */
@@ -15,14 +15,14 @@ public record ProcessorTime(Map<Long, Times> threads, boolean isStopped, long bl
 
     static final ProcessorTime UNKNOWN = new ProcessorTime(Map.of(), false, 0);
 
-    /** Where the system does not tell: a process with a twentieth of a core computes. A waiting JVM uses far less. */
+    /** The assumed ratio of waiting to running, so that 5% of a core counts as busy. An idle JVM uses far less. */
     private static final int ASSUMED_WAIT = 19;
 
     /**
      * How long one thread has run, and how long it has waited for a core.
      *
-     * @param used for how many nanoseconds it ran
-     * @param waited for how many it was ready to run and others had the processor
+     * @param used the nanoseconds for which it ran
+     * @param waited the nanoseconds for which it was ready to run, but had no core
      */
     record Times(long used, long waited) {
 
@@ -41,7 +41,7 @@ public record ProcessorTime(Map<Long, Times> threads, boolean isStopped, long bl
                 (1 + ASSUMED_WAIT) * resolution.toNanos());
     }
 
-    /** What the threads that there are now have done since then. */
+    /** The times of the current threads since the earlier reading. */
     ProcessorTime minus(ProcessorTime earlier) {
         Map<Long, Times> since = new HashMap<>(threads);
         since.replaceAll((thread, times) -> times.minus(earlier.threads.getOrDefault(thread, Times.NONE)));
@@ -60,12 +60,10 @@ public record ProcessorTime(Map<Long, Times> threads, boolean isStopped, long bl
         return new ProcessorTime(waits, false, 0);
     }
 
-    /** How long all threads have run. */
     long usedNanos() {
         return threads.values().stream().mapToLong(Times::used).sum();
     }
 
-    /** How long all threads have waited for a core. */
     long waitedNanos() {
         return threads.values().stream().mapToLong(Times::waited).sum();
     }

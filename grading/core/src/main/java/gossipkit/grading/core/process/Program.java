@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** A command to start. By default it inherits the environment, and its standard error is discarded. */
+/** Starts an external program. By default it inherits the environment, and its standard error is discarded. */
 public final class Program {
 
     private final ProcessBuilder builder;

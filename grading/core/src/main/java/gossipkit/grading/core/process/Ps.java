@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Asks the program {@code ps}, as on macOS. */
+/** Reads the CPU time of a process from the program {@code ps}, for systems without /proc, such as macOS. */
 final class Ps implements CpuTimeSource {
 
     /** The state and the time. macOS prints {@code 75:03.25} with any number of minutes, POSIX {@code 1-01:15:03}. */

@@ -1,6 +1,6 @@
 package gossipkit.grading.core.process;
 
-/** This process is about to end, as after Ctrl-C. A worker that dies now says nothing about its job. */
+/** Thrown when the kit is shutting down, as after Ctrl-C. A worker that dies now must not count as a failed job. */
 public final class StoppedException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -11,24 +11,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 
-/**
- * A living process of an {@link OwnUser}.
- *
- * @param user the user's number
- * @param pid the process's
- */
+/** A running process of a submission, found in /proc by the user id that {@link OwnUser} has reserved for it. */
 record UserProcess(int user, long pid) {
 
     private static final Pattern DEAD = Pattern.compile("(?m)^State:\\s+[ZX]");
-    /** A process has a number in each namespace, from this one inwards. */
-    private static final Pattern ELSEWHERE = Pattern.compile("(?m)^NSpid:\\s+\\d+\\s+\\d");
+    /** Matches a process in a nested PID namespace, which has one id for each level. */
+    private static final Pattern IN_NESTED_NAMESPACE = Pattern.compile("(?m)^NSpid:\\s+\\d+\\s+\\d");
 
     private static final long NANOS_TO_DIE = TimeUnit.SECONDS.toNanos(10);
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /**
-     * All in this process's own namespace. Those in others have graders of their own, in containers, or end with their
-     * box, which has such a namespace to itself.
+     * All such processes in this PID namespace. A process in a nested namespace belongs to a grader in a container, or
+     * ends with its sandbox.
      */
     static List<UserProcess> all() {
         List<UserProcess> found = new ArrayList<>();
@@ -75,11 +70,12 @@ record UserProcess(int user, long pid) {
         }
     }
 
-    /** The dead are listed too until somebody asks about them, which in a container may be never. */
+    /** Excludes zombies, which stay listed until they are reaped. In a container that may never happen. */
     private static boolean isAliveHere(Path folder) {
         try {
             String status = Files.readString(folder.resolve("status"));
-            return !DEAD.matcher(status).find() && !ELSEWHERE.matcher(status).find();
+            return !DEAD.matcher(status).find()
+                    && !IN_NESTED_NAMESPACE.matcher(status).find();
         } catch (IOException ended) {
             return false;
         }

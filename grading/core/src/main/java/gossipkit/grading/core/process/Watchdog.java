@@ -6,35 +6,36 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Kills a process that computes too much, for one answer or in all, or that neither answers nor computes. The clock
- * alone blames nobody: on a loaded machine neither side may get a processor, and a process may be stopped from outside.
+ * Kills a child process that uses too much CPU time, for one request or in total, or that neither answers nor runs.
+ * Wall-clock time alone never blames the process: the machine may be overloaded, or a signal may have stopped it.
  */
 final class Watchdog implements AutoCloseable {
 
-    /** What it has found out about an exchange. */
+    /** The watchdog's finding about the current request. */
     enum Verdict {
         /** The answer may still come. */
         PATIENT,
         /** The process has computed more than the limit. */
         COMPUTED,
-        /** It has done nothing, although nothing that can be seen has kept it from running. */
+        /** The process was idle, although nothing visible kept it from running. */
         IDLE,
-        /** It was stopped, or got no processor, for longer than anybody waits. */
+        /** The process was stopped, or got no core, for many times the limit. */
         STALLED
     }
 
     private static final int POLL_MILLIS = 50;
 
-    /** Shorter exchanges are never looked at: asking the system costs more than they do. */
-    private static final long LOOK_NANOS = Duration.ofMillis(200).toNanos();
+    /** Shorter requests are not measured, since a measurement costs more than they do. */
+    private static final long READING_INTERVAL_NANOS = Duration.ofMillis(200).toNanos();
 
-    private static final long LOOK_AT_LIFE_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long BUDGET_READING_INTERVAL_NANOS =
+            Duration.ofSeconds(1).toNanos();
 
-    /** Whoever does nothing may do so for that much longer than it may compute. */
+    /** A process may be idle for this many times its CPU limit. */
     private static final int IDLE_FACTOR = 2;
 
-    /** After that nobody waits for a processor: others of this process may, which counts too. */
-    private static final int PROLONGED_MAX = 40;
+    /** A request is given up as stalled after this many times its limit in wall-clock time, whatever the cause. */
+    private static final int STALL_FACTOR = 40;
 
     private static final long IDLE = 0;
 
@@ -54,8 +55,8 @@ final class Watchdog implements AutoCloseable {
     private long stoppedNanos;
 
     /**
-     * @param limit what the process may compute for one exchange
-     * @param life what it may compute in all
+     * @param limit the CPU time limit for one request
+     * @param life the total CPU time limit
      */
     Watchdog(Process process, Duration limit, Duration life, CpuTimeSource source, LongSupplier nanoTime) {
         this.source = source;
@@ -67,9 +68,9 @@ final class Watchdog implements AutoCloseable {
         new DaemonThread("watchdog", this::watch).start();
     }
 
-    /** What the process has computed so far does not count. Returns the part of it that nobody has taken yet. */
+    /** Starts a new total CPU budget. Returns the CPU time that was used and not yet reported. */
     synchronized long beginLife(Duration life) {
-        look();
+        readTimes();
         lifeNanos = computed + life.toNanos();
         return takeComputedNanos();
     }
@@ -90,7 +91,7 @@ final class Watchdog implements AutoCloseable {
         since = IDLE;
     }
 
-    /** Whether it killed the process because an answer did not come. */
+    /** Whether the watchdog killed the process because an answer did not come. */
     boolean hasBitten() {
         return verdict != Verdict.PATIENT;
     }
@@ -99,41 +100,41 @@ final class Watchdog implements AutoCloseable {
         return verdict;
     }
 
-    /** Whether it killed the process because it had computed too much in all. */
+    /** Whether the watchdog killed the process for exceeding its total CPU budget. */
     boolean sawLifeSpent() {
         return lifeSpent;
     }
 
-    /** What the process has computed since this was last asked. */
+    /** The CPU time used since the last call. */
     synchronized long takeComputedNanos() {
         long more = computed - told;
         told = computed;
         return more;
     }
 
-    /** The process will be killed by others. */
+    /** Stops watching. The caller must kill the process. */
     @Override
     public void close() {
-        look();
+        readTimes();
         closed = true;
     }
 
     private void watch() {
         long watched = IDLE;
         long watchedSince = IDLE;
-        long looked = clock.nanos();
+        long lastReading = clock.nanos();
         ProcessorTime before = null;
         while (!closed && process.isAlive()) {
             long start = since;
             long now = clock.nanos();
-            if (start != IDLE && start != watched && System.nanoTime() - start > LOOK_NANOS) {
+            if (start != IDLE && start != watched && System.nanoTime() - start > READING_INTERVAL_NANOS) {
                 watched = start;
                 before = times();
                 stoppedNanos = 0;
-                // Not since the exchange began: what was waited for until now is in no difference.
+                // Count from this first reading, because any earlier wait for a core was not measured.
                 watchedSince = clock.nanos();
-            } else if (start != IDLE && start == watched && now - looked > LOOK_NANOS) {
-                looked = now;
+            } else if (start != IDLE && start == watched && now - lastReading > READING_INTERVAL_NANOS) {
+                lastReading = now;
                 ProcessorTime times = times();
                 if (before.usedNanos() == 0 && times.usedNanos() > 0) {
                     // The first reading has failed, so the difference would include all earlier exchanges.
@@ -142,9 +143,9 @@ final class Watchdog implements AutoCloseable {
                     Verdict found = judge(now - watchedSince, times, before);
                     verdict = start == since ? found : Verdict.PATIENT;
                 }
-            } else if (now - looked > LOOK_AT_LIFE_NANOS) {
-                looked = now;
-                look();
+            } else if (now - lastReading > BUDGET_READING_INTERVAL_NANOS) {
+                lastReading = now;
+                readTimes();
             }
             checkLife();
             if (hasBitten() || lifeSpent) {
@@ -167,15 +168,15 @@ final class Watchdog implements AutoCloseable {
         if (unexplained - stoppedNanos - now.blindNanos() > IDLE_FACTOR * limitNanos) {
             return Verdict.IDLE;
         }
-        return elapsed > PROLONGED_MAX * Math.max(limitNanos, allowedNanos) ? Verdict.STALLED : Verdict.PATIENT;
+        return elapsed > STALL_FACTOR * Math.max(limitNanos, allowedNanos) ? Verdict.STALLED : Verdict.PATIENT;
     }
 
     private ProcessorTime times() {
-        return look().plus(source.waitOfGrader());
+        return readTimes().plus(source.waitOfGrader());
     }
 
-    /** A dead process tells nothing any more. */
-    private synchronized ProcessorTime look() {
+    /** Reads the times and keeps the highest total, because a dead process reports nothing. */
+    private synchronized ProcessorTime readTimes() {
         ProcessorTime times = source.readTree(process.toHandle());
         computed = Math.max(computed, times.usedNanos());
         return times;

@@ -15,7 +15,7 @@ public final class Worker {
     private boolean ready;
     private volatile boolean killed;
 
-    /** The worker is of no more use. The message says what it did, such as "ended with exit code 9". */
+    /** The worker has ended or is unusable. The message says how, such as "ended with exit code 9". */
     public static final class Died extends Exception {
 
         private static final long serialVersionUID = 1L;
@@ -25,7 +25,7 @@ public final class Worker {
         }
     }
 
-    /** @param folder for its temporary files; goes when the worker does */
+    /** @param folder for the worker's temporary files; deleted when the worker is closed */
     Worker(Program program, TemporaryFolder folder) {
         this.folder = folder;
         try {
@@ -49,7 +49,6 @@ public final class Worker {
         }
     }
 
-    /** Waits for its next answer. */
     public <T> T receive(Class<T> type) throws Died {
         try {
             return WorkerPipe.decode(frames.receive(), type);
@@ -66,7 +65,7 @@ public final class Worker {
         return new Died(process.isAlive() ? "does not answer" : "ended with exit code " + process.exitValue());
     }
 
-    /** Kills it and all that it has started. Any thread may call this, and the pool replaces the worker. */
+    /** Kills the worker and its descendants. Any thread may call this, and the pool replaces the worker. */
     public void kill() {
         killed = true;
         ProcessTree.kill(process);

@@ -16,13 +16,13 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
 
-/** The standard streams of a {@link Worker}, seen from inside it. */
+/** The worker's end of the pipe to a {@link Worker}: it reads requests from standard input, and writes the answers. */
 public final class WorkerPipe {
 
-    /** Four characters of stray text, read as a length, are more than this. */
+    /** Four characters of stray text, read as a frame's length, exceed this limit and so are detected. */
     static final int FRAME_BYTES_MAX = 128 << 20;
 
-    /** The byte before the first frame. It ends whatever the JVM or an agent has printed at the start. */
+    /** The byte before the first frame. The pool skips earlier output, such as messages of the JVM or an agent. */
     static final int READY = 0;
 
     private final OutputStream out = new FileOutputStream(FileDescriptor.out);

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Worker processes, each started when it is first needed, and replaced when it dies. Whatever ends this process, also
- * Ctrl-C, ends them with all that they started and wrote.
+ * A pool of worker processes for parallel jobs. Each starts when it is first needed, and is replaced when it dies. When
+ * this process ends, even by Ctrl-C, the workers are killed and their temporary files are deleted.
  */
 public final class WorkerPool implements AutoCloseable {
 
@@ -37,7 +37,7 @@ public final class WorkerPool implements AutoCloseable {
     }
 
     /**
-     * @param programs the worker with that number, which keeps its temporary files in that folder
+     * @param programs makes a worker's command from its number and its temporary folder
      * @param size how many workers there are at most
      * @param interrupted told if this process ends before the pool is closed, once all workers are gone
      */

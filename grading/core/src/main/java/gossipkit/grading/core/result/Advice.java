@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The failures of a grade that are only advice, because the course sets {@code rules: false}. A failure is no advice if
- * it can explain a lost task, or what prevents the pass.
+ * The failures of a grade that are only advice, because the course sets {@code rules: false}. A failure is not advice
+ * if it can explain a lost task, or what prevents the pass.
  */
 public record Advice(GradeReport report) {
 

@@ -2,7 +2,7 @@ package gossipkit.grading.core.result;
 
 import java.util.List;
 
-/** Hints at the usual causes of common exceptions. */
+/** The hints that a learner gets about the usual causes of common exceptions. */
 final class ExceptionHints {
 
     private ExceptionHints() {}

@@ -6,15 +6,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Failures with one cause: they name the same rule, the same line of the class threw, or calls did not end.
+ * Failed checks that a report shows together, since they share a cause: a rule, a line that threw, or a hang.
  *
- * @param item the item of the first
- * @param first the one that shows the cause best
+ * @param item the task of {@code first}
+ * @param first the failure that shows the cause best
  * @param repeats the others
  */
 public record FailureGroup(ItemReport item, CheckReport first, List<CheckReport> repeats) {
 
-    /** The failures of those tasks that do not stop at a TODO, beginning with the first task that has one. */
+    /** Groups the tasks' failures, except those that stop at a TODO. The first task with a failure comes first. */
     public static List<FailureGroup> of(List<ItemReport> items) {
         return FailureOrder.byTask(items);
     }

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Groups failures by their cause, and decides what a learner should mend first. */
+/** Groups failures by their cause, and decides what a learner should fix first. */
 final class FailureOrder {
 
     private static final int SHORT_RUN_CALLS_MAX = 50;

@@ -9,17 +9,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The failures of a grade that a learner is shown, and their order. It has no effect on the points or the pass. */
+/** Chooses and orders the failures that a grade's report shows. It has no effect on the points or the pass. */
 public record GradeDiagnosis(GradeReport report) {
 
-    /** The failures that have run and did not stop at a TODO, the one to read first at the beginning. */
+    /** The failed checks in reading order, except those that did not run or stopped at a TODO. */
     public List<CheckReport> mistakes() {
         return FailureGroup.checksOf(groups()).stream()
                 .filter(check -> check.outcome() != Outcome.NOT_RUN)
                 .toList();
     }
 
-    /** Adds the failed guarantees behind the given failures, whose short runs are nearer to the cause. */
+    /** Appends the failed guarantees. They come last, because a task's short runs show the cause better. */
     public List<CheckReport> withUnmetGuarantees(List<CheckReport> failures) {
         return Stream.concat(failures.stream(), guaranteeFailures().stream()).toList();
     }
@@ -56,8 +56,9 @@ public record GradeDiagnosis(GradeReport report) {
     }
 
     /**
-     * The causes of the tasks' failures that can explain why guarantees prevent the pass. A card does not list each rule
-     * that can break a guarantee. So if no listed rule fails, any failure in a task that the guarantees need counts.
+     * The causes of the tasks' failures that can explain why guarantees prevent the pass. {@code lab.yaml} does not
+     * list each rule that can break a guarantee. So if no listed rule fails, any failure in a task that the guarantees
+     * need counts.
      */
     private Set<Object> causesOfUnmetGuarantees() {
         if (leadingGuarantee().isEmpty()) {
@@ -139,7 +140,7 @@ public record GradeDiagnosis(GradeReport report) {
                         .findFirst());
     }
 
-    /** The lines that may cause the first failure of a public check. */
+    /** The lines that may cause the first failure of a visible check. */
     public Suspects suspects() {
         return report.allItems().stream()
                 .flatMap(task -> task.failures().stream().filter(check -> !task.isAdvice(check)))
@@ -149,12 +150,12 @@ public record GradeDiagnosis(GradeReport report) {
                 .orElse(Suspects.NONE);
     }
 
-    /** What the subject printed in all runs; nothing if the first failure shows what it printed in its own. */
+    /** The subject's output in all runs; empty if the first failure already shows the output of its own run. */
     public String printedElsewhere() {
         return firstFailure().filter(group -> group.first().showsPrinted()).isPresent() ? "" : report.printed();
     }
 
-    /** The unmet guarantees to tell of: the broken ones, and one whose run was stopped, since one bug stops many. */
+    /** The unmet guarantees to report: all broken ones, but only one whose run was stopped, as one bug stops many. */
     public List<CheckReport> guaranteeFailures() {
         return Stream.concat(
                         report.unmetGuarantees().stream().filter(CheckReport::breaksGuarantee),

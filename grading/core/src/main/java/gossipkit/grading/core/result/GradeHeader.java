@@ -6,7 +6,7 @@ import gossipkit.grading.core.lab.Lab;
 import java.util.OptionalLong;
 
 /**
- * What was graded, and under which conditions.
+ * The header of a grade's report: what was graded, and under which conditions.
  *
  * @param kit the kit's version
  * @param subject the subject's name
@@ -15,12 +15,10 @@ import java.util.OptionalLong;
  */
 public record GradeHeader(String kit, Lab lab, String subject, OptionalLong seed, Isolation isolation) {
 
-    /** Makes the name safe to print. */
     public GradeHeader {
         subject = Harmless.line(subject, Harmless.CHARS_MAX);
     }
 
-    /** The seed in words. */
     public String seedText() {
         return seed.isPresent() ? "seed " + seed.getAsLong() : "hidden seed";
     }

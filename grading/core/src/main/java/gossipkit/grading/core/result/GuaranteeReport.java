@@ -9,12 +9,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * All that a grade has found about one guarantee.
+ * The results of all checks of one guarantee, and the state that a report shows for it.
  *
  * @param sentence what the guarantee says
  * @param check the check that decides the pass
- * @param laterRuns its checks with the later tasks that are written
- * @param atScale its check with more members or news than a pass needs, if the lab has one
+ * @param laterRuns the checks with later tasks that the learner has implemented
+ * @param atScale the check with a larger run than a pass needs, if the lab has one
  * @param brokenRule a rule that it depends on, and that a check of a task has found broken
  */
 public record GuaranteeReport(
@@ -29,13 +29,13 @@ public record GuaranteeReport(
 
     /** What a report may say of a guarantee. The first three are enough for a pass. */
     public enum State {
-        /** Nothing in the report speaks against it. */
+        /** The guarantee held, and no rule that it depends on is broken. */
         HOLDS,
         /** It held in its runs, but a rule that it depends on is broken. */
         AT_RISK,
         /** It is broken only with a later task, or at scale. */
         IN_PART,
-        /** A run has measured the opposite. */
+        /** The run that decides the pass has violated the guarantee. */
         BROKEN,
         /** A TODO, an exception or a limit has stopped its run. */
         NOT_SHOWN
@@ -50,7 +50,7 @@ public record GuaranteeReport(
 
     /** The guarantee that one of the report's deciding checks is about. */
     public static GuaranteeReport of(GradeReport report, CheckReport check) {
-        // A stored grade may have a guarantee that the card has since lost.
+        // A stored grade may have a guarantee that lab.yaml has since lost.
         Guarantee guarantee = report.lab()
                 .guarantee(check.id())
                 .orElseGet(() -> new Guarantee(check.id(), check.inWords(), List.of(), List.of()));
@@ -71,7 +71,6 @@ public record GuaranteeReport(
         return new GuaranteeReport(guarantee.sentence(), check, laterRuns, atScale, brokenRule);
     }
 
-    /** The worst that was found. */
     public State state() {
         if (!check.passed()) {
             return check.breaksGuarantee() ? State.BROKEN : State.NOT_SHOWN;
@@ -82,7 +81,7 @@ public record GuaranteeReport(
         return brokenRule.isPresent() ? State.AT_RISK : State.HOLDS;
     }
 
-    /** The further runs that break it, each finding once; none if it does not even hold in the runs that decide. */
+    /** The runs with later tasks or at scale that break it, without duplicates. None if the deciding check failed. */
     public List<CheckReport> brokenFurtherRuns() {
         Set<Optional<String>> findings = new HashSet<>();
         return Stream.concat(atScale.stream(), laterRuns.stream().map(LaterRun::check))

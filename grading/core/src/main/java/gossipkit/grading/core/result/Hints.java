@@ -21,7 +21,7 @@ final class Hints {
 
     private Hints() {}
 
-    /** From a question to nearly the answer; none if the class has done nothing wrong that a hint could look for. */
+    /** The hints, from a question to nearly the answer. None if the check passed, did not run or stopped at a TODO. */
     static List<String> of(CheckInfo check, Outcome outcome, Optional<Failure> failure) {
         if (outcome == Outcome.PASSED
                 || outcome == Outcome.NOT_RUN
@@ -32,7 +32,7 @@ final class Hints {
                 .flatMap(Failure::exception)
                 .map(ExceptionHints::of)
                 .orElse(List.of());
-        // Several hints by check take the place of clauses, and are meant for every failure of the check.
+        // A check with several hints uses them for all its failures, instead of the hints of a clause.
         if (check.hints().size() > 1 && !check.isGuarantee() && outcome != Outcome.TIMED_OUT) {
             return ofException.isEmpty() ? check.hints() : withAddition(check.hints(), ofException.get(0));
         }
@@ -45,13 +45,13 @@ final class Hints {
             default ->
                 failure.flatMap(Failure::clause)
                         .flatMap(check.lab()::clause)
-                        .map(clause -> withHintOfScene(clause, check))
+                        .map(clause -> withHintOfExample(clause, check))
                         .orElse(check.hints());
         };
     }
 
-    /** A scene's one hint says what is special in it. */
-    private static List<String> withHintOfScene(Clause clause, CheckInfo check) {
+    /** An example test may have one hint about its special case, which is appended to the clause's first hint. */
+    private static List<String> withHintOfExample(Clause clause, CheckInfo check) {
         return check.hints().size() == 1
                 ? withAddition(clause.hints(), check.hints().get(0))
                 : clause.hints();

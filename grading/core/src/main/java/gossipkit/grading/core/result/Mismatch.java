@@ -3,12 +3,12 @@ package gossipkit.grading.core.result;
 import gossipkit.grading.core.base.Harmless;
 import gossipkit.grading.core.base.Legible;
 
-/** What was expected and what was found, written so that a reader can see the difference. */
+/** The expected and the actual value of a failure, formatted so that a report's reader can see the difference. */
 public record Mismatch(String expected, String found) {
 
     private static final String GAP = " ... ";
 
-    /** Two texts that share fewer characters than that share them by chance. */
+    /** A shorter common part of two texts is treated as chance. */
     private static final int SHARED_MIN = 10;
 
     /** Makes both texts legible, and safe to print. Says so if they still look alike. */
@@ -27,7 +27,7 @@ public record Mismatch(String expected, String found) {
         return new Mismatch(around(expected, parting, expectedMax), around(found, shared, foundMax));
     }
 
-    /** How much of the beginning of what was found is part of what was expected. */
+    /** The length of the longest prefix of {@code found} that occurs in {@code expected}. */
     private int sharedLength() {
         int low = 0;
         for (int high = found.length(); low < high; ) {

@@ -21,9 +21,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Writes a record of a sealed interface as its name and its components: {@code ["Claim",2,"SUSPECT"]}. Tokens of earlier
- * releases have a row without a name in its place, which the interface's method {@code ofRow} turns into a step. Any other
- * record is an array of its components alone.
+ * Tells Jackson how to write the steps of a history in a replay token. A record of a sealed interface becomes its name
+ * and components: {@code ["Claim",2,"SUSPECT"]}. Any other record becomes its components alone. Older tokens lack the
+ * name; the interface's static method {@code ofRow} converts those steps.
  */
 final class NamedSteps extends JacksonAnnotationIntrospector {
 

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a member held when a check failed, beside what it should have held. All text in it is safe to print.
+ * A table in a failure report: a member's actual state beside its expected state. All text is safe to print.
  *
  * @param headings of its one or two columns: {@code ann holds}, {@code should hold}
  * @param entries the few that matter most: those that differ come first
@@ -30,13 +30,13 @@ public record StateTable(List<String> headings, List<Entry> entries, String more
     private static final String NOTHING = "-";
 
     /**
-     * One thing that the member holds or should hold, or one timer.
+     * One row: an entry of the member's state, or a timer.
      *
      * @param cells one for each heading
      */
     public record Entry(String name, List<String> cells, String note, boolean differs) {}
 
-    /** The table of those holdings; empty if the member shows what it holds, and nothing of that differs. */
+    /** Builds the table; empty if the actual state is known and no entry differs. */
     public static Optional<StateTable> of(Holdings holdings) {
         List<String> headings = headings(holdings);
         Map<String, String> held = holdings.held().or(holdings::expected).orElseThrow();

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The lines of a subject that may cause a failure. They are a guess, and count for nothing.
+ * The suspicious lines of a subject, which may cause a failure. They are a guess, and do not affect the grade.
  *
  * @param lines the best guess first
  * @param methods the name of the method of each line, safe to print
@@ -19,13 +19,12 @@ import java.util.stream.Stream;
  */
 public record Suspects(List<Place> lines, List<String> methods, List<SourceLine> source) {
 
-    /** Nothing stands out. */
     public static final Suspects NONE = new Suspects(List.of(), List.of(), List.of());
 
     /** The most suspicious lines that a report shows. */
     public static final int LINES_MAX = 5;
 
-    /** Suspicious lines are shown with this hint, and the later ones. */
+    /** The hint level from which suspicious lines are shown. */
     public static final int FROM_HINT = 2;
 
     /** A line of code, safe to print. */
@@ -33,19 +32,17 @@ public record Suspects(List<Place> lines, List<String> methods, List<SourceLine>
 
         private static final int CHARS_MAX = 200;
 
-        /** Makes the text safe to print. */
         public SourceLine {
             text = Harmless.block(text.stripTrailing(), CHARS_MAX);
         }
     }
 
-    /** Makes the names safe to print. Cached grades of earlier releases have none, so the file stands in. */
+    /** Makes the names safe to print. Older cached grades lack them, so the file name is used instead. */
     public Suspects {
         Stream<String> names = methods == null ? lines.stream().map(Place::file) : methods.stream();
         methods = names.map(name -> Harmless.line(name, SourceLine.CHARS_MAX)).toList();
     }
 
-    /** The method that has that suspicious line. */
     public String methodOf(Place line) {
         return methods.get(lines.indexOf(line));
     }

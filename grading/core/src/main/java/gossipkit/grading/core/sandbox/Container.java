@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The container of the zip's {@code Dockerfile}, for machines without a sandbox. */
+/** Detects and explains the kit's Docker container, which is for machines that have no sandbox. */
 public final class Container {
 
     private Container() {}
@@ -33,12 +33,11 @@ public final class Container {
                 "  docker run --rm --network none -v .:/work gossip-kit batch submissions");
     }
 
-    /** Whether this process runs in it. */
     public static boolean isInside() {
         return Files.exists(Path.of("/usr/local/bin/gossip-kit-entry"));
     }
 
-    /** Whether this process runs in it, and has no address but loopback. */
+    /** Whether this process runs in the container, and has no address but loopback. */
     static boolean isOffline() {
         try {
             return isInside()

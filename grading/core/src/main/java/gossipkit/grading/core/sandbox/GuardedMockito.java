@@ -52,7 +52,7 @@ public final class GuardedMockito {
         return ClassFiles.edited(classFile, type -> {
             type.access &= ~Opcodes.ACC_FINAL;
             type.innerClasses.forEach(inner -> inner.access &= ~Opcodes.ACC_FINAL);
-            // By its final hashCode(), the kit knows a record to which it must give a repeatable order in sets.
+            // Keep a record's hashCode() final: the kit uses that to find records that need a repeatable set order.
             type.methods.stream()
                     .filter(method -> type.recordComponents == null || !method.name.equals("hashCode"))
                     .forEach(method -> method.access &= ~Opcodes.ACC_FINAL);

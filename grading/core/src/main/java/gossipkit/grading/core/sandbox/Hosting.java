@@ -31,12 +31,12 @@ public interface Hosting extends AutoCloseable {
         }
     }
 
-    /** Starts a process, which will be needed soon. */
+    /** Starts a process in advance, so that {@link #start} need not wait. */
     void prepare();
 
     Instances start(CompiledSubject compiled, Part part, Budget budget);
 
-    /** Whether correct code can pass here. That is in doubt only if the checks run in the sandbox too. */
+    /** Whether correct code can pass on this machine. That is in doubt only if the checks run in the sandbox too. */
     default boolean isFair(Supplier<CompiledSubject> reference, boolean manyGrades) {
         return true;
     }

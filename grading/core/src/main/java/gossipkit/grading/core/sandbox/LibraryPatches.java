@@ -29,7 +29,10 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
-/** Makes the sandbox's copies of JUnit, AssertJ and Mockito call the {@link LibraryGuards}. None has a hook for that. */
+/**
+ * Patches the sandbox's copies of JUnit, AssertJ and Mockito to ask {@link LibraryGuards} before they use reflection or
+ * files for a learner's test. The libraries have no hook for that.
+ */
 final class LibraryPatches {
 
     private static final String PROVIDERS = "org.junit.jupiter.params.provider.";

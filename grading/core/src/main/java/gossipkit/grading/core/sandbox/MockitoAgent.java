@@ -19,8 +19,8 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.ClassNode;
 
 /**
- * Lets Mockito mock final and static code in the sandbox. Left alone, it would attach an agent to the running JVM and write
- * a temporary jar for the boot class path. A sandbox allows neither, so the JVM starts with both.
+ * Lets Mockito mock final and static code in the sandbox. Mockito would attach an agent at run time, and write a
+ * temporary jar for the boot class path. A sandbox allows neither, so the JVM starts with both.
  */
 public final class MockitoAgent {
     private static final String BOOT = "mockito/boot.jar";

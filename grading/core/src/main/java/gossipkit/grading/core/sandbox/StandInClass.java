@@ -10,14 +10,13 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.GeneratorAdapter;
 import org.objectweb.asm.commons.Method;
 
-/** Generates the class under test as tests see it: a {@link StandIn} with what the lab's card demands. */
+/** Generates the class that a learner's tests call: a {@link StandIn} with the lab's constructor and interface. */
 final class StandInClass {
 
     private static final Type STAND_IN = Type.getType(StandIn.class);
 
     private StandInClass() {}
 
-    /** Its class file. */
     static byte[] of(Lab lab) {
         Part part = lab.exercise();
 

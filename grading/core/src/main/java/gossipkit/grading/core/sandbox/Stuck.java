@@ -7,7 +7,7 @@ import gossipkit.grading.remote.wire.Protocol;
 import java.io.IOException;
 
 /**
- * What a host has last said about a call that has not returned.
+ * The last status that a sandboxed process sent about a call of the submission that has not returned.
  *
  * @param waits whether the call waits instead of computing
  * @param place such as {@code " at Gate.java:12"}; empty if no line of the submission is known

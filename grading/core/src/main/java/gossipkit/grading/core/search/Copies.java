@@ -13,7 +13,7 @@ import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Chooses among the files that declare the same class. Each rule drops some of them, but never all. */
+/** Chooses which file to grade if several declare the same class. Each preference drops some files, but never all. */
 final class Copies {
 
     private static final int FILES_LISTED = 10;
@@ -28,7 +28,7 @@ final class Copies {
     private final Map<SourceFile, String> reasons = new LinkedHashMap<>();
     private List<SourceFile> left;
 
-    /** Tells files with the same code apart, by what else belongs to them. */
+    /** Tells files with the same code apart, such as by a hash of the files that they use. */
     @FunctionalInterface
     interface Fingerprint {
         String of(SourceFile file) throws IOException, Ungradable;
@@ -50,12 +50,12 @@ final class Copies {
         this.left = files;
     }
 
-    /** Prefers the files for which that holds; the reason is told of the others. */
+    /** Prefers the files that match. The report gives {@code reason} for the others. */
     Copies prefer(Predicate<SourceFile> good, String reason) {
         return preferLeast(file -> good.test(file) ? 0 : 1, reason);
     }
 
-    /** Prefers the files with the lowest value; the reason is told of the others. */
+    /** Prefers the files with the lowest value. The report gives {@code reason} for the others. */
     Copies preferLeast(ToLongFunction<SourceFile> value, String reason) {
         long least = left.stream().mapToLong(value).min().orElseThrow();
         Map<Boolean, List<SourceFile>> kept =
@@ -84,22 +84,18 @@ final class Copies {
                 .prefer(file -> file.name().equals(type + ".java"), "the file named " + type + ".java counts");
     }
 
-    /** As {@link #choose(Fingerprint)}, by their own code alone. */
+    /** As {@link #choose(Fingerprint)}, but compares only the code of the files themselves. */
     SourceFile choose() throws IOException, Ungradable {
         return choose(SourceFile::codeHash);
     }
 
-    /**
-     * The file that is left, or the first of several that are the same.
-     *
-     * @throws Ungradable if they differ
-     */
+    /** The remaining file, or the first of several equal ones. Throws {@link Ungradable} if they differ. */
     SourceFile choose(Fingerprint fingerprint) throws IOException, Ungradable {
         SourceFile first = left.get(0);
         if (left.stream().anyMatch(other -> !other.codeHash().equals(first.codeHash()))) {
             throw ambiguous();
         }
-        // A fingerprint reads all helpers, and nobody has more versions by accident.
+        // A fingerprint reads all helper files, so only the first few copies are compared.
         for (SourceFile other : left.subList(1, Math.min(left.size(), FILES_LISTED))) {
             if (!fingerprint.of(other).equals(fingerprint.of(first))) {
                 throw ambiguous();
@@ -108,7 +104,7 @@ final class Copies {
         return first;
     }
 
-    /** Why each of the others is not the chosen one, by its path. */
+    /** Why each other file was not chosen, by its path. */
     Map<String, String> passedOver() {
         Map<String, String> passedOver = new LinkedHashMap<>();
         SourceFile chosen = left.get(0);

@@ -31,13 +31,13 @@ public final class EditedSubject {
         Optional<String> before = hashOfFolder();
         if (before.isEmpty() || !before.equals(hash)) {
             sources = subjects.find(argument);
-            // After a save during the search, nobody knows which text it has found.
+            // If a file was saved during the search, the result may be stale and is not cached.
             hash = before.equals(hashOfFolder()) ? before : Optional.empty();
         }
         return sources;
     }
 
-    /** Empty unless it is a readable folder without archives. */
+    /** Empty unless the subject is a readable folder without archives. */
     private Optional<String> hashOfFolder() {
         try {
             SourceTree tree = new FolderTree(argument, path());

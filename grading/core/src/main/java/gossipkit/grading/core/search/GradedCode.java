@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tells the versions of one submission apart, by a hash of the files that a batch would grade. Comments and layout do not
- * change it: a tutor's remark in the code is no new hand-in.
+ * Hashes the files that a batch would grade, to tell the versions of one submission apart. Comments and layout do not
+ * change the hash, so a tutor's remark in the code does not make a new version.
  */
 public final class GradedCode {
 
@@ -24,7 +24,7 @@ public final class GradedCode {
     private final List<Submission.Reader<SubjectSources>> searches = new ArrayList<>();
     private final Map<ByteBuffer, Outline> outlines = new HashMap<>();
 
-    /** Covers the lab's classes, the learner's own tests, or both. */
+    /** The hash covers the lab's classes, the learner's own tests, or both. */
     public GradedCode(Lab lab, boolean classes, boolean tests) {
         if (classes) {
             searches.add(all -> new SourceSearch(all).find(List.of(WantedClass.of(lab, lab.exercise()))));
@@ -34,7 +34,6 @@ public final class GradedCode {
         }
     }
 
-    /** The hash of a folder or an upload. */
     public String hashOf(Submission version) {
         try {
             return version.open(this::hashOf);

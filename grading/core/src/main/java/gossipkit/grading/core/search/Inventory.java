@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** The Java files of a submission, those in its archives included, and what of it cannot be opened. */
+/** Lists a submission's Java files, also those inside archives, and the files that cannot be opened. */
 final class Inventory {
 
     /** Limits the nesting, since an archive can contain itself. */
@@ -34,13 +34,13 @@ final class Inventory {
 
     private static final int TYPES_MAX = 100_000;
 
-    /** Outlining so much takes a few seconds. The whole kit has less than a third of it. */
+    /** Parsing this many bytes takes a few seconds. The whole kit has less than a third as many. */
     private static final int JAVA_BYTES_MAX = 25_000_000;
 
-    /** So much of a file with another ending shows whether it is Java. */
+    /** This many bytes show whether a file with another extension is Java. */
     private static final int BEGINNING_BYTES = 8_192;
 
-    /** Whoever hands in the whole kit has it in these folders, and the kit's own files in those beside it. */
+    /** This folder reveals a copy of the whole kit. The {@code KIT_FOLDERS} beside it are then skipped. */
     private static final String KIT_SOURCES = "exercise/src/main/java/gossipkit/";
 
     private static final List<String> KIT_FOLDERS = List.of("solution/src/", "mutants/", "tests/", "grading/");
@@ -59,12 +59,7 @@ final class Inventory {
     private int types;
     private int outlinedBytes;
 
-    /**
-     * Lists what lies outside of archives.
-     *
-     * @param name the subject's name
-     * @param uploads one folder, archive or Java file, or several files, by the names that their author gave them
-     */
+    /** Lists the files outside archives. {@code uploads} is as in {@link Submission}. */
     Inventory(String name, Map<String, Path> uploads) throws IOException, Ungradable {
         this(name, uploads, new UnpackLimit(name));
     }
@@ -73,7 +68,7 @@ final class Inventory {
         this(name, treeOf(name, uploads, unpacked), unpacked, new HashMap<>());
     }
 
-    /** @param outlines by a file's content; the versions of one project share them */
+    /** @param outlines a cache by file content, which the versions of one project share */
     Inventory(String name, SourceTree top, UnpackLimit unpacked, Map<ByteBuffer, Outline> outlines)
             throws IOException, Ungradable {
         this.name = name;
@@ -92,8 +87,8 @@ final class Inventory {
     }
 
     /**
-     * Opens archives, level by level, as long as an answer may be in them: libraries and old versions beside an answer
-     * cost no time, and cannot break a limit.
+     * Opens archives level by level, but only those that may hold the code to grade. So libraries and old versions
+     * beside that code cost no time, and cannot exceed a limit.
      *
      * @param isAnswer whether a file is what its author wants graded
      */
@@ -104,7 +99,7 @@ final class Inventory {
             boolean areUploads = depth == 1 && top.holdsUploads();
             List<String> wanted = closed.keySet().stream()
                     .filter(path -> areUploads || answers.stream().allMatch(one -> order.isLater(path, one.path())))
-                    // A jar is mostly a library, and must not use up the limit before the other archives are read.
+                    // A jar is usually a library, and must not use up the limit before other archives are read.
                     .sorted(Comparator.comparing(path -> path.endsWith(".jar")))
                     .toList();
             for (String path : wanted) {
@@ -130,7 +125,7 @@ final class Inventory {
         return others;
     }
 
-    /** The paths of the files that may hold the rows of a test. */
+    /** The paths of the data files, from which a parameterised test may read its rows. */
     Set<String> dataPaths() {
         return data.keySet();
     }

@@ -27,7 +27,7 @@ import java.util.Set;
  */
 record LeftOutFiles(Inventory inventory, WantedClass wanted, SourceFile main) {
 
-    /** @param copies why other copies of the used files were passed over, by their paths */
+    /** @param copies why other copies of the used files were skipped, by their paths */
     FileSelection selection(UsedFiles used, Map<String, String> copies, List<String> remarks) {
         Map<String, String> reasons = new LinkedHashMap<>(copies);
         inventory.problems().forEach((path, why) -> reasons.put(path, why.reason()));
@@ -76,7 +76,7 @@ record LeftOutFiles(Inventory inventory, WantedClass wanted, SourceFile main) {
                 .toList();
     }
 
-    /** Nobody expects these to be graded, and in a whole kit they would hide the files that matter. */
+    /** Whether the file came with the kit. Listing such files would hide those that matter. */
     private boolean cameWithTheKit(SourceFile file) {
         String path = "/" + file.path();
         return file.name().equals("package-info.java")

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Finds a learner's work outside the folder of its lab, where a web upload puts it. */
+/** Detects a learner's work outside the lab's folder of a handout, as happens after an upload in the browser. */
 public record MisplacedCode(KitFolder handout, Lab lab) {
 
     /** The kit's own files in a handout, and libraries. */
@@ -34,7 +34,7 @@ public record MisplacedCode(KitFolder handout, Lab lab) {
             SourceTree outside = new FolderTree(lab.id(), handout.root(), isOutsideTheLabs());
             return hasOtherVersion(new Inventory(lab.id(), outside, new UnpackLimit(lab.id()), new HashMap<>()));
         } catch (IOException | Ungradable unreadable) {
-            // What else a learner keeps in the repository must not stop the grading of the lab's own folder.
+            // Other files in the learner's repository must not stop the grading of the lab's folder.
             return false;
         }
     }

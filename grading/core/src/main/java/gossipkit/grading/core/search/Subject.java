@@ -13,29 +13,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** What a command works on. {@link Subjects#parse} makes one of the SUBJECT of a command line. */
+/** The code that a command works on. {@link Subjects#parse} makes a subject from a command-line argument. */
 public sealed interface Subject {
 
-    /** How a command line names it. */
+    /** The command-line argument that names this subject. */
     String argument();
 
-    /** The lab that it belongs to. */
     Lab lab();
 
     /**
-     * Its sources.
+     * Reads the subject's sources.
      *
-     * @throws gossipkit.grading.core.base.UsageError if this kit lacks its folder
-     * @throws Ungradable if there is no class of a lab in it, or more than one, or none that can be read
+     * @throws gossipkit.grading.core.base.UsageError if this kit lacks the subject's folder
+     * @throws Ungradable if the subject has no class of a lab, or more than one, or none that can be read
      */
     SubjectSources sources() throws Ungradable;
 
-    /** Whether it comes with the kit, or is the user's own class. A path may hold anybody's code. */
+    /** Whether the subject comes with the kit, or is the user's own class. A path may hold anybody's code. */
     default boolean isOfKit() {
         return !(this instanceof AtPath);
     }
 
-    /** What its author types for it at home, where a submission lies in the exercise folder. */
+    /** The argument with which the author names this code locally, where it lies in the exercise folder. */
     default String atHome() {
         return isOfKit() ? argument() : Starter.argumentFor(lab());
     }
@@ -57,7 +56,7 @@ public sealed interface Subject {
             return lab.equals(Labs.flagship()) ? OF_FLAGSHIP : lab.id();
         }
 
-        /** Where its sources are looked for. With misplaced code that is the whole handout, as in a batch. */
+        /** The folder to search for sources. With {@link MisplacedCode} it is the whole handout, as in a batch. */
         public Path searched() {
             return new MisplacedCode(kit, lab).exists() ? kit.root() : folder;
         }
@@ -76,7 +75,6 @@ public sealed interface Subject {
         }
     }
 
-    /** The reference of a lab. */
     record Reference(String argument, Lab lab, Path folder) implements Subject {
 
         static final String OF_FLAGSHIP = "solution";
@@ -93,7 +91,7 @@ public sealed interface Subject {
         }
     }
 
-    /** The reference with a known mistake in it, and with a bonus only if the mistake is there. */
+    /** The reference with one deliberate bug. It includes the bonus class only if the bug is there. */
     record Mutant(KnownMutant mutant, KnownMutants catalogue) implements Subject {
 
         @Override
@@ -115,9 +113,9 @@ public sealed interface Subject {
     /**
      * A folder, an archive or a file. Only its content tells the lab, so it is read when the argument is parsed.
      *
-     * @param lab that of the sources; if there are none, the one that was asked for, or else the flagship
-     * @param found what was there at that time
-     * @param problem otherwise, why it cannot be graded
+     * @param lab the lab of the sources; if there are none, the requested lab, or else the default lab
+     * @param found the sources at the time of parsing
+     * @param problem why the path cannot be graded, if no sources were found
      */
     record AtPath(String argument, Lab lab, Optional<SubjectSources> found, Optional<Ungradable> problem)
             implements Subject {

@@ -50,13 +50,13 @@ final class TestSearch {
 
     private static final String CSV_SOURCE = "CsvFileSource";
 
-    /** The made-up path of the lab's classes, and the folder of its visible tests. No real path has two slashes. */
+    /** A fake path for the lab's classes, and the prefix of its visible tests. No real path has two slashes. */
     private static final String OF_LAB = "kit//";
 
-    /** As in {@code @MethodSource("bank.Rows#fees")}. */
+    /** Matches a class name in a string, as in {@code @MethodSource("bank.Rows#fees")}. */
     private static final Pattern CLASS_IN_STRING = Pattern.compile("(?<!\")\"([\\w.]++)(?=[\\w$]*+#)");
 
-    /** Among more files, the search for those of one lab would take too long. */
+    /** With more files than this, following their references would take too long. */
     private static final int FILES_MAX = 5 * Limits.SOURCE_FILES;
 
     private final Set<String> foldersOfLab = new HashSet<>();
@@ -69,7 +69,7 @@ final class TestSearch {
         inventory.openArchives(file -> false);
     }
 
-    /** The labs in whose packages there could be tests, or else those whose class a file names. */
+    /** The labs in whose packages there could be tests, or else the labs whose class a file names. */
     List<Lab> labs() throws IOException, Ungradable {
         List<Lab> byPackage = Labs.all().stream()
                 .filter(lab -> candidates(lab).stream().anyMatch(file -> isIn(file, lab)))
@@ -175,7 +175,7 @@ final class TestSearch {
                 .anyMatch(data -> given.stream().noneMatch(file -> Arrays.equals(file, data)));
     }
 
-    /** The learner's own main classes that name a class of the lab. A test of one is kept, to say why it is not graded. */
+    /** Classes that the learner added to src/main and that use the lab. Their tests are kept, to say why they fail. */
     private List<String> additionsTo(Lab lab) throws IOException, Ungradable {
         List<String> ofLab = SubjectPackage.usableByTests(lab);
         Set<String> packages = ofLab.stream().map(ClassFiles::packageName).collect(Collectors.toSet());
@@ -222,7 +222,7 @@ final class TestSearch {
     }
 
     private void requireSome(List<SourceFile> files, Lab lab) throws Ungradable {
-        // The tests may be in what cannot be opened.
+        // The tests may be in a file that cannot be opened.
         Optional<Ungradable> problem = inventory.problems().entrySet().stream()
                 .filter(one -> files.isEmpty() || FileKinds.isJava(one.getKey()))
                 .map(Map.Entry::getValue)
@@ -278,7 +278,7 @@ final class TestSearch {
                 .orElse(FileKinds.isJava(file.path()) ? file.path() : file.path() + ".java");
     }
 
-    /** The files that use a library for tests, and those that may inherit tests from one of these. */
+    /** The files that use a test library, and the files that may inherit tests from them. */
     private static Set<String> tests(SortedMap<String, String> texts, TypeIndex<String> types) {
         Set<String> tests = new TreeSet<>(texts.keySet());
         tests.removeIf(path -> !USES_TEST_LIBRARY.matcher(texts.get(path)).find());
@@ -297,7 +297,7 @@ final class TestSearch {
         return tests;
     }
 
-    /** If no file uses a library for tests, all are kept: the compiler or the search for tests will say why. */
+    /** If no file uses a test library, all are kept, so that the compiler or test discovery can report the problem. */
     private static SortedMap<String, String> testsAndHelpers(
             SortedMap<String, String> texts, Lab lab, boolean hasOwnData) {
         TypeIndex<String> types = new TypeIndex<>(lab);

@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Tells by their names which of two uploads came later. File times say nothing: each copy or download changes them. */
+/** Tells by their names which of two uploads came later. File times are useless, since each download changes them. */
 final class UploadOrder {
 
     /** What Moodle and browsers ({@code lab (1).zip}) or Canvas ({@code lab-1.zip}) add to a name that is taken. */
@@ -25,12 +25,12 @@ final class UploadOrder {
     private final SourceTree top;
     private final Map<String, Name> names = new HashMap<>();
 
-    /** @param top the submission */
+    /** @param top the files of the submission */
     UploadOrder(SourceTree top) {
         this.top = top;
     }
 
-    /** A name in lower case without its endings, and the numbers that were added to it. */
+    /** A lower-case file name without extensions, and the numbers that were appended to it. */
     private record Name(String stem, int[] numbers) {
 
         static Name of(String file) {
@@ -51,7 +51,7 @@ final class UploadOrder {
         return Name.of(file).stem().equalsIgnoreCase(className);
     }
 
-    /** Whether the first path was uploaded after the second, or lies in something that was. */
+    /** Whether the first path, or the archive or folder around it, was uploaded after the second. */
     boolean isLater(String path, String other) {
         OptionalLong id = top.uploadId(path.split("/")[0]);
         OptionalLong otherId = top.uploadId(other.split("/")[0]);

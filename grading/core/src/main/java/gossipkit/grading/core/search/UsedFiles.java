@@ -22,10 +22,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The file of a class and all files that it refers to, directly or not, under the names that javac expects. */
+/** Collects a submission's main file and all files that it refers to, under the names that javac expects. */
 final class UsedFiles {
 
-    /** Each imported package costs a look into all jars. */
+    /** Each imported package costs a search through all jars. */
     private static final int IMPORTS_MAX = 30;
 
     private final String subject;
@@ -41,11 +41,9 @@ final class UsedFiles {
     private final Set<String> declared = new HashSet<>();
 
     /**
-     * Starts with no file in use.
-     *
      * @param helpers the files that may be used
-     * @param main the file of the lab's class: the copies near it are preferred
-     * @param topPackage the names of files are relative to it
+     * @param main the file of the lab's class; copies near it are preferred
+     * @param topPackage the package that file names are relative to
      */
     UsedFiles(Inventory inventory, TypeIndex<SourceFile> helpers, SourceFile main, String topPackage) {
         this.subject = inventory.name();
@@ -57,9 +55,8 @@ final class UsedFiles {
     }
 
     /**
-     * Adds a file, and those that it needs.
+     * Adds a file under the name that javac gets, and all files that it needs.
      *
-     * @param name what javac is to call it
      * @throws Ungradable if they are too many or too large, or it is not clear which copy of a helper is meant
      */
     UsedFiles add(String name, SourceFile file) throws IOException, Ungradable {
@@ -101,7 +98,7 @@ final class UsedFiles {
         return hash.hex();
     }
 
-    /** Returns the types that the file needs. */
+    /** Adds one file, and returns the types that it needs. */
     private Set<String> read(String name, SourceFile file) throws IOException, Ungradable {
         declared.addAll(file.outline().qualifiedTypes());
         if (files.putIfAbsent(name, file) != null) {
@@ -125,8 +122,8 @@ final class UsedFiles {
     }
 
     /**
-     * A class {@code Clock} among the tests, or in an old folder, was never compiled with a file that imports
-     * {@code java.time.*}, and must not hide what that file means.
+     * Whether a stray class only shares its name with an imported type. A {@code Clock} among the tests, or in an old
+     * folder, was never compiled with a file that imports {@code java.time.*}, and must not hide the JDK's.
      */
     private boolean isNamesake(String type, References references) {
         String file = "/" + type.substring(type.lastIndexOf('.') + 1) + ".class";
@@ -156,7 +153,7 @@ final class UsedFiles {
         return chosen;
     }
 
-    /** Of several versions of a project, the files of the version that is graded. */
+    /** Among several versions of a project, prefers the copy that lies closest to the graded main file. */
     static Copies preferNear(Copies copies, SourceFile main) {
         String reason = "the copy near " + main.path() + " counts";
         return copies.prefer(file -> isInPlace(file, main), reason)

@@ -16,15 +16,15 @@ import java.util.function.Predicate;
 record WantedClass(Lab lab, String name, Predicate<SourceFile> isStarter) {
 
     /**
-     * The class of a part of a lab. A file is its starter while it has a stub for each method of the interface. The
-     * kit's own copy cannot tell: learners edit it, and their handout may be older.
+     * The class of a part of a lab. A file counts as the starter while it has a stub for each method to write.
+     * Comparing with the kit's copy would not work: learners edit that copy, and their handout may be older.
      */
     static WantedClass of(Lab lab, Part part) {
         long methods = LabKind.of(lab).methodsToWrite(part);
         return new WantedClass(lab, part.className(), file -> file.outline().stubs() >= Math.max(1, methods));
     }
 
-    /** The class of each of those labs, without their bonuses. */
+    /** The main class of each lab, without bonus classes. */
     static List<WantedClass> ofEach(List<Lab> labs) {
         return labs.stream().map(lab -> of(lab, lab.exercise())).toList();
     }
@@ -39,7 +39,7 @@ record WantedClass(Lab lab, String name, Predicate<SourceFile> isStarter) {
         return name + ".java";
     }
 
-    /** Whether the file declares the class, or by its name was meant to. */
+    /** Whether the file declares the class, or is named after it. */
     boolean mayBeIn(SourceFile file) {
         return file.declares(name) || UploadOrder.isNamedAfter(file.name(), name);
     }

@@ -1,2 +1,2 @@
-/** Finds the sources of a subject in folders, archives and uploads. {@code Subjects} leads on to a loaded one. */
+/** Finds the sources of a subject in folders, archives and uploads. {@link Subjects} also compiles and loads them. */
 package gossipkit.grading.core.search;

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * The tests of an imported lab, compiled against one submission and ready to run.
  *
  * @param visible what visible checks run with
- * @param all what hidden checks run with, if anything is private
+ * @param all what hidden checks run with, if the lab has hidden sources
  */
 public record CompiledChecks(Classes visible, Optional<Classes> all) {
 

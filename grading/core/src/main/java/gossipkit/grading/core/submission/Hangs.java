@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Counts how often a subject has lost its process or thread in one task, since each loss takes seconds. */
+/** Counts how often a subject has hung or ended its process in one task. Each time costs seconds, so it is limited. */
 public final class Hangs {
 
-    /** After so many that have failed a check, the rest of the task does not run. */
+    /** After this many hangs that failed a check, the rest of the task does not run. */
     public static final int MAX = 3;
 
-    /** So many more may end a history that leaves the blame to another task. */
+    /** This many further hangs are excused: they happened in runs that passed, since another task was to blame. */
     public static final int EXCUSED_MAX = 20;
 
     private final Set<Method> returned = ConcurrentHashMap.newKeySet();
@@ -31,7 +31,7 @@ public final class Hangs {
         return excused < EXCUSED_MAX;
     }
 
-    /** A run has passed, so the hangs since that {@link #count} belong to other tasks. */
+    /** Call this when a run has passed, to excuse the hangs since {@link #count} returned {@code before}. */
     public synchronized void excuseSince(int before) {
         if (canExcuse()) {
             excused += counted - before;

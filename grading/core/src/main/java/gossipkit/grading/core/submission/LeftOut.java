@@ -6,9 +6,9 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * A test, or other code among a learner's tests, that is not graded.
+ * A learner's test, or other code in a test file, that is not graded, for example because it does not compile.
  *
- * @param test its class and method; empty if it is no test
+ * @param test its class and method; empty if it is not a test
  * @param file the source file, without any folder
  * @param line where the cause is; 0 if that is not known
  * @param cause the verdict if nothing else can be graded
@@ -24,14 +24,13 @@ public record LeftOut(Optional<String> test, String file, int line, Verdict caus
     private static final int NAME_CHARS_MAX = 150;
     private static final int REASON_CHARS_MAX = 500;
 
-    /** Makes the texts safe to print. */
     public LeftOut {
         test = test.map(name -> Harmless.line(name, NAME_CHARS_MAX));
         file = Harmless.line(file.substring(file.lastIndexOf('/') + 1), NAME_CHARS_MAX);
         reason = Harmless.line(reason.replaceAll("\\s+", " "), REASON_CHARS_MAX);
     }
 
-    /** {@code GateTest.java:17}. */
+    /** The file and line, such as {@code GateTest.java:17}. */
     public String place() {
         return line > 0 ? file + ":" + line : file;
     }

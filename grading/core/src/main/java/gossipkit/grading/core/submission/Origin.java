@@ -1,9 +1,9 @@
 package gossipkit.grading.core.submission;
 
 /**
- * What a loaded subject was made from, so that a changed copy can be loaded beside it.
+ * The sources and class files of a loaded subject, so that an instrumented copy can be loaded beside it.
  *
- * @param loader loads classes as isolated as the subject is, with a budget of their own
+ * @param loader loads classes with the same isolation as the subject, and a separate budget
  */
 public record Origin(SubjectSources sources, CompiledSubject compiled, Loader loader) {
 

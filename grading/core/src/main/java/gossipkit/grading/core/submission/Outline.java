@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * What a source file declares. It need not compile.
+ * A summary of one Java source file: its package and top-level types. The file need not compile.
  *
  * @param packageName empty if it names none
  * @param types the simple names of its top-level types
@@ -33,7 +33,6 @@ public record Outline(
     /** Names of types and packages become names of files, which systems limit. */
     private static final int NAME_CHARS_MAX = 80;
 
-    /** Reads a source. */
     public static Outline of(String text) {
         List<String> tokens = JavaLexer.tokens(text.replace("\r\n", "\n"));
         List<String> types = new ArrayList<>();
@@ -82,7 +81,7 @@ public record Outline(
         return (own.startsWith(prefix) ? own.substring(prefix.length()) : own).replace('.', '/');
     }
 
-    /** The name that javac expects for the file, which its author has saved under that one. */
+    /** The file name that javac expects, given the name under which the learner saved the file. */
     public String fileName(String saved) {
         return publicType
                 .or(() -> types.stream()

@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Where a handout has the teacher's project. Paths start at the handout's root; a folder is empty or ends with a slash.
+ * Where a handout has an imported lab's project. Paths start at the handout's root; a folder is empty or ends in /.
  *
  * @param sources the folder of the code that learners write
  * @param tests the folder of the visible tests and of the learners' own
  * @param java the lab's Java release
  * @param given the files that an update replaces or removes
- * @param followsStarter whether a named starter has kept its paths without a build file; false up to release 1.5.0
+ * @param followsStarter whether a named starter keeps its folders even without a build file; false up to release 1.5.0
  */
 public record ProjectPlace(
         String folder, String sources, String tests, int java, List<String> given, boolean followsStarter) {

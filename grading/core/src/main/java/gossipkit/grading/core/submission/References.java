@@ -10,15 +10,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The names by which a source file can mean a type in another file. When in doubt, a name counts: a file too many is
- * compiled in vain, but a file too few is a compile error.
+ * Collects the names in a source file that may refer to types in other files, to decide which files to compile. A
+ * doubtful name counts: an extra file only costs time, but a missing file is a compile error.
  */
 public final class References {
 
-    /** Types that are declared in deeper blocks hide no name here. It bounds the work for a hostile file. */
+    /** Type declarations in deeper blocks are ignored. This bounds the work for a hostile file. */
     private static final int DEPTH_MAX = 8;
 
-    /** No package has more parts. */
+    /** The most parts of a dotted name that are recorded. */
     private static final int PARTS_MAX = 12;
 
     private final List<String> tokens;
@@ -59,17 +59,17 @@ public final class References {
         return simple;
     }
 
-    /** Each name with dots in it, and each beginning of such a name. */
+    /** Each dotted name, and each prefix of such a name. */
     public Set<String> qualified() {
         return qualified;
     }
 
-    /** What it imports with a star. */
+    /** The packages that the file imports with a wildcard. */
     public Set<String> importedPackages() {
         return importedPackages;
     }
 
-    /** Whether it imports a type with that simple name, without a star. */
+    /** Whether the file has a single-type import with that simple name. */
     public boolean importsType(String name) {
         return importedTypes.contains(name);
     }

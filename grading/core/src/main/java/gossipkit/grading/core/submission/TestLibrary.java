@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** The libraries that tests are written with. Classes are named in strings, since a grader has only those that it needs. */
+/** The libraries that tests are written with. Their classes are named in strings, as a grader may lack some. */
 public enum TestLibrary {
     /** JUnit 5 and jqwik, which every process with tests gets. */
     PLATFORM(
@@ -28,15 +28,15 @@ public enum TestLibrary {
             "org.apiguardian.api.API",
             "net.jqwik.api.Property",
             "net.jqwik.engine.JqwikTestEngine"),
-    /** With Byte Buddy. Mockito gets this one too, since its own may be too old for the running Java. */
+    /** Includes Byte Buddy. Mockito needs it too, since Mockito's own copy may be too old for the running Java. */
     ASSERTJ(List.of("org/assertj/", "org/mockito/"), "org.assertj.core.api.Assertions", "net.bytebuddy.ByteBuddy"),
-    /** With Hamcrest, which it needs. Truth needs both. */
+    /** Includes Hamcrest, which JUnit 4 needs. Truth needs both. */
     JUNIT_4(
             List.of("org/junit/(?!jupiter|platform)", "junit/framework/", "org/hamcrest/", "com/google/common/"),
             "org.junit.Test",
             "org.junit.vintage.engine.VintageTestEngine",
             "org.hamcrest.Matcher"),
-    /** Holds the files of a check. */
+    /** The in-memory file system for a check's files. */
     JIMFS(
             List.of("com/google/common/jimfs/"),
             "com.google.common.jimfs.Jimfs",
@@ -54,7 +54,7 @@ public enum TestLibrary {
                     ? List.of(PLATFORM)
                     : List.of(PLATFORM, ASSERTJ);
 
-    /** The kit has these packages whole. Of AssertJ and jqwik it lacks the extensions, which a lab brings itself. */
+    /** The kit bundles these packages completely. A lab must bring any extensions of AssertJ and jqwik itself. */
     private static final String OF_KIT = "org/(junit|hamcrest)|com/google/common/truth";
 
     private static final Pattern IMPORTED = Pattern.compile(
@@ -71,8 +71,8 @@ public enum TestLibrary {
             "(" + OF_KIT + "|junit|org/(assertj/core|opentest4j|apiguardian)|net/jqwik/(api|engine))/.*");
 
     /**
-     * The groups of the jars that a pom names, by artifact. Maven finds the other jars through these. The platform's are
-     * named because jqwik would bring older ones, with which Jupiter does not start.
+     * The Maven group of each artifact that a pom must name; the other jars are transitive. The JUnit Platform is named
+     * because jqwik would bring an older version, with which Jupiter does not start.
      */
     public static final Map<String, String> MAVEN_GROUPS = Map.of(
             "junit-jupiter-params", "org.junit.jupiter",
@@ -152,7 +152,6 @@ public enum TestLibrary {
                 .toList();
     }
 
-    /** The jars of those libraries. */
     public static List<Path> jars(Collection<TestLibrary> libraries) {
         return libraries.stream()
                 .flatMap(library -> library.classOfEachJar.stream())

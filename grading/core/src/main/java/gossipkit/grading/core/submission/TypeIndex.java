@@ -14,9 +14,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The top-level types of some files.
+ * An index from top-level types to the files that declare them, used to find the files that a source depends on.
  *
- * @param <F> what stands for a file
+ * @param <F> the type that identifies a file
  */
 public final class TypeIndex<F> {
 

@@ -1,2 +1,2 @@
-/** A subject at each stage: its sources, its class files and its objects. Also where the kit keeps its own subjects. */
+/** A subject at each stage: sources, class files and loaded objects. Also finds the kit's references and mutants. */
 package gossipkit.grading.core.submission;

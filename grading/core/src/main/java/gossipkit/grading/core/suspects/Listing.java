@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** The source files of a subject, line by line. */
+/** The source lines of a subject, used to choose suspicious lines and to show the code around them. */
 public final class Listing {
 
-    /** This is the whole of a usual file, and keeps the report of a huge one small. */
+    /** Enough for all of a typical file, while the report of a huge file stays small. */
     private static final int LINES_AROUND = 300;
 
     private static final Pattern DECLARES_TYPE =
@@ -31,7 +31,7 @@ public final class Listing {
                 && lines.get(place.line() - 1).chars().anyMatch(Character::isLetterOrDigit);
     }
 
-    /** Whether that line can be a suspect. The head of a type has only instructions that javac has written. */
+    /** Whether the line can be suspicious. A type's header cannot, since it has only code that javac generated. */
     public boolean isCandidate(Place place) {
         return hasCode(place)
                 && !DECLARES_TYPE
@@ -39,7 +39,7 @@ public final class Listing {
                         .lookingAt();
     }
 
-    /** The code around those lines. The file of the first comes first. */
+    /** The code around the lines, file by file, starting with the file of the first line. */
     public List<SourceLine> around(List<Place> places) {
         List<SourceLine> around = new ArrayList<>();
         for (String file : places.stream().map(Place::file).distinct().toList()) {

@@ -13,8 +13,8 @@ import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
- * Puts three kinds of probes into a method: that a line runs, how a comparison comes out, and what a call returns. So a
- * line that every run executes can still stand out by its values.
+ * Inserts coverage probes into a method, to find suspicious lines. They record that a line runs, how a comparison comes
+ * out, and what a call returns. So even a line that every run executes can stand out by its values.
  *
  * <p>Probes add no jump and no variable: the method keeps its frames and its number of steps.
  */
@@ -28,7 +28,7 @@ final class MethodProbes {
     private final IntBinaryOperator numbers;
     private int line;
 
-    /** @param numbers takes a line and a count, and returns the first number of so many new probes there */
+    /** @param numbers allocates probes: it takes a line and a count, and returns the number of the first new probe */
     MethodProbes(InsnList code, IntBinaryOperator numbers) {
         this.code = code;
         this.numbers = numbers;

@@ -16,7 +16,7 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * A copy of a subject that reports its {@link Coverage}.
+ * A copy of a subject with probes: inserted calls that record in {@link Coverage} which code a run executes.
  *
  * @param subject the classes with probes in them
  * @param places the line of each probe, by its number

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Counts the failing and the passing runs that reach each probe, and ranks the lines of one failing run by that: the run
- * that the report shows.
+ * Ranks suspicious lines by spectrum-based fault localisation: it counts the failing and passing runs that reach each
+ * coverage probe. Only the lines of the failing run that the report shows are ranked.
  */
 public final class Spectrum {
 
@@ -37,7 +37,7 @@ public final class Spectrum {
         addFailing(shown, true);
     }
 
-    /** Another failing run has reached those probes. */
+    /** Adds the coverage of another failing run. */
     public void addFailing(BitSet probes, boolean hasSameCause) {
         failing.add(probes);
         if (hasSameCause) {
@@ -45,7 +45,7 @@ public final class Spectrum {
         }
     }
 
-    /** A passing run of that check has reached those probes. */
+    /** Adds the coverage of a passing run of the check. */
     public void addPassing(String check, BitSet probes) {
         passingByCheck.computeIfAbsent(check, any -> new ArrayList<>()).add(probes);
     }

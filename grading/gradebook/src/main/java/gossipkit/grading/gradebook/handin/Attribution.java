@@ -19,12 +19,12 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
-/** Who has handed in what, and why a learner has no single submission. */
+/** Links the submissions of a batch to the learners on the roster, and explains why a learner has no single one. */
 public final class Attribution {
 
     private static final int NAMES_MAX = 5;
 
-    /** A larger group hardly hands in one solution. */
+    /** A larger group is probably a tutorial group, not a team with one solution. */
     private static final int TEAM_SIZE_MAX = 8;
 
     private final Roster roster;
@@ -73,7 +73,7 @@ public final class Attribution {
         return handedIn.getOrDefault(learner, List.of());
     }
 
-    /** Empty if the learner has none, or several. */
+    /** The learner's submission; empty if there is none, or more than one. */
     public Optional<Submission> onlySubmissionOf(Learner learner) {
         List<Submission> own = submissionsOf(learner);
         return own.size() == 1 ? Optional.of(own.get(0)) : Optional.empty();
@@ -127,7 +127,7 @@ public final class Attribution {
                                 "if they are one, use one spelling in the roster or in --groups")));
     }
 
-    /** A group may be a tutorial, so a file with one member's name is never the others' too. */
+    /** Suggests naming a teammate's submission after the team. The kit cannot assume so: a group may be a tutorial. */
     public String teamHint(Learner learner) {
         Optional<Teams.Team> team = teamOf(learner);
         List<Submission> ofMembers = team.stream()

@@ -14,17 +14,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds whose a submission is. Where its name has an id and a name, both must agree with the roster. */
+/** Finds the authors of a submission on the roster. If its name has both an id and a person's name, they must agree. */
 final class Authorship {
 
     private static final String RENAME = "rename it to the id or e-mail address of its author";
     private static final String ADD_TEAMS = "if it is a team's, add a column Group to the roster, or use --groups";
 
-    /** From so many downloads on, numbers that never fit are numbers of another kind, and no mistake. */
+    /** If this many ids in a download disagree with the roster, the two use different kinds of id. */
     private static final int OTHER_NUMBERS_MIN = 3;
 
-    /** So long a number is not that of a namesake by chance. */
-    private static final int TELLING_DIGITS_MIN = 5;
+    /** An id with at least this many digits does not match by chance. */
+    private static final int DISTINCTIVE_DIGITS_MIN = 5;
 
     private final Roster roster;
     private final Set<String> shared;
@@ -73,10 +73,10 @@ final class Authorship {
         String author = download.map(DownloadName::learner).orElse(name);
         return download.flatMap(read -> read.platform().naming().authorOf(read, roster))
                 .or(() -> download.flatMap(DownloadName::id).map(id -> ofDownload(author, id)))
-                .orElseGet(() -> advised(new TypedNames(roster).find(author, shared), renaming()));
+                .orElseGet(() -> withAdvice(new TypedNames(roster).find(author, shared), renaming()));
     }
 
-    /** Whom a platform means by that name and number. */
+    /** Matches the name and id from a platform's download to a learner or a team. */
     private Match ofDownload(String name, String id) {
         Match person = ofPerson(name, id);
         List<Team> teams = roster.teams().named(name);
@@ -84,9 +84,9 @@ final class Authorship {
             boolean mayBeTeam = roster.teams().isEmpty()
                     && roster.withDownloadName(name).isEmpty()
                     && !Worksheet.isHiddenName(name);
-            return advised(person, mayBeTeam ? ADD_TEAMS + "; or else " + RENAME : renaming());
+            return withAdvice(person, mayBeTeam ? ADD_TEAMS + "; or else " + RENAME : renaming());
         }
-        // The number of a team says nothing of a learner who has the same one.
+        // A team's number may equal a learner's id by chance.
         Match team = (person.isSure() ? person : Match.of(List.of())).orTeam(teams);
         if (team.isSure()
                 && roster.is(RosterFormat::numbersTeamsByMember)
@@ -95,14 +95,14 @@ final class Authorship {
                     Match.union(team.learners(), owners(id)),
                     "has the name of a team, but its id is not that of a member: correct the teams");
         }
-        return advised(team, "give each team a name of its own");
+        return withAdvice(team, "give each team a name of its own");
     }
 
     private Match ofPerson(String name, String id) {
         List<Learner> named = roster.withDownloadName(name);
         List<Learner> owners = owners(id);
         if (numbering != Numbering.SAME) {
-            if (id.length() >= TELLING_DIGITS_MIN
+            if (id.length() >= DISTINCTIVE_DIGITS_MIN
                     && !Match.common(named, owners).isEmpty()) {
                 return Match.of(Match.common(named, owners));
             }
@@ -144,7 +144,7 @@ final class Authorship {
         return roster.teams().isEmpty() ? RENAME : RENAME + ", or to the name of its team on the roster";
     }
 
-    private static Match advised(Match match, String advice) {
+    private static Match withAdvice(Match match, String advice) {
         return new Match(match.learners(), match.doubt().map(doubt -> doubt + ": " + advice));
     }
 }

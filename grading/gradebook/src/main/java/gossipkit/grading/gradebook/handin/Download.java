@@ -25,12 +25,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The entries of a folder of submissions, and what their names say.
+ * A folder of submissions, usually downloaded from a learning platform, with its entries grouped by submission.
  *
- * @param uploads the files and folders to grade, by the name of their submission and then by their own
- * @param names what a platform's names say, earlier attempts included, by submission; the latest comes first
+ * @param uploads the files and folders to grade, by submission name and then by file name
+ * @param names the parsed names of each submission's entries, including earlier attempts; the latest comes first
  * @param attempts the files of each attempt whose name tells its time, by submission
- * @param leftOut the entries that are no submissions: receipts, indexes, typed text, and what systems leave behind
+ * @param leftOut the entries that are no submissions: receipts, indexes, typed text, and hidden system files
  */
 public record Download(
         SortedMap<String, SortedMap<String, Path>> uploads,
@@ -38,7 +38,7 @@ public record Download(
         Map<String, SortedMap<LocalDateTime, Map<String, Path>>> attempts,
         List<String> leftOut) {
 
-    /** A download may lie in a folder for the assignment, and there in one for the submissions. */
+    /** The entries may be nested in a folder for the assignment, and then in one for the submissions. */
     private static final int WRAPPERS_MAX = 2;
 
     private static final Comparator<DownloadName> LATEST_FIRST = Comparator.comparing(
@@ -56,7 +56,7 @@ public record Download(
         return inner.names.size() > 1 ? inner : top;
     }
 
-    /** One entry, under the name that it has among those beside it. */
+    /** A download of a single entry. The other names in its folder help to parse the entry's name. */
     public static Download ofEntry(Path entry) {
         Path folder = entry.getParent();
         List<String> beside = folder != null && Files.isReadable(folder) ? namesOf(entries(folder)) : List.of();
@@ -129,7 +129,7 @@ public record Download(
         return uploads.computeIfAbsent(submission, first -> new TreeMap<>());
     }
 
-    /** The submissions, sorted by name. Each has a folder of its own for its reports. */
+    /** The submissions, sorted by name. Each gets its own folder for its reports. */
     public List<Submission> submissions() {
         FolderNames folders = new FolderNames(List.of());
         List<Submission> all = new ArrayList<>();

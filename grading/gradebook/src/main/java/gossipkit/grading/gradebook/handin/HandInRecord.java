@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The times that worksheets have given, each with the hash of the code that was in the download. The two are downloaded
- * separately, so only this record can show that one of them is outdated.
+ * Stores each hand-in time from Moodle's grading worksheet, with the hash of the code that was graded. The instructor
+ * downloads the worksheet and the code separately, so only this record can show that one of them is outdated.
  */
 final class HandInRecord {
 
@@ -49,7 +49,7 @@ final class HandInRecord {
         }
     }
 
-    /** Records a hand-in, unless it contradicts an earlier one. So a doubt is repeated until its cause is gone. */
+    /** Records a hand-in, unless it contradicts an earlier one. So a warning repeats until its cause is gone. */
     Optional<Doubt> add(Learner learner, LocalDateTime time, String hash) {
         HandIn now = new HandIn(Words.key(learner.key()), graded, time, hash);
         if (hash.equals(GradedCode.NONE) || all.contains(now)) {

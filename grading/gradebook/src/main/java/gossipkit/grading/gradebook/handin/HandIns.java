@@ -31,13 +31,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** When and how each learner has handed in, by the roster and the receipts. */
+/** Tracks when each learner handed in, counts late days, and collects notices about doubtful times and versions. */
 public final class HandIns {
 
     /** The remedy for a hand-in time that is unknown or doubtful. */
     public static final String ENTER_DAYS = "enter any late days with --adjust";
 
-    /** Ends the remedy for punctual work that a later hand-in replaces. */
+    /** The last sentence of the remedy when a late hand-in replaces one that was on time. */
     public static final String OR_CONFIRM_DAYS = ". To keep the graded code, set days in --adjust";
 
     private final Roster roster;
@@ -81,7 +81,7 @@ public final class HandIns {
         add(submission, receipts.get(submission).backdated(time));
     }
 
-    /** Lists the authors of a submission whose code or time the instructor should check. */
+    /** Adds the notice for each author of the submission. */
     public void addNotice(String submission, Notice notice) {
         attribution.authorsOf(submission).forEach(author -> addNotice(author, notice));
     }
@@ -90,7 +90,7 @@ public final class HandIns {
         doubts.computeIfAbsent(learner, first -> new ArrayList<>()).add(notice);
     }
 
-    /** Lists those authors of a submission for whom the instructor has entered no late days. */
+    /** Adds the notice for each author for whom the instructor has entered no late days. */
     public void addUnlessDaysAreTyped(String submission, Notice notice) {
         attribution.authorsOf(submission).stream()
                 .filter(author -> !hasTypedDays(author))
@@ -114,7 +114,7 @@ public final class HandIns {
         otherVersions.computeIfAbsent(learner, first -> new ArrayList<>()).add(version);
     }
 
-    /** Adds punctual work that later code replaces. Entered late days accept the later code. */
+    /** Adds an on-time version that later code replaced. Authors with late days from the instructor are skipped. */
     public void addReplacedVersion(String submission, OtherVersion version) {
         attribution.authorsOf(submission).stream()
                 .filter(author -> !hasTypedDays(author))
@@ -134,7 +134,7 @@ public final class HandIns {
         return adjustments.of(learner).mark.isPresent() ? List.of() : otherVersions.getOrDefault(learner, List.of());
     }
 
-    /** What has to be graded beside the submissions. */
+    /** The code of all other versions, which the batch must grade too. */
     public List<Submission> otherCode() {
         return roster.learners().stream()
                 .flatMap(learner -> otherVersionsOf(learner).stream())
@@ -163,7 +163,7 @@ public final class HandIns {
         typedDays = Optional.of(new TypedDaysRecord(out, graded));
     }
 
-    /** Lists the authors whose late days were entered for other code than that with the hash. The record must be open. */
+    /** Adds a notice if late days were entered for code with another hash. Call {@link #openRecord} first. */
     public void compareWithTypedDays(String submission, Supplier<String> hash) {
         for (Learner author : attribution.authorsOf(submission)) {
             adjustments
@@ -176,7 +176,7 @@ public final class HandIns {
         }
     }
 
-    /** Checks that the roster's time belongs to the code with that hash. The record must be open. */
+    /** Checks that the roster's time belongs to the code with that hash. Call {@link #openRecord} first. */
     public void compareWithRecord(String submission, Supplier<String> hash) {
         for (Learner author : attribution.authorsOf(submission)) {
             rosterTimeOf(author)
@@ -286,13 +286,13 @@ public final class HandIns {
         return new Notice(Notice.Kind.HAND_IN, "counts as on time, since " + cause, ENTER_DAYS);
     }
 
-    /** As exact as the delay that the roster's status gives. */
+    /** The platform's due time: the hand-in time minus the delay in the roster's status, which may be rounded. */
     private Optional<LocalDateTime> platformDueTimeOf(Learner learner) {
         return rosterTimeOf(learner)
                 .flatMap(time -> statusOf(learner).delay().map(delay -> time.minusMinutes(delay.toMinutes())));
     }
 
-    /** The notice for a late learner's last punctual hand-in, in the download or in the record. */
+    /** The notice for a late learner's last on-time hand-in, in the download or in the record. */
     private Optional<Notice> replacedWorkOf(Learner learner, String submission, LocalDateTime due) {
         List<LocalDateTime> recorded = record.map(open -> open.timesOf(learner)).orElse(List.of());
         String remedy = replacedAttempts.containsKey(submission)
@@ -315,7 +315,7 @@ public final class HandIns {
                         "the roster's column \"" + header + "\" may hold a later due date, which the kit cannot read");
     }
 
-    /** The delay by the roster's status, less the time for which the record has had the same code. */
+    /** The delay in the roster's status, reduced if the record shows that the same code was handed in earlier. */
     private Optional<Duration> reportedDelayOf(Learner learner) {
         Duration earlier = Optional.ofNullable(recordedTimes.get(learner))
                 .map(time -> Duration.between(time, rosterTimeOf(learner).orElseThrow()))
@@ -331,7 +331,7 @@ public final class HandIns {
                 && receipts.values().stream().anyMatch(Receipt::late);
     }
 
-    /** A time that came with the code counts before the roster's. */
+    /** The hand-in time. A time from the download or repository takes priority over the roster's. */
     private Optional<LocalDateTime> timeOf(Learner learner) {
         formatWithTimesOf(learner).ifPresent(format -> format.requireReadableTime(learner));
         return receiptOf(learner)

@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A doubt about a mark. The kit keeps its rule, and says what another reasonable reading would give.
+ * A doubtful case in a batch, for the instructor to review. The kit applies its usual rule, and the notice says how to
+ * decide differently.
  *
  * @param text what the kit has found
- * @param remedy what to type or do for the other reading; empty if there is nothing to do
- * @param otherMark the mark by the other reading, if it is known
+ * @param remedy what to type or do to decide differently; empty if there is nothing to do
+ * @param otherMark the mark after that other decision, if it is known
  */
 public record Notice(Kind kind, String text, String remedy, Optional<Points> otherMark) {
 
@@ -22,7 +23,7 @@ public record Notice(Kind kind, String text, String remedy, Optional<Points> oth
         NO_MARK("There is no mark yet", Answer.MARK),
         NO_SUBMISSION("Nothing was handed in", Answer.MARK),
         NOT_WRITTEN("The mark is not written", Answer.NONE),
-        /** Code that is not graded: on another branch, not checked out, within the grace, or replaced by late code. */
+        /** Ungraded code: on another branch, not checked out, in the grace period, or replaced by late code. */
         OTHER_WORK("Other work was not graded", Answer.MARK),
         VERSION("One of several versions was graded", Answer.MARK),
         HAND_IN("The hand-in time is in doubt", Answer.MARK),
@@ -57,14 +58,14 @@ public record Notice(Kind kind, String text, String remedy, Optional<Points> oth
             return title;
         }
 
-        /** Whether the instructor has settled such a doubt in {@code --adjust}. */
+        /** Whether the instructor has settled a notice of this kind in {@code --adjust}. */
         public boolean isAnsweredBy(LearnerTerms terms) {
             return answer != Answer.NONE && terms.mark.isPresent()
                     || answer == Answer.MARK_OR_POINTS && !terms.corrections.isEmpty();
         }
     }
 
-    /** The columns of {@code --adjust} that answer a notice. */
+    /** The columns of {@code --adjust} that settle a notice. */
     private enum Answer {
         NONE,
         MARK,
@@ -84,14 +85,13 @@ public record Notice(Kind kind, String text, String remedy, Optional<Points> oth
         return new Notice(Kind.LATE, text, "to confirm or change that, set days in --adjust");
     }
 
-    /** The text, the remedy and the other mark in one line. */
     public String line() {
         return text
                 + (remedy.isEmpty() ? "" : ": " + remedy)
                 + otherMark.map(other -> " (other mark: " + other + ")").orElse("");
     }
 
-    /** The notice for a changed row that has text of the instructor's. */
+    /** The notice for a changed row whose comment has text by the instructor. */
     public static final Notice FLATTENED_COMMENT = new Notice(
             Kind.COMMENT,
             "your comment stays, but loses any links, lists and <bracketed> words: the platform does not export them");

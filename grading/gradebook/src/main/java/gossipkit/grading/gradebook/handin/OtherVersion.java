@@ -6,9 +6,9 @@ import gossipkit.grading.gradebook.marking.Mark;
 import java.util.Optional;
 
 /**
- * A version of a submission beside the one in the report. It is graded too, so that its notice can show both marks.
+ * Another version of a submission, such as an earlier commit. The batch grades it too, so a notice can show both marks.
  *
- * @param code has a name of its own, under which its scores are entered
+ * @param code the version, with its own name, under which the gradebook stores its scores
  * @param lateDays empty if the version's time does not matter
  * @param countsIfBetter whether the learner gets this version's mark if it is the better one
  */
@@ -18,7 +18,7 @@ public record OtherVersion(Submission code, Optional<Long> lateDays, Notice noti
         return lateDays.map(own::forVersion).orElse(own);
     }
 
-    /** The notice with this version's mark, if it would gain something, or the given points may be somebody else's. */
+    /** The notice with this version's mark; empty unless that mark is better or the given points are in doubt. */
     public Optional<Notice> noticeFor(Optional<Mark> given, Optional<Mark> other) {
         if (other.isEmpty()) {
             return Optional.of(new Notice(

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a download or a repository tells of how a submission was handed in.
+ * What a platform's download or a git repository says about when and how a submission was handed in.
  *
- * @param time by the clock of the deadline's time zone
- * @param late whether the platform says so
+ * @param time the hand-in time, in the deadline's time zone
+ * @param late whether the platform flags the submission as late
  * @param note which version was graded, for the learner's report
  * @param remedy what the instructor can do about the note; empty if only the learner need read it
  */

@@ -16,9 +16,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Finds the lab that the submissions of a class are for. Graded as another lab, they would all get 0.
+ * Detects which lab the submissions of a batch are for. Graded as another lab, they would all get 0.
  *
- * @param tests whether the learners' own tests are graded, and not their classes
+ * @param tests whether the learners' own tests are graded, and not their code
  */
 public record SubmittedLab(List<Submission> submissions, boolean tests) {
 
@@ -43,9 +43,9 @@ public record SubmittedLab(List<Submission> submissions, boolean tests) {
     }
 
     /**
-     * Returns that lab. Submissions that cannot be opened say nothing against it.
+     * Returns the given lab, if a submission fits it. Submissions that cannot be opened are ignored.
      *
-     * @throws UsageError if none of the others has anything of it
+     * @throws UsageError if no readable submission has code or tests of the lab
      */
     public Lab confirm(Lab lab) {
         Optional<Ungradable> missing = Optional.empty();
@@ -71,7 +71,7 @@ public record SubmittedLab(List<Submission> submissions, boolean tests) {
             submission.readTests(lab);
         } else if (!submission.read(lab).files().containsKey(lab.exercise().file())
                 && !submission.labs().contains(lab)) {
-            // It only shares the name of a further class with this lab.
+            // The submission only has a class with the same name as one of this lab's other classes.
             throw new Ungradable(Verdict.NOT_FOUND, submission.name(), submission.name() + " is for another lab");
         }
     }

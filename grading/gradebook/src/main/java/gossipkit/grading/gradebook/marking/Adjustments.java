@@ -30,7 +30,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads what holds for single learners from the instructor's tables. */
+/** Reads the instructor's tables ({@code --adjust}, {@code --late}) into the {@link LearnerTerms} of each learner. */
 public final class Adjustments {
 
     private static final List<Column> WHO = Stream.concat(PersonColumns.ALL.stream(), Stream.of(PersonColumns.GROUP))
@@ -79,7 +79,7 @@ public final class Adjustments {
     /** The columns that release 1.2.0 ignored. */
     public static final List<String> FORMER_NOTES = List.of(MARK.name(), DAYS.name(), UNTIL.name());
 
-    /** What {@link #addLateDays} reads. */
+    /** The columns that {@link #addLateDays} reads. */
     public static final Layout LATE = Layout.of(WHO, DAYS);
 
     private final Function<Table, NamedRows> names;
@@ -90,7 +90,7 @@ public final class Adjustments {
     }
 
     /**
-     * What {@link #add} reads.
+     * The columns that {@link #add} reads.
      *
      * @throws UsageError if a part has the name of another column
      */
@@ -108,7 +108,7 @@ public final class Adjustments {
                 WHO, List.of(POINTS, REASON), columns, "the header must be name, reason, and any of points, " + others);
     }
 
-    /** Those of the named columns that the table uses as release 1.2.0 allowed, with their headers. */
+    /** Finds the named columns that the table uses for notes, as release 1.2.0 allowed. Maps name to header. */
     public static Map<String, String> notesIn(Table table, List<String> names) {
         int points = table.indexOf(POINTS);
         int reason = table.indexOf(REASON);
@@ -165,10 +165,10 @@ public final class Adjustments {
     }
 
     /**
-     * Adds corrections, marks, late days, extensions and the points of parts. Its late days replace those set before.
+     * Adds corrections, marks, late days, extensions and the points of parts. These late days replace those set before.
      *
      * @param notes the names of columns that do not count
-     * @param unknown is told of columns and lines that mean nothing here
+     * @param unknown receives warnings about ignored columns and lines
      * @throws UsageError if a row is wrong
      */
     public void add(Table table, CourseTerms course, List<String> notes, UnknownNames unknown) {
@@ -202,7 +202,7 @@ public final class Adjustments {
         }
     }
 
-    /** Text in such a column is the instructor's own note, but a number or a date was probably meant to count. */
+    /** Text in an ignored column is the instructor's note, but a number or date was probably meant to count. */
     private static void noteIgnored(LearnerTerms terms, Row row, List<Integer> ignored, CourseTerms course) {
         for (int column : ignored) {
             if (row.cell(column).matches("[-+\u2212]?\\d.*")) {
@@ -213,7 +213,7 @@ public final class Adjustments {
         }
     }
 
-    /** Typed days accept late commits. A 0 in --late must not, since that table may list everybody. */
+    /** Entered days make late commits count. A 0 in --late must not, since that table may list everybody. */
     public void keepDeadlineForListedZeros() {
         byLearner.values().forEach(terms -> terms.hasTypedDays = terms.hasAdjustedDays || terms.isLate());
     }
@@ -238,7 +238,7 @@ public final class Adjustments {
                                 "for the sum of the parts, grade without --tests into another folder")));
     }
 
-    /** A stranger may have left the course. But a row without a value may be a title, or a whole line in one cell. */
+    /** Skips a learner who has left. A row without a value is not skipped: it may be a title or wrongly split. */
     private static List<Learner> learnersIn(Row row, NamedRows named, List<Integer> values, UnknownNames unknown) {
         boolean hasValue = values.stream().map(row::cell).anyMatch(cell -> cell.matches("-|.*\\d.*"));
         boolean isBlank =

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What holds for one learner beside the scores. {@link Adjustments} fills it in before anything is graded. */
+/** One learner's corrections, late days and extension. {@link Adjustments} fills them in before grading starts. */
 public final class LearnerTerms {
 
     /** Points, with the reason that the learner reads. */
@@ -27,7 +27,7 @@ public final class LearnerTerms {
     /** The points of the parts that the instructor marks, by part. */
     public final Map<String, Correction> parts = new HashMap<>();
 
-    /** The final mark, whatever else holds. */
+    /** A final mark that the instructor has set. It overrides everything else. */
     public Optional<Correction> mark = Optional.empty();
 
     /** Empty if neither the instructor nor a hand-in time says how many count. */
@@ -36,13 +36,13 @@ public final class LearnerTerms {
     /** Whether the late days come from one of the instructor's tables, and so overrule the due time. */
     public boolean hasTypedDays;
 
-    /** Whether that table is --adjust. The table of --late may list everybody, so a 0 there means little. */
+    /** Whether the late days come from --adjust. The --late table may list everybody, so a 0 there means little. */
     public boolean hasAdjustedDays;
 
-    /** The cells that have no effect whatever the scores are: a sentence for each, and its remedy. */
+    /** The instructor's entries that have no effect, as a map from the explanation to the remedy. */
     public final Map<String, String> unused = new LinkedHashMap<>();
 
-    /** Set only if the late days are counted from it. */
+    /** Present only if the late days are counted from this time. */
     public Optional<LocalDateTime> handInTime = Optional.empty();
 
     public Optional<Deadline> extension = Optional.empty();
@@ -54,7 +54,7 @@ public final class LearnerTerms {
         return lateDays.filter(days -> days.signum() > 0).isPresent();
     }
 
-    /** The terms for the sum of a version that is so many days late. Days that the instructor has entered stay. */
+    /** The terms for another version that is so many days late. Days that the instructor entered take priority. */
     public LearnerTerms forVersion(long daysLate) {
         LearnerTerms other = new LearnerTerms();
         other.corrections.addAll(corrections);

@@ -16,11 +16,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Computes each final mark: the sum of the parts, less lateness, plus corrections.
+ * Computes each final mark: the sum of the parts, minus the late penalty, plus corrections.
  *
  * @param work what the command grades
  * @param passMark in points of 100
- * @param parts what each is worth; empty if the score of the work is all
+ * @param parts the points that each part is worth; empty if the mark has no parts
  * @param cap the highest mark without a pass
  */
 public record MarkingScheme(
@@ -28,7 +28,6 @@ public record MarkingScheme(
 
     private static final Points FULL = Points.of(100);
 
-    /** What the kit grades. */
     public enum Work {
         CODE,
         TESTS,
@@ -43,7 +42,7 @@ public record MarkingScheme(
             };
         }
 
-        /** Empty for a part that the instructor marks. */
+        /** The work that gives a part its score; empty for a part that the instructor marks by hand. */
         static Optional<Work> ofPart(String part) {
             return Stream.of(CODE, TESTS)
                     .filter(work -> work.name().equalsIgnoreCase(part))
@@ -56,7 +55,7 @@ public record MarkingScheme(
         return work == Work.CODE && parts.containsKey("tests");
     }
 
-    /** The names of the reports that a learner gets. */
+    /** The file names of the reports that a learner gets. */
     public List<String> reports() {
         if (work == Work.TESTS) {
             return List.of("tests.txt");
@@ -64,7 +63,7 @@ public record MarkingScheme(
         return hasTestsPart() ? List.of("report.html", "tests.txt") : List.of("report.html");
     }
 
-    /** Why a learner who has all scores gets no mark. Learners read it too. */
+    /** Why a learner who has all scores gets no mark. Learners see this text too. */
     public Optional<String> whyNoMark(LearnerTerms terms) {
         if (isTooLate(terms)) {
             return Optional.of(lateness(terms.lateDays.orElseThrow()) + ", and the course accepts at most "
@@ -140,15 +139,15 @@ public record MarkingScheme(
                     .map(scores)
                     .map(score -> new Correction(score.points().percent(worth), "score " + score.points() + " of 100"))
                     .orElseGet(() -> terms.parts.get(part));
-            sum.add(part + ": " + share.points() + " of " + worth + aside(share.reason()));
+            sum.add(part + ": " + share.points() + " of " + worth + inParentheses(share.reason()));
             earned = earned.plus(share.points());
         }
         return earned;
     }
 
     private Points penalty(Points earned, LearnerTerms terms, List<String> sum) {
-        terms.extension.ifPresent(until -> sum.add("extension until " + until + aside(terms.lateReason)));
-        String reason = terms.extension.isEmpty() ? aside(terms.lateReason) : "";
+        terms.extension.ifPresent(until -> sum.add("extension until " + until + inParentheses(terms.lateReason)));
+        String reason = terms.extension.isEmpty() ? inParentheses(terms.lateReason) : "";
         if (!terms.isLate()) {
             if (!reason.isEmpty() || terms.hasAdjustedDays) {
                 sum.add("counts as on time" + reason);
@@ -178,7 +177,7 @@ public record MarkingScheme(
         return points.compareTo(Points.of(passMark)) >= 0 && obstacle.isEmpty();
     }
 
-    private static String aside(String reason) {
+    private static String inParentheses(String reason) {
         return reason.isEmpty() ? "" : " (" + reason + ")";
     }
 

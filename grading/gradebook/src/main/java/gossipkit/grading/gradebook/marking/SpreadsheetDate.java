@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads a due date that a spreadsheet has saved in its own form, such as {@code 3/14/27 5:00 PM} or {@code 14-Mar-27}. */
+/** Parses an extension date as a spreadsheet saves it, such as {@code 3/14/27 5:00 PM} or {@code 14-Mar-27}. */
 final class SpreadsheetDate {
 
     private static final Pattern WEEKDAY = Pattern.compile("^\\p{L}+\\.?,? (?=\\p{L}|\\d+\\.? \\p{L})");

@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The mark of one upload to a platform, by the {@link MarkingScheme} of a batch.
+ * The mark that an autograder platform gives one upload. It uses the same {@link MarkingScheme} as a batch.
  *
- * @param points of 100
- * @param account the sum for the learner's report; empty if the mark is just the code's score
+ * @param points out of 100
+ * @param account the calculation for the learner's report; empty if the mark is just the code's score
  */
 public record UploadMark(Points points, Feedback account) {
 
@@ -29,7 +29,7 @@ public record UploadMark(Points points, Feedback account) {
         if (!whole && parts.isEmpty()) {
             return new UploadMark(Points.ZERO, new Feedback(coverage.omissions()));
         }
-        // While a part is missing, the pass is open, and so is the cap for not passing.
+        // While a part is missing, the pass is undecided, so the cap for not passing does not apply.
         Optional<Points> cap = course.maxIfNotPassed().filter(any -> whole).map(Points::of);
         MarkingScheme scheme =
                 new MarkingScheme(Work.CODE, passMark, parts, course.late().orElse(LatePolicy.DEFAULT), cap);

@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The assignments in the export of a whole gradebook.
+ * Finds an assignment's column in a learning platform's export of a whole gradebook.
  *
- * @param header matches their headers; its first group is the title
+ * @param header matches the header of an assignment's column; its first group is the title
  */
 record AssignmentColumns(Table table, Pattern header) {
 
@@ -27,7 +27,7 @@ record AssignmentColumns(Table table, Pattern header) {
     private static final Pattern SUFFIX = Pattern.compile(
             "(\\[[^\\[]*] ?)?\\|\\d+$| (Points Grade|Weighted Grade|Text Grade|Scheme Symbol)( <.*>)?$| <.*>$");
 
-    /** @throws UsageError if several have those words in their names, or one that takes no points fits better */
+    /** @throws UsageError if several columns match the name, or a column without points fits better */
     Optional<Integer> find(String assignment) {
         List<String> words = Words.of(assignment);
         List<Integer> meant = all(

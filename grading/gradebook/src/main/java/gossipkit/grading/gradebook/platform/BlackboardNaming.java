@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Reads {@code Lab 4_abyron_attempt_2027-03-01-10-22-01_Gate.java}. A receipt has {@code .txt} after the time. */
+/** Parses names in a Blackboard download, such as {@code Lab 4_abyron_attempt_2027-03-01-10-22-01_Gate.java}. */
 final class BlackboardNaming implements Naming {
 
     private static final String ATTEMPT = "(?s)(?>(?<name>[^_]*_.+?)_attempt_(?<time>\\d{4}(-\\d\\d){5}))";
@@ -48,7 +48,7 @@ final class BlackboardNaming implements Naming {
         return match(RECEIPT, entry, Integer.MAX_VALUE);
     }
 
-    /** The longest end of the name that is a login or a team. */
+    /** Matches the longest suffix of the name that is a login or a team. */
     @Override
     public Optional<Match> authorOf(DownloadName name, Roster roster) {
         String whole = name.submission();

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads {@code 4711-880 - Ada Byron - Mar 1, 2027 1022 AM}, and the file after it in a download without folders. */
+/** Parses names in a Brightspace download: {@code 4711-880 - Ada Byron - Mar 1, 2027 1022 AM}, perhaps with a file. */
 final class BrightspaceNaming implements Naming {
 
     private static final Pattern ATTEMPT =
@@ -43,7 +43,7 @@ final class BrightspaceNaming implements Naming {
         List<Learner> agreeing = roster.withLogin(login).stream()
                 .filter(owner -> named.isEmpty() ? owner.answersTo(name) : named.contains(owner))
                 .toList();
-        // A roster without numbers cannot contradict one. An unknown word, though, may be part of another's name.
+        // A roster without numeric ids cannot contradict a number. An unknown word may be part of another name.
         boolean onlyName = login.matches("\\d+") && roster.learners().stream().noneMatch(Learner::hasNumber);
         return Optional.of(Match.of(onlyName ? named : agreeing)).filter(Match::isSure);
     }

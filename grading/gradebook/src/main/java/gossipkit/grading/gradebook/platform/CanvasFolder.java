@@ -14,20 +14,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides which entries of a folder Canvas has named. Its names are ambiguous:
- * {@code lab_4_1041_Okafor.zip} could be upload 1041 of a learner "lab". So that is decided for the whole folder.
+ * Decides whether a folder is a Canvas download, and parses its names. A single name is ambiguous:
+ * {@code lab_4_1041_Okafor.zip} could be upload 1041 of a learner "lab". So the whole folder decides.
  */
 final class CanvasFolder {
 
     /** Canvas's numbers are longer than those of labs and teams. */
     private static final int NUMBER_DIGITS_MIN = 3;
 
-    /** One learner hardly hands in so many separate pieces of work. */
-    private static final int CROWD_MIN = 3;
+    /** One learner is unlikely to hand in this many separate pieces of work. */
+    private static final int IMPLAUSIBLE_WORKS_MIN = 3;
 
     private static final Pattern DOCUMENT = Pattern.compile("(?i).*\\.(pdf|docx?|odt|txt|md|html|png|jpe?g)");
 
-    /** What Canvas or a browser adds if a file of that name was there before, and the ending. */
+    /** What Canvas or a browser adds if a file of that name was there before, and the file extension. */
     private static final Pattern COPY_AND_ENDING = Pattern.compile("(-\\p{XDigit}+| \\(\\d+\\))*+(\\.\\w+)*+$");
 
     private final Optional<Roster> roster;
@@ -36,14 +36,14 @@ final class CanvasFolder {
         this.roster = roster;
     }
 
-    /** What the platform's names say, by entry. Entries that a person has named are left out. */
+    /** The parsed names, by entry. Entries that a person has named are left out. */
     static Map<String, DownloadName> of(List<String> entries, Optional<Roster> roster) {
         CanvasFolder naming = new CanvasFolder(roster);
         Map<String, DownloadName> names = naming.asCanvas(entries);
         return naming.isCanvas(names, entries.size() - names.size()) ? names : Map.of();
     }
 
-    /** The likeliest reading of each entry that has one. */
+    /** The most likely parse of each entry that can be a Canvas name. */
     private Map<String, DownloadName> asCanvas(List<String> entries) {
         Map<String, List<DownloadName>> readings =
                 entries.stream().collect(Collectors.toMap(Function.identity(), CanvasNaming::readings));
@@ -73,7 +73,7 @@ final class CanvasFolder {
         for (Map.Entry<String, DownloadName> reading : readings.entrySet()) {
             if (isConfirmed(reading.getValue()) || looksSo && hasIdOfRoster(reading.getValue())) {
                 confirmed++;
-            } else if (fitsAsItIs(reading.getKey())) {
+            } else if (fitsAsTypedName(reading.getKey())) {
                 refuted++;
             }
         }
@@ -102,7 +102,7 @@ final class CanvasFolder {
                 .filter(learner -> learner.id().equals(id));
     }
 
-    private boolean fitsAsItIs(String entry) {
+    private boolean fitsAsTypedName(String entry) {
         return roster.filter(known -> new TypedNames(known).findConfirmed(entry).isSure())
                 .isPresent();
     }
@@ -117,7 +117,7 @@ final class CanvasFolder {
                 .collect(Collectors.groupingBy(
                         DownloadName::id, Collectors.mapping(DownloadName::learner, Collectors.toSet())));
         long plausible = all.stream().collect(Collectors.groupingBy(DownloadName::learner)).values().stream()
-                .filter(own -> worksIn(own) < (2 * own.size() > all.size() ? 2 : CROWD_MIN))
+                .filter(own -> worksIn(own) < (2 * own.size() > all.size() ? 2 : IMPLAUSIBLE_WORKS_MIN))
                 .flatMap(List::stream)
                 .filter(name -> name.upload().length() >= NUMBER_DIGITS_MIN)
                 .filter(name -> name.id().isEmpty() || namesOfId.get(name.id()).size() == 1)
@@ -125,7 +125,7 @@ final class CanvasFolder {
         return 2 * plausible >= all.size();
     }
 
-    /** How many separate pieces of work these files are. The sources of one solution are one, and so are its copies. */
+    /** How many separate pieces of work these files are. The sources and copies of one solution count once. */
     private static long worksIn(List<DownloadName> uploads) {
         List<DownloadName> code = uploads.stream()
                 .filter(name -> !DOCUMENT.matcher(fileOf(name)).matches())

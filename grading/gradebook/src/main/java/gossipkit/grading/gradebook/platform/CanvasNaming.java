@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads {@code byronada_LATE_4711_99001_Gate-1.java} and {@code LATE_anon_Xy7Qp_99001_Gate.java}. */
+/** Parses Canvas's names: {@code byronada_LATE_4711_99001_Gate-1.java}, {@code LATE_anon_Xy7Qp_99001_Gate.java}. */
 final class CanvasNaming implements Naming {
 
     private static final String HIDDEN = "(?<late>LATE_)?(?<name>anon_\\p{Alnum}{5})";
@@ -49,7 +49,7 @@ final class CanvasNaming implements Naming {
                         + " when Canvas shows the names"));
     }
 
-    /** Each way in which Canvas may have written the name of an upload, the shortest learner's name first. */
+    /** All possible parses of an upload's name, starting with the one that has the shortest learner name. */
     static List<DownloadName> readings(String entry) {
         return readings(entry, ANONYMOUS, NAMED, NUMBERED);
     }

@@ -6,9 +6,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Moodle imports a feedback comment as HTML, but exports it as plain text, with three spaces after each paragraph.
- * Moodle 5 keeps only the space that stood between paragraphs. A comment that goes back as it came loses its paragraphs
- * and whatever looks like a tag.
+ * Converts feedback comments between Moodle's two forms. Moodle imports a comment as HTML, but exports it as plain
+ * text, with three spaces after each paragraph (Moodle 5 keeps only the space that stood between paragraphs). Without
+ * conversion, a re-imported comment loses its paragraphs and whatever looks like a tag.
  */
 public final class CommentHtml {
 
@@ -19,7 +19,7 @@ public final class CommentHtml {
 
     private CommentHtml() {}
 
-    /** The HTML for a cell of the worksheet. That may be HTML already, if the roster is a file of the kit's. */
+    /** The HTML for a cell of the worksheet. The cell may be HTML already, if the kit wrote the roster. */
     static String ofCell(String cell) {
         if (PARAGRAPHS.matcher(cell).matches()) {
             return cell;
@@ -46,7 +46,6 @@ public final class CommentHtml {
         return TAG.matcher(html).replaceAll("");
     }
 
-    /** The HTML that shows that text. */
     public static String ofText(String text) {
         return withoutBackslashes(text.replace("&", "&amp;").replace("<", "&lt;"));
     }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads {@code Byron_Ada_abyron_4711}, a folder with all of a learner's uploads. The number is internal to ILIAS. */
+/** Parses folder names in an ILIAS download, such as {@code Byron_Ada_abyron_4711}. The number is internal to ILIAS. */
 final class IliasNaming implements Naming {
 
     private static final Pattern FOLDER = Pattern.compile("(?<name>(?>\\D+?_){2}.+)_\\d+");
@@ -25,7 +25,7 @@ final class IliasNaming implements Naming {
                         DownloadName.Attempt.UNKNOWN));
     }
 
-    /** People write such names too, but end them with a year or a student number. */
+    /** People type such names too, but with a year or student number. So most numbers must be distinct and unknown. */
     @Override
     public Map<String, DownloadName> read(List<String> entries, Optional<Roster> roster) {
         Map<String, DownloadName> names = Naming.super.read(entries, roster);

@@ -10,11 +10,11 @@ import java.util.Optional;
 /**
  * The roster's column for the marks.
  *
- * @param index counted from 0; behind the last one if the column is new
- * @param key what the record of exports calls it
+ * @param index counted from 0; after the last column if this one is new
+ * @param key the column's id in the record of exported marks
  * @param maximum what the assignment is worth, if the roster says so
- * @param decimals to how many the platform rounds the marks that it exports
- * @param scale what the column takes in place of points
+ * @param decimals the number of decimals to which the platform rounds exported marks
+ * @param scale the pass/fail scale, if the column takes no points
  */
 public record MarkColumn(
         int index, String name, String key, Optional<BigDecimal> maximum, int decimals, Optional<PassScale> scale) {
@@ -34,13 +34,13 @@ public record MarkColumn(
         return row.number(column).stripTrailingZeros();
     }
 
-    /** What the cell says for that mark. */
+    /** The text of the cell for a mark. */
     public String cell(Points points, boolean passed) {
         return scale.map(items -> items.item(passed))
                 .orElseGet(() -> scaled(points).toPlainString());
     }
 
-    /** Whether a cell of the roster is what the platform makes of a written one. */
+    /** Whether a cell of the roster equals a mark that the kit wrote, allowing for the platform's rounding. */
     public boolean shows(String cell, String written) {
         Optional<BigDecimal> shown = Numbers.parse(cell);
         Optional<BigDecimal> exact = Numbers.parse(written);
@@ -51,7 +51,7 @@ public record MarkColumn(
         return shown.get().compareTo(exact.get().setScale(places, RoundingMode.HALF_UP)) == 0;
     }
 
-    /** Points of 100, out of the maximum of this column. */
+    /** Scales points out of 100 to this column's maximum. */
     private BigDecimal scaled(Points points) {
         BigDecimal percent = BigDecimal.valueOf(points.tenths(), 1);
         return maximum.map(all -> all.multiply(percent)

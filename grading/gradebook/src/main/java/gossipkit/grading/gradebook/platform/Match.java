@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Whom a name means.
+ * The result of looking up a name on the roster.
  *
- * @param learners one learner or a whole team; with a doubt, all who may be meant
+ * @param learners one learner or a whole team; all candidates if there is a doubt
  * @param doubt why it is not clear, as the end of a sentence that begins with the name
  */
 public record Match(List<Learner> learners, Optional<String> doubt) {
@@ -35,9 +35,9 @@ public record Match(List<Learner> learners, Optional<String> doubt) {
     }
 
     /**
-     * The members, if the name is that of one team and of nobody else.
+     * Matches the team's members instead, if the name fits one team and nobody else.
      *
-     * @param teams all with that name; if there are none, this match stands
+     * @param teams all teams with the name; if there are none, this match is returned
      */
     public Match orTeam(List<Team> teams) {
         if (teams.isEmpty()) {
@@ -61,7 +61,7 @@ public record Match(List<Learner> learners, Optional<String> doubt) {
         return some.stream().filter(others::contains).toList();
     }
 
-    /** The match for a name that came with an id which is not its own. The id may have no owners. */
+    /** The unclear match for a name that came with another person's id, or with an unknown id. */
     public static Match contradiction(List<Learner> named, List<Learner> owners) {
         String id =
                 owners.isEmpty() ? "another id" : "the id of " + owners.get(0).name();

@@ -7,12 +7,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads {@code Ada Byron_4711_assignsubmission_file}, and the file after it in a download without folders. */
+/** Parses names in a Moodle download: {@code Ada Byron_4711_assignsubmission_file}, perhaps followed by a file. */
 public final class MoodleNaming implements Naming {
 
     static final String MARK = "_assignsubmission_";
 
-    /** The keys of what Moodle writes for somebody without a team. */
+    /** The normalised team names that Moodle writes for a learner without a team. */
     static final List<String> NO_TEAM = Stream.of(
                     "Default group",
                     "Not a member of any group",

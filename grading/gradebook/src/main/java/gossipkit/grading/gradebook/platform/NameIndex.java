@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Finds things by a name, regardless of case, accents and punctuation. But a gap before a number counts: "104 (1)" is a
- * second copy from 104, and not from 1041.
+ * Looks up learners or teams by name, ignoring case, accents and punctuation. But a gap before a number counts: "104
+ * (1)" is a second copy from learner 104, and not from 1041.
  */
 final class NameIndex<T> {
 

@@ -17,13 +17,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Finds the only learner whose id, login, e-mail address or full name is a whole part of a longer name. */
+/**
+ * Finds the learner or team that a submission's name refers to, when the name also has other text. It splits the name
+ * into parts at punctuation, and looks for an id, login, e-mail address or full name among them.
+ */
 public final class NameParts {
 
     private static final Pattern PART = Pattern.compile("[\\p{L}\\p{M}\\p{N}]+");
     private static final Pattern BEFORE_CAPITAL = Pattern.compile("(?<=\\p{Ll})(?=\\p{Lu})");
 
-    /** A year is hardly an id, and a shorter number is more likely that of a lab or an attempt. */
+    /** A number that may be an id: not a year, and not so short that it is more likely a lab or an attempt. */
     private static final Pattern ID_LIKE = Pattern.compile("(?!20\\d\\d$)\\d{3,}");
 
     private static final Pattern TOO_SHORT = Pattern.compile("\\p{ASCII}|\\d.|.\\d");
@@ -37,10 +40,10 @@ public final class NameParts {
     private final List<MatchResult> parts;
     private final List<String> words;
 
-    /** The runs of parts that mean somebody. One inside a longer one is left out: "ann-lee" does not mean "ann". */
+    /** The sequences of parts that match a learner. Only the longest counts: "ann-lee" does not match "ann". */
     private final Map<String, List<Learner>> hits = new LinkedHashMap<>();
 
-    /** The parts that mean nobody, and are not shared. */
+    /** The parts that match no learner, and are not {@link #sharedBy shared by} most submissions. */
     private final List<String> rest = new ArrayList<>();
 
     NameParts(Roster roster, String name, Set<String> shared) {
@@ -91,7 +94,7 @@ public final class NameParts {
                 .toList();
     }
 
-    /** "lab-a-berg" does not have the login "aberg", and not each Max owns max@uni.example. */
+    /** Rejects chance matches: "lab-a-berg" is not the login "aberg", and not every Max owns max@uni.example. */
     private boolean spells(String text, int length, Learner learner) {
         String key = Words.key(text);
         Stream<String> ids = length > 1 ? learner.idsAndLogins() : learner.ids().stream();
@@ -104,7 +107,7 @@ public final class NameParts {
         return name.substring(parts.get(from).start(), parts.get(to - 1).end());
     }
 
-    /** A second "ds" in "ds-lab-ds" is a login. */
+    /** Whether all these parts are shared. Only the first occurrence is: the second "ds" in "ds-lab-ds" is a login. */
     private boolean isShared(int from, int to) {
         return IntStream.range(from, to)
                 .allMatch(index -> shared.contains(words.get(index)) && words.indexOf(words.get(index)) == index);
@@ -121,7 +124,7 @@ public final class NameParts {
         return (namesOthers || mayBeOneMember ? match : Match.of(List.of())).orTeam(teams);
     }
 
-    /** The template "lab-2" is not the work of team 2. */
+    /** Whether the name has only shared parts and the lab's name. The template "lab-2" is not team 2's work. */
     private boolean namesOnlyTheLab() {
         return words.stream().distinct().count() == words.size()
                 && words.stream().allMatch(this::isCommon);
@@ -131,7 +134,7 @@ public final class NameParts {
         return shared.contains(word) || roster.teams().isOfLab(word);
     }
 
-    /** Only shared parts and the lab's name may surround a team's: other text may name one learner of a tutorial. */
+    /** Teams whose name is surrounded only by shared parts and the lab's name. Other text may name one learner. */
     private List<Teams.Team> teamsAnywhere() {
         List<Teams.Team> teams = new ArrayList<>();
         for (int from = 0; from < words.size(); from++) {
@@ -169,7 +172,7 @@ public final class NameParts {
                 : match;
     }
 
-    /** A learner's given name may be a classmate's login. */
+    /** Whether each hit is this learner or a word of their name, since a given name may be another's login. */
     private boolean explainsAllHits(Learner learner) {
         return hits.entrySet().stream()
                 .allMatch(hit ->

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Finds whom the rows of an instructor's table are about. All cells of a row that name somebody must agree. */
+/** Finds the learners whom each row of an instructor's table names. The name and the ids in a row must agree. */
 public final class NamedRows {
 
     private final Roster roster;
@@ -26,7 +26,7 @@ public final class NamedRows {
         this.submissions = submissions;
     }
 
-    /** Whether the row has anything of somebody in the class, unlike a title. */
+    /** Whether the row matches anybody on the roster, which a title line does not. */
     public boolean mentionsSomebody(Row row) {
         return !match(row).learners().isEmpty();
     }
@@ -39,7 +39,7 @@ public final class NamedRows {
     }
 
     /**
-     * Whether the row names somebody who is not in the class, such as a learner who has left. It then warns.
+     * Whether the row names somebody who is not on the roster, such as a learner who has left. If so, prints a warning.
      *
      * @throws UsageError if the name looks like a typo
      */
@@ -172,7 +172,7 @@ public final class NamedRows {
                 && learner.idsAndLogins().map(Roster::withoutZeros).noneMatch(number::equals);
     }
 
-    /** A short form such as "Okafor" will do, unless it is somebody else's whole name. */
+    /** A short form such as "Okafor" is enough, unless it is somebody else's whole name. */
     private static boolean agrees(Learner learner, String name, Match named) {
         if (!named.learners().isEmpty()) {
             return named.learners().contains(learner);

@@ -5,35 +5,35 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** How a {@link Platform} names the entries of its download. */
+/** Parses the file and folder names in the download of one learning {@link Platform}. */
 public interface Naming {
 
-    /** What the name says, if this platform may have written it. */
+    /** The parsed name; empty if this platform cannot have written it. */
     Optional<DownloadName> read(String entry);
 
-    /** What the names say, by entry. Leaves out the entries that this platform has not named. */
+    /** The parsed names, by entry. Leaves out the entries that this platform has not named. */
     default Map<String, DownloadName> read(List<String> entries, Optional<Roster> roster) {
         Map<String, DownloadName> names = new TreeMap<>();
         entries.forEach(entry -> read(entry).ifPresent(name -> names.put(entry, name)));
         return names;
     }
 
-    /** Whose entry that is, if it holds a receipt, typed text or a link, and so nothing to grade. */
+    /** The parsed name of a receipt, typed text or link, none of which is graded; empty for other entries. */
     default Optional<DownloadName> readText(String entry) {
         return Optional.empty();
     }
 
-    /** What the name of a file in a learner's folder says; empty if the folder is read as a whole. */
+    /** The parsed name of a file in a learner's folder says; empty if the folder is read as a whole. */
     default Optional<DownloadName> readInside(DownloadName folder, String file) {
         return Optional.empty();
     }
 
-    /** Whether that entry of this platform's download lists the others. */
+    /** Whether the entry is an index file, which lists the other entries. */
     default boolean isIndex(String entry) {
         return false;
     }
 
-    /** Whom a name means; empty if it is looked up by its number, or else like one that a person has typed. */
+    /** The authors by this platform's own rules; empty to use the usual lookup by id or name. */
     default Optional<Match> authorOf(DownloadName name, Roster roster) {
         return Optional.empty();
     }

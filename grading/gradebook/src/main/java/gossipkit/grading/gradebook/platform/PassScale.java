@@ -6,7 +6,7 @@ import gossipkit.grading.gradebook.table.Words;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** A scale of Moodle with two items. The worksheet takes the text of an item in place of a number. */
+/** A Moodle grading scale with two items, pass and fail. The worksheet takes an item's text in place of a number. */
 public record PassScale(String failed, String passed) {
 
     private static final Pattern BETWEEN_ITEMS = Pattern.compile("\\s{3,}|[\\r\\n]+");

@@ -76,7 +76,7 @@ public final class PersonColumns {
 
     public static final List<Column> ALL = List.of(NAME, FULL_NAME, FIRST_NAME, LAST_NAME, ID, OTHER_ID);
 
-    /** What some programs make of a column of numbers with an empty cell in it: 1041.0. */
+    /** Matches an id such as 1041.0, which some programs write if a column of numbers has an empty cell. */
     private static final Pattern NEEDLESS_DECIMAL = Pattern.compile("^(\\d+)\\.00?$");
 
     private final int name;
@@ -94,7 +94,7 @@ public final class PersonColumns {
                 .toList();
     }
 
-    /** Empty if the row has none. */
+    /** The person's full name; empty if the row has no name. */
     String name(Row row) {
         String whole = id(row, name);
         String first = row.cell(firstName);
@@ -123,7 +123,7 @@ public final class PersonColumns {
         return ids;
     }
 
-    /** Where a platform's own table has its numbers; -1 if there is no such column. */
+    /** The index of the column with the platform's ids; -1 if there is none. */
     int platformIdColumn() {
         return platformIds.isEmpty() ? -1 : platformIds.get(0);
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** A table with names, ids or e-mail addresses that no known platform has written. */
+/** The format of a roster that no known platform has written: any table with names, ids or e-mail addresses. */
 public record PlainRoster(Table table) implements RosterFormat {
 
     @Override

@@ -26,7 +26,7 @@ public enum Platform {
         this.gradebook = gradebook;
     }
 
-    /** What the platforms' names say, by entry. Each platform reads the entries that those before it have left. */
+    /** The parsed names, by entry. Each platform reads the entries that those before it have left. */
     public static Map<String, DownloadName> namesOf(List<String> entries, Optional<Roster> roster) {
         Map<String, DownloadName> names = new TreeMap<>();
         for (Platform platform : values()) {
@@ -37,7 +37,7 @@ public enum Platform {
         return names;
     }
 
-    /** Reads one entry. It may have been copied out of a download, so only names of its kind have a say. */
+    /** Parses one name. The entry may be copied from a download, so only neighbours of the same form matter. */
     public static Optional<DownloadName> nameOf(String entry, List<String> beside) {
         Stream<String> others = Stream.of(values())
                 .filter(platform -> platform.fits(entry))
@@ -54,7 +54,7 @@ public enum Platform {
                 .orElseGet(() -> new PlainRoster(table));
     }
 
-    /** Whose entry that is, if it holds a receipt, typed text or a link. */
+    /** The parsed name of a receipt, typed text or link; empty for other entries. */
     public static Optional<DownloadName> textOf(String entry) {
         return Stream.of(values())
                 .flatMap(platform -> platform.naming.readText(entry).stream())

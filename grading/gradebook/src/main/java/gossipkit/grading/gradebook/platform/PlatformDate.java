@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads times such as {@code Monday, 1 March 2027, 9:05 PM} and {@code Mar 1, 2027 905 PM}. They have no time zone. */
+/** Parses the local times that learning platforms write, such as {@code Monday, 1 March 2027, 9:05 PM}. */
 public final class PlatformDate {
 
     /** Matches the {@link Words} of a time. American English has the month before the day. */
@@ -40,7 +40,7 @@ public final class PlatformDate {
 
     private PlatformDate() {}
 
-    /** A time as notes write it. */
+    /** Formats a time for notices and reports. */
     public static String text(LocalDateTime time) {
         return time.toLocalDate() + " " + time.toLocalTime();
     }

@@ -5,7 +5,7 @@ import gossipkit.grading.gradebook.table.Words;
 import java.util.List;
 
 /**
- * A team's name, reduced to what tells it from another team's.
+ * A normalised team name, used to detect two spellings of the same team on a roster.
  *
  * @param letters its longer words, joined
  * @param labels its numbers and its short words, such as "B" or "III", in which one character makes another team

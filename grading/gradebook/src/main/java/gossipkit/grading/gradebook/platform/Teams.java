@@ -14,10 +14,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Who works together. */
+/** The teams on a roster, with lookup by name or by member. */
 public final class Teams {
 
-    /** What people write for somebody without a team. These learners have nothing in common. */
+    /** Names that mean "no team". Learners with such a name do not form a team. */
     private static final Set<String> NO_TEAM =
             Stream.of("", "none", "n/a", "no group", "no team").map(Words::key).collect(Collectors.toUnmodifiableSet());
 
@@ -82,7 +82,6 @@ public final class Teams {
                 .toList();
     }
 
-    /** The team of that learner, if there is one. */
     public Optional<Team> of(Learner learner) {
         return Optional.ofNullable(byMember.get(learner));
     }

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds whom a name means that a person has typed: for a file, or into a table. */
+/** Matches a name that a person has typed, as a file name or in a table, to a learner or team on the roster. */
 public final class TypedNames {
 
     private static final Pattern ENDING = Pattern.compile("(?i)\\.(zip|jar|java|tgz|tar|tar\\.(gz|bz2|xz)|7z|rar)$");
@@ -32,7 +32,7 @@ public final class TypedNames {
         return find(typed, name -> new NameParts(roster, name, shared).match());
     }
 
-    /** A learner or a team, in a text that may be no name at all: among other words, it takes an id and a name. */
+    /** Stricter than {@link #find}: within a longer text, both an id and a word of the name must match. */
     Match findConfirmed(String typed) {
         return find(typed, name -> new NameParts(roster, name, Set.of()).confirmed());
     }

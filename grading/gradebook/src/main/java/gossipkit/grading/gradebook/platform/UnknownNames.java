@@ -14,8 +14,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Decides about a name in an instructor's table that fits nobody: it is a typo, or a learner who has left. Only the
- * names that have fitted in earlier runs can tell the two apart.
+ * Decides whether a name in an instructor's table that matches nobody is a typo, or a learner who has left. To tell
+ * them apart, it remembers the names that matched ("fitted") in earlier runs.
  */
 public final class UnknownNames {
 
@@ -69,7 +69,7 @@ public final class UnknownNames {
         }
         Optional<String> meant =
                 NearestNames.misspelt(key(name), spellings.keySet()).map(spellings::remove);
-        // Among ids that are numbered through, each unknown one is close to several.
+        // If ids are consecutive, each unknown id is close to several, so closeness suggests no typo.
         boolean isInSeries = name.matches(".*\\d.*")
                 && NearestNames.misspelt(key(name), spellings.keySet()).isPresent();
         return meant.filter(any -> !isInSeries);

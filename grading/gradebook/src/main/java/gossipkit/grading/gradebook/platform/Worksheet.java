@@ -16,13 +16,13 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Moodle's grading worksheet of one assignment. Most of its columns may be missing. */
+/** Moodle's grading worksheet of one assignment, used as the roster. Most of its columns may be missing. */
 public record Worksheet(Table table) implements RosterFormat {
 
-    /** Participants have other numbers in each assignment, so one key serves all worksheets in all languages. */
+    /** The column's id in the export record. One is enough, since learners' numbers differ between assignments. */
     private static final String KEY = "Moodle";
 
-    /** The key of Moodle's word for a learner whose name it hides. */
+    /** Matches Moodle's word, normalised, for a learner whose name it hides. */
     private static final String PARTICIPANT = "(participante?|teilnehmer(in)?)";
 
     private static final Column GRADE = Column.text("Grade", "Bewertung", "Note", "Calificación");
@@ -75,7 +75,7 @@ public record Worksheet(Table table) implements RosterFormat {
         return sheet.has(GRADE) && (hasParticipants || sheet.has(IDENTIFIER)) ? Optional.of(sheet) : Optional.empty();
     }
 
-    /** Whether Moodle has written that in place of a name. */
+    /** Whether the name is Moodle's placeholder for an anonymous learner. */
     public static boolean isHiddenName(String name) {
         return Words.key(name).matches(PARTICIPANT);
     }

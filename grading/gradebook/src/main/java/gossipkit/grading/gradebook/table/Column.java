@@ -4,14 +4,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A column that the kit looks for.
+ * A column that the kit looks for in a table, such as a roster, with all headers that may name it.
  *
- * @param name what messages call it
+ * @param name the column's name in messages
  * @param keys the {@link Words#key keys} of all headers that mean it, the preferred one first
  */
 public record Column(String name, Kind kind, List<String> keys) {
 
-    /** What the cells hold. */
     public enum Kind {
         TEXT,
         NUMBER,
@@ -24,12 +23,10 @@ public record Column(String name, Kind kind, List<String> keys) {
         return of(Kind.TEXT, name, otherNames);
     }
 
-    /** A column of numbers. */
     public static Column number(String name, String... otherNames) {
         return of(Kind.NUMBER, name, otherNames);
     }
 
-    /** A column of free text. */
     public static Column sentence(String name, String... otherNames) {
         return of(Kind.SENTENCE, name, otherNames);
     }

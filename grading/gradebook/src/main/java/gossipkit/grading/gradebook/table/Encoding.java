@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Decodes a table. Excel's plain "CSV" is in the code page of the user's Windows, and the file does not say which. The
- * kit picks the one in which the most words can be words of some language, and always says so.
+ * Decodes the bytes of a CSV file. Excel's plain "CSV" is in the code page of the user's Windows, and the file does not
+ * say which. The kit picks the code page that gives the most plausible words, and warns the user of that guess.
  */
 final class Encoding {
 

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** One way to split a file into cells: a text file with one separator, or one sheet of a workbook. */
+/** One candidate for a table's cells: a text file split at one separator, or one sheet of a workbook. */
 final class Grid {
 
     private static final int LINES_MAX = Table.ROWS_MAX + Header.TITLE_LINES_MAX;
@@ -75,7 +75,7 @@ final class Grid {
         return defect.isEmpty();
     }
 
-    /** Notes why the rest cannot be read. It is an error only if this grid turns out to be the table. */
+    /** Notes why the rest cannot be read. The error is thrown only if this grid is chosen as the table. */
     void stop(UsageError why) {
         defect = Optional.of(why);
     }
@@ -100,7 +100,6 @@ final class Grid {
         return separator;
     }
 
-    /** The lines that are not empty. */
     List<Line> lines() {
         return lines;
     }

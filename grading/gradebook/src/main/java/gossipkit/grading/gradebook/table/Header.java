@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Where a table begins, and what its columns are called.
+ * The header line of a table. Finding it also chooses among the {@link Grid}s that a file can be split into.
  *
- * @param grid the reading of the file in which the table was found
+ * @param grid the grid in which the table was found
  * @param index of the header among the grid's lines; -1 if the file has none
  */
 record Header(Grid grid, int index, List<String> names) {
@@ -62,7 +62,7 @@ record Header(Grid grid, int index, List<String> names) {
                 .thenComparing(header -> layout.columnsNamedIn(header.keys()));
     }
 
-    /** Without a header, the right separator is the one that puts fitting values into the most rows. */
+    /** Without a header, the correct separator is the one that puts fitting values into the most rows. */
     private static Header assumed(List<Grid> grids, Layout layout) {
         if (layout.values().isEmpty()) {
             throw noHeader(
@@ -102,7 +102,7 @@ record Header(Grid grid, int index, List<String> names) {
         return column.kind() == Column.Kind.NUMBER ? Numbers.parse(cell).isPresent() : !cell.isEmpty();
     }
 
-    /** If two separators fit equally well, the one that comes first in the lines is the separator. */
+    /** The total length of the first column. Of two equally good separators, the one that splits earlier wins. */
     private static long subjectChars(Grid grid) {
         int subject = margin(grid);
         return grid.lines().stream()

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The columns that a table must have. If there are values, the header is optional: a table without one has the first
- * subject column, then the values in this order.
+ * The columns that an input table, such as a roster, must have. If {@code values} is not empty, the header is optional:
+ * a table without a header has the first subject column, and then the values in this order.
  *
  * @param subjects columns that say whom or what a row is about; one of them is enough
  * @param values columns that are all required

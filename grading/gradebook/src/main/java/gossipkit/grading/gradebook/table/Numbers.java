@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Numbers in cells. A single point or comma always begins the decimals: no mark or delay is in the thousands. */
+/** Parses numbers in table cells. A single point or comma begins the decimals, since no mark is in the thousands. */
 public final class Numbers {
 
     private static final BigDecimal LIMIT = BigDecimal.valueOf(100_000);

@@ -6,7 +6,7 @@ import java.math.BigDecimal;
 import java.util.List;
 
 /**
- * One row of a table.
+ * One row of a {@link Table}, with the context that an error message about one of its cells needs.
  *
  * @param place the file and the line, for messages
  * @param header the names of the columns, for messages

@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The table in a CSV file or a workbook, without its title and its empty rows. */
+/** A table, such as a roster, read from a CSV file or an Excel workbook, without its title and its empty rows. */
 public final class Table {
 
-    /** More rows than any class has learners. */
+    /** More rows than any cohort has learners. */
     public static final int ROWS_MAX = 20_000;
 
     static final int COLUMNS_MAX = 2_000;
@@ -78,20 +78,15 @@ public final class Table {
         return header.grid().source();
     }
 
-    /** The names of the columns. */
     public List<String> header() {
         return header.names();
     }
 
-    /** The rows below the header. */
     public List<Row> rows() {
         return rows;
     }
 
-    /**
-     * The rows below the header, after the lines above the header that are data and no title: sorting a file moves its
-     * header.
-     */
+    /** The rows below the header, preceded by any data lines above it. Sorting a file can move its header down. */
     public List<Row> rows(Predicate<Row> isData) {
         Stream<Row> above = header.grid().lines().stream()
                 .limit(Math.max(0, header.index()))
@@ -131,7 +126,7 @@ public final class Table {
         return this;
     }
 
-    /** All columns with one of its names, counted from 0, the preferred name first. */
+    /** The indexes, from 0, of all headers that name the column, with the preferred name first. */
     public List<Integer> indexesOf(Column column) {
         return column.keys().stream()
                 .flatMap(key -> IntStream.range(0, keys.size())
@@ -141,7 +136,7 @@ public final class Table {
     }
 
     /**
-     * Where that column is; -1 if the table has none.
+     * The index of the column; -1 if the table does not have it.
      *
      * @throws UsageError if two columns have the same name
      */
@@ -159,7 +154,7 @@ public final class Table {
         return Stream.concat(Stream.of(header()), rows().stream().map(Row::cells));
     }
 
-    /** Up to the last column that has anything in it. */
+    /** The number of columns, up to the last one that is not empty. */
     public int width() {
         return lines().flatMapToInt(cells -> IntStream.rangeClosed(1, cells.size())
                         .filter(count -> !cells.get(count - 1).isEmpty()))

@@ -14,14 +14,14 @@ import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 
-/** Splits a file into cells, in each way that it may be meant. Its content decides what it is, not its name. */
+/** Splits a file into one {@link Grid} per possible separator or sheet. The file's content decides its format. */
 final class TableFile {
 
     static final String HOW_TO_SAVE = "save it as \"CSV UTF-8\" or as .xlsx";
 
     private static final int BYTES_MAX = 20_000_000;
 
-    /** The comma comes late: where it does not separate cells, it stands in names and numbers. */
+    /** In order of preference. The comma is late in the list, because it also occurs in names and numbers. */
     private static final List<Character> SEPARATORS = List.of('\t', ';', ',', '|');
 
     private static final String ZIP = "PK\u0003\u0004";
@@ -47,7 +47,7 @@ final class TableFile {
         String text = Encoding.decode(name, bytes, warnings);
         // Excel takes such a first line as the name of the separator. The line itself stays, to keep the line numbers.
         String table = text.replaceFirst("(?i)\\A\"?sep=.\"?(?=\\R)", "");
-        // The first one also stands for a table of one column.
+        // The first separator is always tried, so that a table of one column gets a grid.
         return SEPARATORS.stream()
                 .filter(separator -> separator.equals(SEPARATORS.get(0)) || table.indexOf(separator) >= 0)
                 .map(separator -> split(name, table, separator))

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Compares what people type, regardless of case, accents and punctuation. */
+/** Normalises names and headers, so that they can be compared regardless of case, accents and punctuation. */
 public final class Words {
 
     private static final Pattern ACCENTS = Pattern.compile("\\p{M}+");
@@ -19,7 +19,7 @@ public final class Words {
         return WORD.matcher(folded(text)).results().map(MatchResult::group).toList();
     }
 
-    /** All words in one. Two texts with the same key count as the same. */
+    /** All words, joined. Two texts with the same key count as the same. */
     public static String key(String text) {
         return String.join("", of(text));
     }

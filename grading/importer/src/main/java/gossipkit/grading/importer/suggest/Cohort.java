@@ -5,10 +5,10 @@ import java.util.Collections;
 import java.util.SortedMap;
 
 /**
- * The submissions that are compared with the reference.
+ * The submissions of a cohort that the search for suggested tests compares with the reference.
  *
  * @param fullMarks the classes of each submission that has all points, by its name
- * @param others how many have fewer points, or no grade
+ * @param others how many submissions have fewer points, or no grade
  */
 public record Cohort(SortedMap<String, CompiledSubject> fullMarks, int others) {
 

@@ -17,10 +17,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Compares each submission with the reference, in a process of its own, and finds a minimal test for each that differs. */
+/**
+ * Finds tests to suggest from real submissions: compares each with the reference in its own process, and minimises the
+ * inputs on which they differ. An input is <i>contested</i> if most submissions differ on it.
+ */
 final class CohortSearch {
 
-    /** On so many tests a submission may use up the whole limit of steps. */
+    /** The number of tests on which one submission may run into the full step limit. */
     private static final int STOPPED_TESTS_MAX = 2;
 
     private final Cohort cohort;
@@ -39,7 +42,7 @@ final class CohortSearch {
         this.progress = progress;
     }
 
-    /** Finds a test for each submission that differs on any of those inputs, which come best first. */
+    /** Finds a minimal test for each submission that differs on an input. The inputs must be sorted best first. */
     List<Input> witnesses(List<Input> inputs, Predicate<Sequence> fair) {
         forEach(
                 "comparing submissions",
@@ -49,8 +52,8 @@ final class CohortSearch {
                 .filter(this::isContested)
                 .boxed()
                 .collect(Collectors.toSet());
-        // A typical submission of the majority keeps the test for another's own bug from shrinking into a contested
-        // one.
+        // A test for one submission's bug must not shrink into a contested test. To prevent that, the test must pass on
+        // a submission that is typical of the majority.
         Optional<String> typical = differences.keySet().stream()
                 .filter(any -> !contested.isEmpty())
                 .max(Comparator.comparingInt(name -> differences.get(name).keySet().stream()
@@ -96,7 +99,7 @@ final class CohortSearch {
                 cohort.fullMarks().size());
     }
 
-    /** Each submission's answers to those tests, or to the first of them. */
+    /** Each submission's answers to the tests. A list is shorter if the submission's process was lost. */
     SortedMap<String, List<Comparison>> answers(List<Input> tests) {
         SortedMap<String, List<Comparison>> answers = new TreeMap<>();
         forEach(
@@ -106,7 +109,7 @@ final class CohortSearch {
         return answers;
     }
 
-    /** Why each submission that was not compared on all inputs was not. */
+    /** For each submission that was not compared on all inputs, the reason. */
     SortedMap<String, String> incomplete() {
         return incomplete;
     }

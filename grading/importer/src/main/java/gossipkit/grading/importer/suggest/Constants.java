@@ -20,7 +20,7 @@ import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.TableSwitchInsnNode;
 
-/** The numbers and strings in the reference's code, without the messages of its exceptions. */
+/** The numbers and strings in the reference's bytecode, except exception messages. The fuzzer uses them as inputs. */
 record Constants(List<BigDecimal> numbers, List<String> strings) {
 
     private static final int CHARS_MAX = 40;

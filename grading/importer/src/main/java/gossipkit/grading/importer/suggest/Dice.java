@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** The seeded choices of the search. */
+/** Makes the random choices of the fuzzer that generates suggested tests. The same seed gives the same choices. */
 final class Dice {
 
     private static final int REPEATS_MAX = 12;
@@ -28,7 +28,7 @@ final class Dice {
         return choices.get(below(choices.size()));
     }
 
-    /** Some elements in a row, often just one. */
+    /** A random sublist, often of one element. It is a view of the list. */
     <T> List<T> stretchOf(List<T> all) {
         if (all.isEmpty()) {
             return all;
@@ -37,7 +37,7 @@ final class Dice {
         return all.subList(start, start + 1 + (oneIn(2) ? 0 : below(all.size() - start)));
     }
 
-    /** A copy of the list with one edit: a stretch is removed, repeated, reversed, replaced, or joined by one of the donor. */
+    /** Copies the list, and removes, repeats, reverses or replaces a sublist, or inserts a part of the donor. */
     <T> List<T> edited(List<T> original, List<T> donor) {
         List<T> edited = new ArrayList<>(original);
         List<T> stretch = stretchOf(edited);

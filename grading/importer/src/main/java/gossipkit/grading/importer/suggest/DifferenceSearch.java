@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Finds the inputs on which one mutant or submission differs from the reference, and makes a minimal test of one. */
+/** Finds the inputs on which a mutant or submission differs from the reference, and shrinks one to a minimal test. */
 final class DifferenceSearch {
 
     private static final int STOPS_MAX = 3;
@@ -23,10 +23,10 @@ final class DifferenceSearch {
     private static final int MINIMISATIONS_MAX = 4;
     private static final int TRIES_MAX = 600;
 
-    /** A try counts once more for each so many steps of the reference. */
+    /** A slow try counts as several: one more for each time that the reference takes this many steps. */
     private static final int STEPS_OF_TRY = 5_000;
 
-    /** An endless loop costs the whole limit of steps. So most tries get a short limit: this many times the reference's. */
+    /** Most tries are limited to this multiple of the reference's steps, since an endless loop uses all it gets. */
     private static final int SHORT_LIMIT_FACTOR = 20;
 
     private static final long SHORT_LIMIT_MIN = 5_000;
@@ -47,7 +47,7 @@ final class DifferenceSearch {
         this.domains = domains;
     }
 
-    /** The comparisons for the first of those inputs: for all, unless the implementation keeps hitting limits. */
+    /** Compares the inputs in order. Returns fewer results if the implementation keeps hitting limits. */
     List<Comparison> scan(List<Input> inputs) {
         List<Sequence> sequences = inputs.stream().map(Input::sequence).toList();
         List<Comparison> all = new ArrayList<>();
@@ -64,7 +64,7 @@ final class DifferenceSearch {
     }
 
     /**
-     * The answers to those tests, each played alone; fewer if the implementation has cost its process.
+     * The answers to the tests, each run in isolation. There are fewer if the implementation's process is lost.
      *
      * @param stopsMax after so many stops, the other tests get the short limit, at which a stop proves nothing
      */
@@ -88,18 +88,18 @@ final class DifferenceSearch {
         return Math.max(SHORT_LIMIT_MIN, SHORT_LIMIT_FACTOR * stepsOfReference);
     }
 
-    /** Whether the stopped tries for one witness have cost as many steps as they may. */
+    /** Whether the tries that hit a step limit have used up their budget for the current witness. */
     private boolean hasLoopedEnough() {
         return stoppedSteps >= STOPS_MAX * oracle.settings(false).steps();
     }
 
-    /** An input up to the call that was answered differently. */
+    /** Cuts the input off after the call that was answered differently. */
     Input upTo(Input input, Comparison difference) {
         return Input.of(input.sequence().first(difference.statement() + 1), domains, input.probes());
     }
 
     /**
-     * A minimal test from the best of those inputs that gives a reliable one.
+     * Minimises the inputs, best first, and returns the first result that shows the difference reliably.
      *
      * @param fair what a test must satisfy besides showing the difference
      */
@@ -112,7 +112,7 @@ final class DifferenceSearch {
                 .toList()) {
             tries = 0;
             if (!hasLoopedEnough() && differs(start.sequence(), start, fair, true, true)) {
-                // New static fields and the whole limit for each try are slow, and rarely needed.
+                // Resetting static fields and allowing the full step limit for each try is slow, and rarely needed.
                 Optional<Input> test = minimal(start, fair, false).or(() -> minimal(start, fair, true));
                 if (test.isPresent() || ++minimisations == MINIMISATIONS_MAX) {
                     return test;
@@ -145,7 +145,7 @@ final class DifferenceSearch {
                 .normalised();
     }
 
-    /** Tries a sequence as a test of its last call. It must not be further from the lab's tests than the one before it. */
+    /** Whether the last call shows a difference. The calls may have no {@link Novelty} that {@code before} lacks. */
     private boolean differs(Sequence calls, Input before, Predicate<Sequence> fair, boolean alone, boolean quick) {
         if (calls.length() == 0 || !before.novelty().containsAll(domains.noveltyOf(calls))) {
             return false;

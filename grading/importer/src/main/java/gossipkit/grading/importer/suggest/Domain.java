@@ -18,7 +18,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The values that the tests pass in one place, such as the elements of a method's first argument, and what they share. */
+/**
+ * The values that a lab's tests pass in one argument position, and their common traits, such as range and alphabet. The
+ * fuzzer for suggested tests draws on these values, and asks how unusual a new value is.
+ */
 final class Domain {
 
     /** With fewer examples, an equal length is probably chance. */
@@ -135,7 +138,7 @@ final class Domain {
         return examples;
     }
 
-    /** The numbers of the tests and of the reference. */
+    /** The numbers that occur in the tests or in the reference. New numbers are derived from them. */
     List<BigDecimal> landmarks() {
         return landmarks;
     }
@@ -148,7 +151,7 @@ final class Domain {
         return alphabet;
     }
 
-    /** How that value differs from all examples. Its parts have their own domains. */
+    /** How the value differs from all examples. Elements of a container are judged by their own domains. */
     Set<Novelty> noveltyOf(Term value) {
         return value.kind() == Kind.LITERAL ? cache.computeIfAbsent(value, this::compare) : compare(value);
     }

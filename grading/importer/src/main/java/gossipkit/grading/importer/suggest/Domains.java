@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/** The {@link Domain} of each place in the calls of the tests. */
+/**
+ * Holds a {@link Domain} for each <i>place</i>: an argument position in the tests' calls, or a position inside such an
+ * argument. The fuzzer for suggested tests uses it to vary values and to rate how unusual they are.
+ */
 final class Domains {
 
     private final Map<String, Domain> byPlace = new HashMap<>();
@@ -29,7 +32,7 @@ final class Domains {
         unknown = new Domain(List.of(), constants);
     }
 
-    /** The place of a part of the term in that place. All elements of a container share one. */
+    /** The key for the place of the parent's part at that index. All elements of a container share one place. */
     static String placeOf(String place, Term parent, int index) {
         return (parent.isCall() ? parent.type() + parent.text() : place) + "/" + (parent.isContainer() ? 0 : index);
     }

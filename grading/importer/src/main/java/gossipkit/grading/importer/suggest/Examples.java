@@ -21,7 +21,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.objectweb.asm.Type;
 
-/** The recorded calls of the lab's tests. They give the sequences to vary, the members to call, the exceptions to expect. */
+/**
+ * The calls that were recorded while the lab's tests ran. The fuzzer for suggested tests takes from them the sequences
+ * to vary, the methods it may call, and the exceptions that a test may expect.
+ */
 final class Examples {
 
     private static final String EQUALS = "equals(Ljava/lang/Object;)Z";
@@ -80,7 +83,7 @@ final class Examples {
         };
     }
 
-    /** Moves the making of an object into the one argument that uses it, so that it can be varied and copied like a value. */
+    /** Inlines an object's creation into the only argument that uses it, so it can be varied like a value. */
     private static Sequence inlined(Sequence sequence) {
         Map<Integer, Long> uses = sequence.statements().stream()
                 .flatMap(Statement::variables)
@@ -110,14 +113,14 @@ final class Examples {
                 .add(call);
     }
 
-    /** An object equals itself, and no object of an unrelated class. */
+    /** Adds calls which check that an object equals itself, and does not equal an object of an unrelated class. */
     private void addContractOfEquals(Term equals) {
         Term self = Term.variable(-1, equals.type());
         add(equals.with(List.of(self, self)));
         add(equals.with(List.of(self, Literals.of("x"))));
     }
 
-    /** A given interface promises its methods, even if no test calls them. */
+    /** Adds calls of the abstract methods of given supertypes. Learners must implement them even if untested. */
     private void addPromisedMethods(Class<?> owner) {
         List<Executable> promised = Members.supertypes(owner)
                 .filter(type -> types.isGiven(type) && !types.isGiven(owner))
@@ -167,12 +170,12 @@ final class Examples {
         return callsByMember.values().stream().map(List::copyOf).toList();
     }
 
-    /** The members that the tests call, also with arguments that cannot be written. */
+    /** The members that the tests call, also with arguments that cannot be written as Java source. */
     Set<Term> called() {
         return called;
     }
 
-    /** Whether that member has thrown that exception in a test. */
+    /** Whether the statement's method has thrown the same exception in one of the lab's tests. */
     boolean expects(Statement throwing) {
         return exceptions.contains(exceptionOf(throwing));
     }
@@ -184,7 +187,7 @@ final class Examples {
                 throwing.result().type());
     }
 
-    /** The constructors with which a test may write an expected result, because it may rely on their class's equals. */
+    /** The constructors that a test may use for an expected result, since it can rely on their class's equals. */
     List<String> constructors() {
         return types.all()
                 .filter(type -> types.isGiven(type)

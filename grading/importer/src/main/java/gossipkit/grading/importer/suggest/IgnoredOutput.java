@@ -8,7 +8,10 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Tells from the calls in a lab's tests what they ignore in output. In doubt it ignores more, which wrongs no learner. */
+/**
+ * Infers from calls such as {@code trim()} which differences in printed output a lab's tests ignore, so that suggested
+ * tests ignore them too. When in doubt it ignores more, which cannot cost a learner points.
+ */
 final class IgnoredOutput {
 
     /** The tokens of {@code replace("a", "b")} up to its last argument. */
@@ -35,7 +38,7 @@ final class IgnoredOutput {
 
     private static String callsFor(Leniency leniency) {
         return switch (leniency) {
-            // Any test will do: nobody sees these blanks, and most learners print them.
+            // Always ignored: trailing blanks are invisible, and most learners print them.
             case TRAILING_BLANKS -> "";
             case LINE_BREAKS -> "^replace(All)?\\(\".*\\\\[nR].*\",\"\"|^\\w+IgnoringNewLines\\(";
             case BLANKS -> "^replace(All)?\\(\" [+*]?\",\"\"";

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Names types and assertions in one source file, and collects the imports that this needs. */
+/** Chooses the names for types and assertions in one suggested test file, and collects the imports they need. */
 final class Imports {
 
     private final String packageName;

@@ -7,10 +7,10 @@ import java.util.Comparator;
 import java.util.Set;
 
 /**
- * A sequence with the reference's answers.
+ * An input that the fuzzer for suggested tests has found: a sequence of calls with the reference's answers.
  *
- * @param size a measure of how much there is to read
- * @param probes what it reaches of the reference
+ * @param size how long the sequence is to read; smaller inputs make better tests
+ * @param probes the coverage probes that the sequence reaches in the reference
  */
 record Input(Sequence sequence, Set<Novelty> novelty, Novelty.Distance distance, int size, BitSet probes) {
 

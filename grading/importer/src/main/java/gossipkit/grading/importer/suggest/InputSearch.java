@@ -16,8 +16,8 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Generates inputs by coverage-guided fuzzing of the reference. It varies the tests' own sequences, the best input for each
- * probe, and inputs that reach the line of a mutant.
+ * Generates inputs for suggested tests by coverage-guided fuzzing of the reference. It varies the tests' own call
+ * sequences, the best input for each coverage probe, and inputs that reach the line of a mutant.
  */
 final class InputSearch {
 

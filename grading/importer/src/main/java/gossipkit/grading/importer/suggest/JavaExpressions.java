@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
 
-/** Writes the terms of one test as Java expressions, and names and types its variables. */
+/** Writes the calls and values of one suggested test as Java expressions, and names and types its variables. */
 final class JavaExpressions {
 
     private static final int MAP_OF_MAX = 10;
@@ -72,7 +72,7 @@ final class JavaExpressions {
         return imports.name(types.get(term.type()));
     }
 
-    /** A term as an object, where javac would choose another overload for a primitive, or none. */
+    /** Writes a primitive in boxed form, for places where javac would otherwise pick another overload, or none. */
     String boxed(Term term) {
         boolean primitive = term.kind() == Kind.LITERAL
                 && MethodType.methodType(types.get(term.type())).hasWrappers();
@@ -123,7 +123,7 @@ final class JavaExpressions {
             return factory(Set.class, "of", parts);
         } else if (parts.size() == 1
                 && List.of(Kind.NULL, Kind.ARRAY).contains(parts.get(0).kind())) {
-            // Variable arguments would take this element for the whole list.
+            // A varargs method would mistake this element for the whole array of arguments.
             return factory(Collections.class, "singletonList", parts);
         }
         return isView || parts.contains(Term.NULL)

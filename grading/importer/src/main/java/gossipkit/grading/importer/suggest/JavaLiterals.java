@@ -5,7 +5,7 @@ import gossipkit.grading.remote.sequence.Term;
 import java.math.BigDecimal;
 import java.util.Locale;
 
-/** Writes literals as Java source. The source is ASCII, so it compiles in any encoding. */
+/** Writes the literals of suggested tests as Java source. The source is ASCII, so it compiles in any encoding. */
 final class JavaLiterals {
 
     private static final String SPECIAL = "\b\t\n\f\r\\";

@@ -5,7 +5,7 @@ import gossipkit.grading.core.lab.CheckInfo;
 import gossipkit.grading.remote.sequence.Members;
 import java.util.Comparator;
 
-/** The versions of JUnit in which tests can be written. */
+/** The versions of JUnit in which suggested tests can be written. */
 enum JunitVersion {
     THREE("junit-vintage", "junit.framework.TestCase", ""),
     FOUR("junit-vintage", "org.junit.Test", "org.junit.Assert"),
@@ -23,7 +23,7 @@ enum JunitVersion {
         this.assertions = assertions;
     }
 
-    /** The newest version among the project's own tests. A course may add hidden checks in another. */
+    /** The newest version among the project's own tests. A course may add hidden checks in another version. */
     static JunitVersion of(CheckCatalogue checks) {
         return checks.checks().stream()
                 .max(Comparator.comparing((CheckInfo check) -> !check.hidden()).thenComparing(JunitVersion::ofCheck))

@@ -3,7 +3,10 @@ package gossipkit.grading.importer.suggest;
 import java.util.Comparator;
 import java.util.Set;
 
-/** A way in which an argument is unlike all that the tests pass in its place. The exercise may not allow it. */
+/**
+ * A way in which a generated argument differs from all values that the lab's tests pass in the same position. The
+ * instructions may not allow such a value, so suggested tests with little novelty are preferred.
+ */
 enum Novelty {
     EMPTY("an empty value", Distance.EDGE),
     SMALLER("a smaller number", Distance.EDGE),
@@ -17,11 +20,11 @@ enum Novelty {
     WORD("a new word", Distance.OUTSIDE),
     MALFORMED("another shape", Distance.INVALID);
 
-    /** How far an input is from the tests' own. */
+    /** How unlike the inputs of the lab's tests a generated input is, from least to most. */
     enum Distance {
         NEAR,
         EDGE,
-        /** Tried only on mutants: if one differs, the reference has code for such input. */
+        /** Tried only on mutants. If a mutant differs on such an input, the reference has code to handle it. */
         OUTSIDE,
         /** Never tried. */
         INVALID

@@ -24,7 +24,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Asks the reference what a test may expect of a sequence. */
+/** Runs generated call sequences on the reference, to find the results that a suggested test may assert. */
 final class Oracle {
 
     /** A correct submission may take many more steps than the reference, and must still stay below the limit. */
@@ -80,7 +80,7 @@ final class Oracle {
                 .observe(sequences, new PlaySettings(stepsMax, false, constructors, 0, List.of()));
     }
 
-    /** Plays each sequence twice, with other random numbers, dates and orders, and expects only what both runs agree on. */
+    /** Runs each sequence twice, with different random numbers, dates and orders. Keeps the results that agree. */
     List<Playback> answer(List<Sequence> sequences) {
         List<Playback> runs =
                 play(sequences.stream().flatMap(one -> Stream.of(one, one)).toList());
@@ -110,12 +110,12 @@ final class Oracle {
         return all.size() > runs && all.stream().allMatch(one -> one.result() == Comparison.Result.SAME);
     }
 
-    /** Whether nothing shows that another implementation fails that test. */
+    /** Whether the other implementation passes the test. An inconclusive run counts as a pass. */
     boolean passes(SequenceProcess other, Sequence test) {
         return other.compareSome(List.of(test), settings(true)).stream().noneMatch(Comparison::differs);
     }
 
-    /** The reference's answer to the last call, in the words of the other implementations' answers. */
+    /** The reference's answer to the last call, formatted like the answers of other implementations. */
     String describe(Sequence test) {
         return process.withNewBudget().compareSome(List.of(test), settings(true)).stream()
                 .map(Comparison::answer)
@@ -159,7 +159,7 @@ final class Oracle {
         return new Sequence(agreed);
     }
 
-    /** Output counts only for members that print, and an argument only if it is what the call works on. */
+    /** Keeps only what a test may assert: output of methods that print, and arguments that a call works on. */
     private Statement assertable(Statement played) {
         Term call = played.call();
         if (!played.printed().text().isEmpty()) {
@@ -184,7 +184,7 @@ final class Oracle {
                 played.id(), call, result, printing.contains(call.member()) ? played.printed() : Term.ANY, arguments);
     }
 
-    /** Tests that expect an IllegalArgumentException accept one, even if the reference throws a NumberFormatException. */
+    /** Widens an exception to the nearest type that the lab's tests name, such as IllegalArgumentException. */
     private Term asNamedByTests(Term thrown) {
         return Members.supertypes(types.get(thrown.type()))
                 .filter(type -> !type.isInterface()

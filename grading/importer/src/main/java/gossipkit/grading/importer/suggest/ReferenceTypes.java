@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The declarations of the reference and of the given types. None of their code runs in this process. */
+/** Looks up the classes of the reference and the given files for suggested tests. None of their code runs here. */
 final class ReferenceTypes {
 
     private final CompiledSubject reference;
@@ -41,7 +41,7 @@ final class ReferenceTypes {
         return find(name).orElseThrow();
     }
 
-    /** The members that a call could mean, its own first; none for a field. */
+    /** The overloads that a call could resolve to, the called one first. Empty for a field. */
     List<Executable> overloads(Term call) {
         return call.kind() == Term.Kind.FIELD
                 ? List.of()
@@ -57,7 +57,7 @@ final class ReferenceTypes {
         return outline.given().contains(ClassFiles.topLevel(type.getName()));
     }
 
-    /** Whether a test may name that class: each correct submission has it, or it is none of theirs. */
+    /** Whether a test may name the class: every correct submission has it, or it is a public library class. */
     boolean isNameable(Class<?> type) {
         return reference.classes().containsKey(type.getName())
                 ? outline.types().contains(ClassFiles.topLevel(type.getName()))

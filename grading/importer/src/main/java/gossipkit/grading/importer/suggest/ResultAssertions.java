@@ -9,7 +9,7 @@ import java.math.RoundingMode;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Writes the assertions that compare an expression with an expected result. {@link ResultMatcher} must judge as they do. */
+/** Writes the assertions on one result in a suggested test. {@link ResultMatcher} must judge results the same way. */
 record ResultAssertions(
         JavaExpressions expressions,
         Imports imports,
@@ -17,7 +17,7 @@ record ResultAssertions(
         TestConventions conventions,
         Consumer<String> lines) {
 
-    /** An expected floating-point number keeps so many digits more than its tolerance has. */
+    /** An expected floating-point number keeps this many digits more than its tolerance has. */
     private static final int GUARD_DIGITS = 3;
 
     /** Whether one assertion is enough, so that the result needs no variable. */

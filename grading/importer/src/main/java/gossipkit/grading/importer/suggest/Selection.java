@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Chooses few tests by greedy set cover: each adds a mutant or a submission that those before it miss. */
+/** Chooses the tests to suggest by greedy set cover: each catches a mutant or submission that earlier tests miss. */
 final class Selection {
 
     private static final Comparison NOT_RUN =
@@ -22,7 +22,7 @@ final class Selection {
     private final Set<Integer> killed = new HashSet<>();
     private final Set<String> exposed = new HashSet<>();
 
-    /** The candidates come best first. Each mutant and submission has its answers in their order. */
+    /** The tests must be sorted best first. Each list of answers must be in the order of the tests. */
     Selection(
             List<Input> tests,
             TestFiles drafts,
@@ -76,7 +76,7 @@ final class Selection {
         return smallest;
     }
 
-    /** Tests that the teacher may well reject come last, so that nothing depends on them which a safer test finds too. */
+    /** Tests that the teacher may reject are chosen last, so they add only what no safer test catches. */
     List<Input> choose() {
         Comparator<Input> mostUseful = Comparator.comparing(
                         (Input test) -> candidates.get(test).isDisputed())

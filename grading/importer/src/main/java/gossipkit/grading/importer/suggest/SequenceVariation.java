@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.objectweb.asm.Type;
 
-/** Makes a new sequence from two that the reference has answered: it varies arguments, and adds, drops and splices calls. */
+/** The fuzzer's step for call sequences: derives a new one from two by varying, adding, dropping or splicing calls. */
 final class SequenceVariation {
 
     private static final int LENGTH_MAX = 150;
@@ -123,7 +123,7 @@ final class SequenceVariation {
                 .toList();
     }
 
-    /** The classes of the literals in a generic call. One test may fill a collection with strings, and the next with numbers. */
+    /** The types of the literals in a generic call. One test may use strings where another uses numbers. */
     private static List<String> typeArguments(Term call) {
         Type[] parameters = Type.getArgumentTypes(call.descriptor());
         return IntStream.range(0, parameters.length)
@@ -139,7 +139,7 @@ final class SequenceVariation {
                 Integer.MIN_VALUE, call, call.kind() == Kind.NEW ? Term.of(Kind.OBJECT, call.type()) : Term.ANY);
     }
 
-    /** Inserts statements of another sequence. Variables that they do not define become earlier objects of the same class. */
+    /** Inserts statements of another sequence. Their undefined variables are bound to earlier objects of that class. */
     private void insert(int place, List<Statement> foreign) {
         Map<Integer, Integer> ids = new HashMap<>();
         List<Statement> copies = new ArrayList<>();

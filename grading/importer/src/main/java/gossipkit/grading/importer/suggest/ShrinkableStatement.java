@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A statement with the simpler forms that the {@link Minimiser} tries. */
+/** A statement of a suggested test. It offers simpler forms of itself, which the {@link Minimiser} tries. */
 record ShrinkableStatement(int id, Term call) implements Simplifiable<ShrinkableStatement> {
 
     private static final int FORMS_MAX = 300;
@@ -48,7 +48,7 @@ record ShrinkableStatement(int id, Term call) implements Simplifiable<Shrinkable
                                 index -> simpler(parent.parts().get(index)).map(part -> parent.withPart(index, part))));
     }
 
-    /** Rows of one length may have to keep it. */
+    /** Shortens all rows of a grid at once, since the code may require rows of equal length. */
     private static Stream<Term> withoutColumn(Term parent) {
         List<List<Term>> rows =
                 parent.parts().stream().map(row -> shorter(row).toList()).toList();
@@ -81,7 +81,7 @@ record ShrinkableStatement(int id, Term call) implements Simplifiable<Shrinkable
         return value.isContainer() ? shorter(value.parts()).map(value::with) : Stream.empty();
     }
 
-    /** The list without all of it, without each half, and so on down to single elements. */
+    /** The shorter lists to try: the empty list, the list without each half, and so on down to single elements. */
     private static <T> Stream<List<T>> shorter(List<T> all) {
         return Stream.iterate(all.size(), cut -> cut > 0, cut -> cut > 4 ? (cut + 1) / 2 : cut - 1)
                 .flatMap(cut -> Stream.iterate(0, start -> start < all.size(), start -> start + cut)

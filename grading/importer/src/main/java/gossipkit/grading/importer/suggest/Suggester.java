@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Searches for the tests that an imported lab lacks. All code runs in the sandbox, and the same seed gives the same tests. */
+/** Searches for tests that an imported lab lacks. All code runs in the sandbox, and the seed fixes the result. */
 public final class Suggester implements AutoCloseable {
 
     private static final int ROUNDS = 4;
@@ -30,7 +30,7 @@ public final class Suggester implements AutoCloseable {
     /** A mutant that survives the lab's tests, with the line that a call must reach to notice it. */
     public record Mutant(CompiledSubject classes, Failure.Place place) {}
 
-    /** @param progress told what is being done */
+    /** @param progress receives status messages */
     public Suggester(CheckCatalogue checks, CompiledSubject reference, Consumer<String> progress) {
         this.checks = checks;
         this.reference = reference;
@@ -41,9 +41,9 @@ public final class Suggester implements AutoCloseable {
     }
 
     /**
-     * Records the calls of the lab's tests, varies them, minimises the differences, and chooses few.
+     * Records the calls of the lab's tests, varies them, minimises the differences, and chooses a few tests.
      *
-     * @param probed the reference with probes
+     * @param probed the reference with coverage probes
      * @param variants other correct solutions, which each test must pass
      */
     public Suggestions suggest(
@@ -110,7 +110,7 @@ public final class Suggester implements AutoCloseable {
         return all;
     }
 
-    /** Each round aims at the mutants that are left. Without a cohort, the search ends when none is. */
+    /** Each round aims at the mutants that are left. Without a cohort, the search ends when none is left. */
     private List<Input> generate(
             InputSearch search, SurvivorSearch survivors, Predicate<Sequence> fair, Cohort cohort) {
         List<Input> inputs = List.of();

@@ -11,12 +11,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A test, and how the reference, the mutants and the submissions answer it.
+ * A test that is suggested for an imported lab, with the answers of the reference, mutants and submissions.
  *
- * @param source its Java method
- * @param calls its number of calls
+ * @param source the Java source of the test method
+ * @param calls the number of calls in the test
  * @param expected the reference's answer to the last call
- * @param unusual what its input has that the inputs of the lab's tests have not
+ * @param unusual how the test's input differs from all inputs of the lab's tests
  * @param mutants the answer of each mutant that it kills, by the mutant's index
  * @param submissions the answer of each submission with full marks, by its name
  */
@@ -64,7 +64,7 @@ public record Suggestion(
                 .toList();
     }
 
-    /** An answer in words, which say so if it is not about the last call. */
+    /** Describes an answer. The text names the call if the answer is not to the last call. */
     public String text(Comparison answer) {
         if (answer.result() == Comparison.Result.UNKNOWN) {
             return "not compared: " + answer.answer();
@@ -73,7 +73,7 @@ public record Suggestion(
                 + (answer.statement() < calls - 1 ? " in call " + (answer.statement() + 1) + " of " + calls : "");
     }
 
-    /** Why this test is disabled, if it is. It goes into a source file, so it quotes no submission. */
+    /** Why this test is disabled, if it is. The text goes into a source file, so it quotes no submission. */
     Optional<String> dispute() {
         return Optional.of(exposed().size() + " of " + submissions.size() + " submissions with full marks fail it.")
                 .filter(any -> isDisputed());

@@ -11,12 +11,12 @@ import java.util.SortedSet;
 import java.util.function.Function;
 
 /**
- * The result of a search.
+ * The tests that {@link Suggester} proposes for an imported lab, and what its search could not cover.
  *
- * @param tests the most useful first
+ * @param tests the suggested tests, the most useful first
  * @param files their sources, by their paths
  * @param tasks the task of each file, by its path
- * @param smallest for each mutant that a test kills, by its index: the smallest test that was found for it, suggested or not
+ * @param smallest the smallest test found for each killed mutant, suggested or not, by the mutant's index
  * @param simpler the tests that are not needed, but show more simply how a submission differs
  * @param untested why nothing was generated for a method, by its signature
  * @param unexpected what methods of the reference throw, but no test of the lab expects

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** Finds a minimal test for each surviving mutant. Mutants are trusted, and share one process. */
+/** Finds a minimal test to suggest for each surviving mutant. Mutants are trusted, so they share one process. */
 final class SurvivorSearch {
 
     private final List<Suggester.Mutant> mutants;
@@ -38,7 +38,7 @@ final class SurvivorSearch {
         }
     }
 
-    /** The probes on the line of each mutant that still needs a test, or one with a more likely input. */
+    /** The coverage probes on the line of each mutant that has no test yet, or only a test with unusual input. */
     List<BitSet> targets() {
         return open().mapToObj(lines::get).toList();
     }
@@ -77,7 +77,7 @@ final class SurvivorSearch {
         return witnesses.values();
     }
 
-    /** Each mutant's answers to those tests, or to the first of them, by its index. */
+    /** Each mutant's answers to the tests, by the mutant's index. A list is shorter if the process was lost. */
     SortedMap<Integer, List<Comparison>> answers(List<Input> tests) {
         SortedMap<Integer, List<Comparison>> answers = new TreeMap<>();
         for (int mutant = 0; mutant < mutants.size(); mutant++) {

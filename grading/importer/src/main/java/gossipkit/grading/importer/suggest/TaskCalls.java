@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The members that the tests of each task call. They tell which task a new test belongs to. */
+/** Records which methods the tests of each task call, in order to assign each suggested test to a task. */
 final class TaskCalls {
 
     private final Map<String, List<Term>> byTask = new LinkedHashMap<>();
@@ -23,7 +23,7 @@ final class TaskCalls {
         return byTask.size() > 1;
     }
 
-    /** The task that calls the asserted member, and most of the others. Among equals, the one that calls least else. */
+    /** Prefers the task that calls the asserted method, then most of the test's other methods, then least else. */
     String taskOf(Sequence test) {
         List<Term> used = membersOf(test);
         Comparator<List<Term>> fit = Comparator.comparing((List<Term> called) ->

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Writes the statements of one test. */
+/** Writes the Java statements of one suggested test: the set-up calls, the last call and its assertions. */
 final class TestBody {
 
     private static final int LOOP_MIN = 4;

@@ -17,12 +17,12 @@ import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
- * How the lab's tests are written. Suggested tests follow them, and demand no more.
+ * How the lab's own tests are written. Suggested tests follow these conventions, and are no stricter.
  *
- * @param words all names in their sources
- * @param tolerance the largest that they give a floating-point result, or 0
- * @param fields those that they read
- * @param ignored what they ignore in standard output
+ * @param words all names in the sources of the tests
+ * @param tolerance the largest tolerance that a test allows for a floating-point result, or 0
+ * @param fields the fields of the reference that the tests read
+ * @param ignored the differences in standard output that the tests ignore
  */
 record TestConventions(
         JunitVersion junit, Set<String> words, double tolerance, List<Term> fields, List<Leniency> ignored) {
@@ -49,7 +49,7 @@ record TestConventions(
                 fields.add(Term.of(Term.Kind.FIELD, field.owner.replace('/', '.'))
                         .withText(field.name + "()" + field.desc));
             }
-            // The tolerance is the last argument. Only its boxing and the test's metering lie between it and the call.
+            // The tolerance is the last argument. Only boxing and step counting come between it and the call.
             if (!(next instanceof LdcInsnNode || next.getOpcode() == Opcodes.INVOKESTATIC || next.getOpcode() < 0)) {
                 lastFraction = 0;
             }

@@ -103,7 +103,7 @@ final class TestFile {
         return block.indent(4).replaceAll("(?m)^ +$", "");
     }
 
-    /** Comments a test out. JUnit 3 has no annotation for this, and a hidden check that is skipped would cost its points. */
+    /** Comments a test out, since JUnit 3 cannot disable tests, and a skipped hidden check would lose its points. */
     void disable(TestName test, String reason) {
         methods.put(test.method(), ("Disabled: " + reason + "\n" + method(test)).replaceAll("(?m)^(?=.)", "// "));
     }

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The source files for some tests: one for each task and package, since a test may call what is package-private. */
+/** Groups suggested tests into files: one per task and package, since a test may call package-private code. */
 final class TestFiles {
 
     private final Map<Place, TestFile> files = new HashMap<>();
@@ -77,19 +77,18 @@ final class TestFiles {
         return tasks;
     }
 
-    /** The texts by their paths. */
+    /** The source of each file, by its path. */
     SortedMap<String, String> sources() {
         SortedMap<String, String> sources = new TreeMap<>();
         files.values().forEach(file -> sources.put(file.path(), file.source()));
         return sources;
     }
 
-    /** The source of one test's method. */
     String method(Input test) {
         return methods.get(test);
     }
 
-    /** The tests that compile, and pass under JUnit in that process of the reference. */
+    /** The tests that compile, and that pass on the reference under JUnit in the given process. */
     List<Input> passing(CompiledSubject reference, SequenceProcess process) {
         Map<String, byte[]> classes = ReferenceCompiler.furtherTests(reference, sources());
         Set<TestName> passed = new HashSet<>();

@@ -6,7 +6,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Splits strings into the units in which they are varied and shortened. */
+/** Splits strings into characters, tokens or words, so that the fuzzer for suggested tests can vary and shrink them. */
 final class Texts {
 
     private static final Pattern TOKEN = Pattern.compile("(?s)\\p{L}+|[0-9]+|.");
@@ -29,7 +29,7 @@ final class Texts {
                 .map(word -> word.toLowerCase(Locale.ROOT));
     }
 
-    /** The text with {@code a} for each small letter of ASCII, {@code A} for each capital, and {@code 0} for each digit. */
+    /** Maps each ASCII letter to {@code a} or {@code A} by its case, and each digit to {@code 0}. */
     static String shape(String text) {
         StringBuilder shape = new StringBuilder();
         for (char next : text.toCharArray()) {

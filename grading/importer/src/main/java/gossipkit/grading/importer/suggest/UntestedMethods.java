@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.TypeInsnNode;
 
-/** Names the methods of the learners' classes for which the search has generated nothing, and says why. */
+/** Lists the methods of the reference for which no test could be suggested, each with the reason. */
 final class UntestedMethods {
 
     private final Examples examples;
@@ -50,7 +50,7 @@ final class UntestedMethods {
         return reasons;
     }
 
-    /** Sentences on the exceptions that no test expects, as far as the reference's own code makes such exceptions. */
+    /** A sentence for each exception that a method threw, the reference's own code creates, and no test expects. */
     SortedSet<String> unexpectedExceptions(CompiledSubject reference) {
         Set<String> made = Constants.instructions(reference.classes().values())
                 .filter(instruction -> instruction.getOpcode() == Opcodes.NEW)

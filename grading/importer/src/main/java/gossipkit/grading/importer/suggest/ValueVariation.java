@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.objectweb.asm.Type;
 
-/** Makes one small change to an argument, with material from the tests and from the reference's constants. */
+/** The fuzzer's step for values: changes one argument slightly, using values from the tests and the reference. */
 final class ValueVariation {
 
     private static final int SMALL = 12;

@@ -1,5 +1,5 @@
 /**
- * Suggests tests for an imported lab by differential testing: it varies the calls of the lab's tests, and keeps few on which
- * mutants or submissions differ from the reference. {@code Suggester} has the whole pipeline.
+ * Suggests tests for an imported lab by differential testing. It varies the calls of the lab's tests, and keeps a few
+ * on which mutants or submissions differ from the reference. Start reading at {@link Suggester}.
  */
 package gossipkit.grading.importer.suggest;

@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What a course changes in one lab, and what follows from that, for its instructor.
+ * Describes for {@code kit course check} what a course changes in one lab, and what follows from the changes.
  *
- * @param lab as the course sets it
- * @param card as the kit has it
+ * @param lab the lab with the course's settings
+ * @param card the same lab as its lab.yaml defines it, without those settings
  */
 public record CourseSummary(Lab lab, Lab card) {
 
-    /** The settings that differ from the card, and the hidden or added checks, a line each. */
+    /** The settings that differ from lab.yaml, and the hidden or added checks, a line each. */
     public List<String> changes() {
         List<String> lines = new ArrayList<>();
         if (ActiveCourse.owns(lab.id())) {
@@ -62,7 +62,7 @@ public record CourseSummary(Lab lab, Lab card) {
         return lines;
     }
 
-    /** What {@code rules: false} does that its instructor is unlikely to want, a sentence each. */
+    /** Effects of {@code rules: false} that the instructor probably does not want, a sentence each. */
     public List<String> warnings() {
         List<String> lines = new ArrayList<>();
         if (lab.terms().rules()) {
@@ -93,7 +93,7 @@ public record CourseSummary(Lab lab, Lab card) {
         return check.hidden() || ActiveCourse.adds(lab.id(), check.type());
     }
 
-    /** What an instructor may not expect of these settings, a sentence each. */
+    /** Side effects of the course's settings that may surprise the instructor, a sentence each. */
     public List<String> consequences() {
         List<String> lines = new ArrayList<>();
         for (Item item : dropped()) {

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.apache.commons.io.FilenameUtils;
 
 /**
- * Something that the author of a lab has to change.
+ * A problem that the author of a lab or course has to fix, with its place. {@code kit verify} lists these.
  *
  * @param file the file or folder to change
  * @param line from 1; 0 if no single line is to blame
@@ -17,12 +17,11 @@ import org.apache.commons.io.FilenameUtils;
  */
 public record Flaw(Path file, int line, String text) {
 
-    /** A flaw of the whole file. */
     public Flaw(Path file, String text) {
         this(file, 0, text);
     }
 
-    /** The errors of a file, or of the files in a folder. Indented lines only quote the source. */
+    /** Converts the errors of a file or folder to flaws. Skips indented lines, which only quote the source. */
     public static List<Flaw> of(Path place, List<SourceError> errors) {
         return errors.stream()
                 .flatMap(error -> {

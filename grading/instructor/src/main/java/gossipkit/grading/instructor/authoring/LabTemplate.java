@@ -19,7 +19,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The files of a new lab, with {@code @lab@} for its name, {@code @Lab@} for its interface and {@code @Class@}. */
+/**
+ * The templates from which an author's new lab is generated. Their placeholders are {@code @lab@} for the lab's name,
+ * {@code @Lab@} for its interface and {@code @Class@} for the learner's class.
+ */
 public enum LabTemplate {
     /** The learner's class is a plain object. */
     DATA,
@@ -50,7 +53,7 @@ public enum LabTemplate {
         return files;
     }
 
-    /** Where the lab's own packages stand among the others depends on its name. */
+    /** Sorts the imports again, because their order depends on the lab's name. */
     private static String withSortedImports(String text) {
         return IMPORTS.matcher(text)
                 .replaceAll(imports -> imports.group()

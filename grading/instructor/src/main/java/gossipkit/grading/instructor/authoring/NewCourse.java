@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Writes a course that changes nothing yet, with comments that say what it can change. */
+/** Writes the folder for {@code kit course new}: default settings, with comments on what can be changed. */
 public final class NewCourse {
 
     private NewCourse() {}

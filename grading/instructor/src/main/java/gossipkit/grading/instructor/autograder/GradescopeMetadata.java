@@ -22,12 +22,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Gradescope's {@code submission_metadata.json}. */
+/** Reads Gradescope's {@code submission_metadata.json}, to scale an upload's mark and count its late days. */
 record GradescopeMetadata(JsonNode root) {
 
     private static final int DECIMALS = 6;
 
-    /** A trial outside Gradescope has no such file. Only a course with a late policy needs it. */
+    /** A missing file counts as empty, as in a trial outside Gradescope. Only a late policy needs the file. */
     static GradescopeMetadata read(Path file) {
         try {
             return new GradescopeMetadata(
@@ -37,7 +37,7 @@ record GradescopeMetadata(JsonNode root) {
         }
     }
 
-    /** A mark in the points of the assignment, without those of its manual questions. */
+    /** Converts a mark to the assignment's points on Gradescope, not counting manually graded questions. */
     double scale(Points mark, MarkCoverage coverage) {
         if (coverage.points() == 0) {
             return 0;

@@ -48,7 +48,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Grades an upload, and writes its reports and {@code mark.txt}. Only the scripts of packages have this command. */
+/** The command with which an autograder package grades one upload, and writes its reports and mark. */
 @Command(name = "mark", hidden = true)
 public final class MarkCommand extends Subcommand implements MoreCommands {
 

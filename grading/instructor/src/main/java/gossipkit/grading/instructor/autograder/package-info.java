@@ -1,2 +1,2 @@
-/** Marks one upload inside the package for a platform. */
+/** Marks one upload inside the autograder package that runs on a platform such as Gradescope. */
 package gossipkit.grading.instructor.autograder;

@@ -8,7 +8,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Keeps other batches out of a folder of results. */
+/** A file lock that keeps two batches from writing to the same results folder. */
 public final class BatchLock implements AutoCloseable {
 
     private final Path out;
@@ -20,7 +20,7 @@ public final class BatchLock implements AutoCloseable {
         this.lockFile = lock(out);
     }
 
-    /** The system forgets the lock when this process ends, however it does. */
+    /** The operating system releases the lock when this process ends, even after a crash. */
     private static FileChannel lock(Path out) {
         try {
             FileChannel file =

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds a learner's work in all that a clone holds, checked out or not. */
+/** Searches all branches of a submitted git clone for the learner's work, checked out or not. */
 final class Branches {
 
     private final GitHistory git;
@@ -41,7 +41,7 @@ final class Branches {
         return places.get(commit);
     }
 
-    /** The learner's last change of the code before the end, unless it led to the code with that hash. */
+    /** The commit with the learner's last code change before {@code end}; empty if its code has that hash. */
     Optional<Commit> newestOtherThan(String hash, Instant end) throws IOException {
         List<Commit> same = new ArrayList<>();
         List<Commit> others = new ArrayList<>();
@@ -73,7 +73,7 @@ final class Branches {
         return Optional.empty();
     }
 
-    /** The last commit of each branch before the end, without those that another one continues. */
+    /** The last commit of each branch before {@code end}, except ancestors of another such commit. */
     private List<Commit> tipsAt(Instant end) throws IOException {
         List<Commit> found = new ArrayList<>();
         List<Commit> parents = new ArrayList<>();

@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Where a submission has its git repository. */
+/** Tells whether a submission is a git clone, and finds the folder of its repository. */
 final class CloneFolder {
 
     private CloneFolder() {}
 
     /**
-     * The lab's clone in a folder that holds only clones, as RepoBee's {@code TEAM/TEAM-ASSIGNMENT}. Of several, it is the
-     * only one that is named after the lab, or else the only one with its code.
+     * Picks the lab's clone in a folder that holds only clones, such as RepoBee's {@code TEAM/TEAM-ASSIGNMENT}. Among
+     * several, picks the only clone named after the lab, or else the only clone with the lab's code.
      */
     static Optional<Submission> inside(Submission one, String lab, GradedCode code) {
         if (!isFolder(one) || isClone(one)) {
@@ -53,7 +53,7 @@ final class CloneFolder {
         return isFolder(one) && Files.exists(one.path().resolve(".git"), LinkOption.NOFOLLOW_LINKS) || isBare(one);
     }
 
-    /** Whether it is a repository without a working tree, as after {@code --bare} or {@code --no-checkout}. */
+    /** Whether the submission has no working tree, as after {@code --bare} or {@code --no-checkout}. */
     static boolean isBare(Submission one) {
         Path git = gitFolderOf(one);
         return isFolder(one)

@@ -13,15 +13,15 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
-/** Lists a clone in which another commit, or another date, could count. */
+/** Adds notices for a submitted git clone in which the instructor might count another commit or hand-in date. */
 record CloneNotices(Clone repository, DueTime due, GitHistory git, CodeHistory history) {
 
     private static final String UNSHALLOW = "run git fetch --unshallow in it";
 
-    /** Checking the commit out would break the next pull, and hide the next lab's work. */
+    /** Does not advise a checkout, which would break the next pull and hide the next lab's work. */
     private static final String SET_MARK = "enter the other mark as mark in --adjust";
 
-    /** For a clone whose latest code is graded, at the time of that commit. */
+    /** Adds the notices for a clone whose latest code is graded. That commit gives the hand-in time. */
     void checkLatest(Commit graded) throws IOException {
         try {
             boolean isLate = due.lateDays(graded.time()) > 0;
@@ -64,7 +64,7 @@ record CloneNotices(Clone repository, DueTime due, GitHistory git, CodeHistory h
         }
     }
 
-    /** @param punctual the last commits before the due time that were merged, of which the first is graded */
+    /** @param punctual the last on-time commit of each merged branch; the first in the list is graded */
     void checkAtDueTime(List<Commit> punctual) throws IOException {
         String hash = punctual.isEmpty() ? GradedCode.NONE : history.codeOf(punctual.get(0));
         if (punctual.size() > 1) {
@@ -92,7 +92,7 @@ record CloneNotices(Clone repository, DueTime due, GitHistory git, CodeHistory h
         }
     }
 
-    /** Lists the first of those late commits that was written on time and changes the code. */
+    /** Adds a notice for the first of the late commits that was written on time and changes the code. */
     void checkRebased(List<Commit> later) throws IOException {
         for (Commit commit : later) {
             if (!commit.isByKit() && commit.written().isBefore(due.end()) && history.changesCode(commit)) {
@@ -109,8 +109,8 @@ record CloneNotices(Clone repository, DueTime due, GitHistory git, CodeHistory h
     }
 
     /**
-     * @param without what would be graded if the late commit were the instructor's
-     * @param wasPulledOver whether a pull of the update replaced that work, which must not cost the learner its mark
+     * @param without the commit that would be graded if the late commit were the instructor's
+     * @param wasPulledOver whether pulling the handout's update replaced that work, which must not lower the mark
      */
     void precedesUpdate(Commit late, Commit without, boolean wasPulledOver) throws IOException {
         String text = "the graded code is from " + due.text(late) + ", after the deadline and before an update."
@@ -118,7 +118,7 @@ record CloneNotices(Clone repository, DueTime due, GitHistory git, CodeHistory h
         doubtOrigin(text, without, wasPulledOver);
     }
 
-    /** @param without what would be graded if the shared commit were the instructor's */
+    /** @param without the commit that would be graded if the shared commit were the instructor's */
     void shared(Commit origin, Commit without) throws IOException {
         String text = "the graded code is from " + due.text(origin) + ", which another clone has too."
                 + " The kit cannot tell who wrote it, so the code counts as the learner's";
@@ -143,7 +143,7 @@ record CloneNotices(Clone repository, DueTime due, GitHistory git, CodeHistory h
                 "look through the clone's branches, and set mark in --adjust");
     }
 
-    /** Returns whether the commit was written earlier than it counts. */
+    /** Adds notices on a late commit's date. Returns whether its author date would give fewer late days. */
     private boolean checkLateDate(Commit commit) {
         boolean isRedated = due.lateDays(commit.written()) < due.lateDays(commit.time());
         if (isRedated) {
@@ -160,7 +160,7 @@ record CloneNotices(Clone repository, DueTime due, GitHistory git, CodeHistory h
         return isRedated;
     }
 
-    /** Once the squashed branch is deleted, only the commit's subject tells of it. */
+    /** Adds a notice on a squash merge. If the branch was deleted, only the commit's subject reveals it. */
     private void checkSquash(Commit late, Optional<Commit> punctual) {
         if (punctual.isPresent()) {
             date(

@@ -18,10 +18,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import org.eclipse.jgit.lib.ObjectId;
 
-/** The hand-ins in a git history: which graded code each commit has, and since when. */
+/** Finds the hash of the graded code in each commit of a submitted clone, and the commit that introduced that code. */
 final class CodeHistory {
 
-    /** A source that is new is parsed and stays in memory, so each of its bytes is charged this many times. */
+    /** A new source is parsed and stays in memory, so each byte counts this often against the work limit. */
     private static final int WORK_PER_NEW_BYTE = 40;
 
     /** An archive is unpacked in another process, for each commit again. */
@@ -46,8 +46,8 @@ final class CodeHistory {
     }
 
     /**
-     * The earliest commit with that code, or any such commit before the end. All of those are on time, and the newest is
-     * usually the only one that has to be read.
+     * Finds the commit that dates the code with that hash: the newest before {@code end}, or else the earliest. Any
+     * commit before {@code end} is on time, so usually only one has to be read.
      */
     Optional<Commit> handInOf(String hash, Instant end, GitHistory.Condition counts) throws IOException {
         List<Commit> all = new ArrayList<>(ancestorsOf(git.head()));
@@ -121,7 +121,7 @@ final class CodeHistory {
         return files;
     }
 
-    /** The commit from which that one has inherited its code, or itself. */
+    /** The oldest ancestor from which the commit has inherited its code unchanged, or the commit itself. */
     Commit originOf(Commit commit) throws IOException {
         List<Commit> heirs = new ArrayList<>();
         Commit oldest = commit;

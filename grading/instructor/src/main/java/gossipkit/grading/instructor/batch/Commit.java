@@ -8,9 +8,9 @@ import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.revwalk.RevCommit;
 
 /**
- * A commit of a clone.
+ * A commit of a submitted git clone, with the dates from which a batch decides lateness.
  *
- * @param time the latest committer date of this commit and its ancestors, since it cannot be older than they are
+ * @param time the latest committer date of this commit and its ancestors, since no commit precedes its parents
  * @param written the author date, which a rebase keeps while it renews {@code time}
  */
 record Commit(ObjectId id, ObjectId tree, Instant time, Instant written, List<ObjectId> parents, Kind kind) {
@@ -22,7 +22,7 @@ record Commit(ObjectId id, ObjectId tree, Instant time, Instant written, List<Ob
         PLAIN,
         SQUASH,
         BY_KIT,
-        /** Its own date is before a parent's. */
+        /** The commit's own date is before a parent's. */
         MISDATED
     }
 
@@ -49,7 +49,7 @@ record Commit(ObjectId id, ObjectId tree, Instant time, Instant written, List<Ob
         return parents.isEmpty() || isByKit() && parents.size() == 1;
     }
 
-    /** Whether a person has made it, after the starter. */
+    /** Whether a person made this commit, after the starter. */
     boolean isEdit() {
         return !isByKit() && !isStarter();
     }

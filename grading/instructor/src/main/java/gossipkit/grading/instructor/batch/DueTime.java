@@ -13,9 +13,9 @@ import java.time.ZoneOffset;
 import java.util.Optional;
 
 /**
- * Measures commits against a due time, by the clock of the deadline's time zone.
+ * One submission's due time. Computes how late a commit is, in the time zone of the course's deadline.
  *
- * @param lastMinute empty if nothing is late
+ * @param lastMinute the last minute that is on time; empty if no work can be late
  */
 record DueTime(CourseTerms course, Optional<LocalDateTime> lastMinute) {
 

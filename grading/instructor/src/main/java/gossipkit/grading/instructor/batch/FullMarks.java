@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** Collects the submissions that a batch gives all points, in place of writing their reports. */
+/** Collects the submissions that get all points in a batch, for {@code kit report --suggest}. Writes no reports. */
 public final class FullMarks implements Pipeline.Reports {
 
     private final Lab lab;

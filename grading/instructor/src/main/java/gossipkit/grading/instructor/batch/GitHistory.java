@@ -35,7 +35,7 @@ import org.eclipse.jgit.util.FS;
 import org.eclipse.jgit.util.SystemReader;
 
 /**
- * The commits of an untrusted clone. Only its objects and its refs are read. JGit's {@code Repository} is not
+ * Reads the commits of an untrusted clone for a batch, from its objects and refs only. JGit's {@code Repository} is not
  * used, since it loads the clone's configuration and follows it to other files.
  */
 final class GitHistory implements AutoCloseable {
@@ -70,7 +70,7 @@ final class GitHistory implements AutoCloseable {
         }
     }
 
-    /** A question about a commit, whose answer may have to be read. */
+    /** A predicate on commits that may read the repository. */
     interface Condition {
         boolean test(Commit commit) throws IOException;
     }
@@ -89,7 +89,7 @@ final class GitHistory implements AutoCloseable {
         this.reader = objects.newReader();
     }
 
-    /** JGit would wait for ever on a pipe among the objects. Elsewhere only regular files are read, so a socket is safe. */
+    /** JGit would block on a named pipe among the objects. Elsewhere, only regular files are ever read. */
     private boolean isUnsafe(Path path, BasicFileAttributes file) {
         return file.isSymbolicLink()
                 ? !path.startsWith(git.resolve("hooks"))
@@ -140,7 +140,7 @@ final class GitHistory implements AutoCloseable {
         return parents;
     }
 
-    /** Those commits and all before them. */
+    /** The given commits and all their ancestors. */
     Set<Commit> ancestorsOf(Collection<Commit> from) throws IOException {
         return walk(from, any -> false);
     }
@@ -152,7 +152,7 @@ final class GitHistory implements AutoCloseable {
         return found;
     }
 
-    /** Those commits and their ancestors, depth first and first parents first. The walk does not go past a last one. */
+    /** The commits and their ancestors, depth first, first parents first. Stops where {@code isLast} holds. */
     Set<Commit> walk(Collection<Commit> from, Condition isLast) throws IOException {
         Set<Commit> seen = new LinkedHashSet<>();
         Deque<Commit> open = new ArrayDeque<>(from);
@@ -167,7 +167,7 @@ final class GitHistory implements AutoCloseable {
         return seen;
     }
 
-    /** Dates the ancestors first. A history can be deeper than the stack. */
+    /** Reads a commit after its ancestors, whose dates it needs. Recursion could overflow the stack. */
     private Commit commit(ObjectId id) throws IOException {
         Map<ObjectId, Commit> undated = new HashMap<>();
         Deque<ObjectId> open = new ArrayDeque<>(List.of(id));
@@ -211,7 +211,7 @@ final class GitHistory implements AutoCloseable {
         }
     }
 
-    /** The content of each file by its path, without what tools leave behind. A link named like Java has none. */
+    /** The blob of each file by its path, without tools' leftovers. A link named {@code *.java} has no blob. */
     SortedMap<String, Optional<ObjectId>> filesOf(Commit commit) throws IOException {
         SortedMap<String, Optional<ObjectId>> files = new TreeMap<>();
         try (TreeWalk walk = new TreeWalk(reader)) {
@@ -248,7 +248,7 @@ final class GitHistory implements AutoCloseable {
         }
     }
 
-    /** JGit reports much damage by unchecked exceptions, so these count too where it reads. */
+    /** Explains a failure to read. JGit often reports a damaged repository by an unchecked exception. */
     private UnusableException damaged(Exception failure) {
         if (failure instanceof MissingObjectException) {
             if (Files.exists(git.resolve("objects/info/alternates"))) {

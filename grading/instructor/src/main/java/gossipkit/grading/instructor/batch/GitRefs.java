@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eclipse.jgit.lib.ObjectId;
 
-/** The names that an untrusted clone has for its commits. The folder must be free of links. */
+/** Reads HEAD, the branches and the reflogs of an untrusted clone. The caller must rule out symbolic links. */
 final class GitRefs {
 
     private static final int FILES_MAX = 2_000;
@@ -71,7 +71,7 @@ final class GitRefs {
                 .orElseThrow(() -> new UnusableException("is empty: its branch has no commit"));
     }
 
-    /** What branches point to, what was last fetched, and what branches once pointed to, each with its place in words. */
+    /** Maps the ids of branch tips, fetched commits and former tips to a phrase that says where each is. */
     Map<String, String> places() throws IOException {
         Map<String, String> branches = new TreeMap<>();
         PACKED.matcher(text(git.resolve("packed-refs")))
@@ -88,7 +88,7 @@ final class GitRefs {
                 branches.put(branch.group(1), id);
             }
         });
-        // The ids stay text: made-up ones can all have the same hash code as an ObjectId, which makes a map slow.
+        // The keys are strings: forged ObjectIds could all have one hash code, which makes a map slow.
         Map<String, String> places = new LinkedHashMap<>();
         branches.forEach((name, id) -> add(id, "on the branch " + Harmless.name(name), places));
         // A pull from a URL, which is how RepoBee clones, leaves no remote branch.

@@ -19,7 +19,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Chooses the code and the time of each submission together: from its commits, its attempts, or the worksheet.
+ * Chooses which version of each submission a batch grades, and its hand-in time: from git commits, upload attempts or
+ * the platform's worksheet.
  *
  * @param atDeadline whether a clone is graded as it was at its due time
  */
@@ -28,7 +29,7 @@ public record HandInReader(BatchOrder order, boolean atDeadline, Unpacked unpack
     /**
      * Tells the gradebook when each submission was handed in, and returns what is to be graded.
      *
-     * @param gradebook has the extensions already
+     * @param gradebook must already have the deadline extensions
      * @throws UsageError if a deadline with a time zone is needed and missing
      */
     public Submissions read(Submissions found, Gradebook gradebook) {
@@ -94,7 +95,7 @@ public record HandInReader(BatchOrder order, boolean atDeadline, Unpacked unpack
         return one;
     }
 
-    /** Only commits need a real time zone, and the machine's is never taken. */
+    /** Whether a time zone is needed to date commits, but missing. The machine's zone is never used. */
     private boolean lacksZone() {
         CourseTerms course = order.lab().terms();
         return (atDeadline || course.late().isPresent())

@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The handout's part of a clone's history: the kit's commits, and those before an update that many clones have. */
+/** Tells which commits of a learner's clone came from the handout or its updates, and not from the learner. */
 final class HandoutCommits {
 
     /** Fewer clones with the same commit may be those of partners. */
@@ -33,7 +33,7 @@ final class HandoutCommits {
         return hasPulledCode(commit) && !isLearnersDespiteUpdate(commit);
     }
 
-    /** Whether the commit's code precedes an update, and counts as the learner's all the same. */
+    /** Whether the commit's code precedes a handout update, but still counts as the learner's. */
     boolean isLearnersDespiteUpdate(Commit commit) throws IOException {
         if (hasOnlyStarters || !hasPulledCode(commit)) {
             return false;

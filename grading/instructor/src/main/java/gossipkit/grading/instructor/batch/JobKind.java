@@ -12,16 +12,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What a batch grades of each submission: the lab's class, or the learner's own tests.
+ * What a batch grades of each submission: the learner's code, or the learner's own tests.
  *
- * @param mutants for tests, the hash of the implementations that they run on; empty for classes
+ * @param mutants when grading tests, the hash of the implementations that they run on; empty when grading code
  */
 public record JobKind(Lab lab, Optional<String> mutants) {
 
-    /** Bounds the search among the subsets of the dropped items. */
+    /** Bounds the search among the subsets of the dropped tasks. */
     private static final int DROPPED_MAX = 10;
 
-    /** The lab's class, by the checks. */
+    /** The kind that runs the lab's checks on the learner's code. */
     public static JobKind classes(Lab lab) {
         return new JobKind(lab, Optional.empty());
     }
@@ -45,7 +45,7 @@ public record JobKind(Lab lab, Optional<String> mutants) {
         return List.copyOf(lab.terms().dropped());
     }
 
-    /** The hashes that those sources had in batches which dropped only some of these items, or none. */
+    /** The hashes of the same files in batches that dropped only some of the dropped tasks, or none. */
     Stream<String> widerHashes(String files) {
         List<String> dropped = dropped();
         return IntStream.range(0, mutants.isPresent() ? 0 : (1 << Math.min(dropped.size(), DROPPED_MAX)) - 1)

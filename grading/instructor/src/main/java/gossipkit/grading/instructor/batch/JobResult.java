@@ -2,7 +2,7 @@ package gossipkit.grading.instructor.batch;
 
 import java.util.Optional;
 
-/** What a worker makes of a job. It is a record, so that it can be sent and kept as JSON. */
+/** The result of grading one job of a batch. Implementations are records, to be sent and cached as JSON. */
 public sealed interface JobResult permits TimedReport, TestsGrade {
 
     /** Why the grader itself failed, if it did. */

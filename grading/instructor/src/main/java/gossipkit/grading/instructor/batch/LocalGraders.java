@@ -16,10 +16,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Grades on this machine, in a pool of {@link BatchWorker}s. */
+/** Grades the jobs of a batch on this machine, in a pool of {@link BatchWorker} processes. */
 public final class LocalGraders implements Graders, AutoCloseable {
 
-    /** A submission's own limits end every grade within minutes of computing; on a loaded machine that may be long. */
+    /** Generous, since a grade needs at most minutes of CPU time but may wait long on a loaded machine. */
     public static final Duration LIMIT = Duration.ofHours(1);
 
     private static final int ATTEMPTS = 2;
@@ -31,7 +31,7 @@ public final class LocalGraders implements Graders, AutoCloseable {
 
     /**
      * @param command the command line of a worker that uses that folder for its temporary files
-     * @param limit what one submission may take by the clock before its worker counts as stuck
+     * @param limit the wall-clock time for one submission, after which its worker counts as stuck
      * @param interrupted told if this process ends early, once all workers are gone
      */
     public LocalGraders(Function<Path, List<String>> command, int size, Duration limit, Runnable interrupted) {
@@ -66,8 +66,8 @@ public final class LocalGraders implements Graders, AutoCloseable {
     /**
      * Grades a job of the queue.
      *
-     * @throws GraderFault if the grader failed. That process is replaced, since it would not notice a repaired machine
-     * @throws Ungradable if two workers died of the submission
+     * @throws GraderFault if the grader failed. The worker is replaced, since it would not notice a repair
+     * @throws Ungradable if two workers died while grading the submission
      */
     JobResult grade(SeededRequest request) throws Ungradable {
         return attempt(worker -> {

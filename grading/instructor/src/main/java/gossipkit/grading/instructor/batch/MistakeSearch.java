@@ -22,15 +22,15 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Finds out which checks the mutants fail, for one class report. It starts from the {@link FailureRecord}, and grades
- * the mutants that are missing there.
+ * Finds out which checks each mutant fails, so that the cohort report can match submissions to mutants. It starts from
+ * the {@link FailureRecord}, and grades the mutants that are missing there.
  *
- * <p>With another seed than the record's, a mutant often fails a check more or less. So if a submission fails the checks
- * of no mutant, the nearest mutants run the checks in which they differ from it, with the seed of the batch.
+ * <p>With a seed other than the record's, a mutant often fails slightly different checks. So if a submission matches no
+ * mutant, the nearest mutants rerun the differing checks with the batch's seed.
  */
 public final class MistakeSearch {
 
-    /** One failed check more than in the record makes 50 % of a mutant that had only one. */
+    /** The least similarity for a rerun. A mutant with one failed check is 50 % like a submission with two. */
     private static final int CANDIDATE_PERCENT_MIN = 50;
 
     private static final int CANDIDATES_MAX = 3;
@@ -43,10 +43,10 @@ public final class MistakeSearch {
     private final Map<KnownMutant, List<String>> failed = new HashMap<>();
 
     /**
-     * @param mutants those of the exercise itself
+     * @param mutants the lab's mutants, without those of the bonus
      * @param committed the file of the lab's record
-     * @param seed that of the batch
-     * @param folder for what later calls need not find out again
+     * @param seed the seed of the batch
+     * @param folder where results are cached for later calls
      */
     public MistakeSearch(List<KnownMutant> mutants, MutantRun run, Path committed, Seed seed, Path folder) {
         this.mutants = mutants;
@@ -60,7 +60,7 @@ public final class MistakeSearch {
      * The mutants, with the checks that they fail. A mutant that is far from all submissions may be left out.
      *
      * @param failures for each submission, the ids of the checks that it fails, in the catalogue's order
-     * @param terms the checks and mutants of its dropped tasks are left out
+     * @param terms the course's settings; checks and mutants of dropped tasks are left out
      * @param progress told about each mutant that is graded, and each submission that is compared
      * @param beforeGrading told once what is about to be graded, if anything
      * @throws gossipkit.grading.core.base.GraderFault if a mutant cannot be graded
@@ -148,7 +148,7 @@ public final class MistakeSearch {
         return Likeness.percent(submission, failed.get(mutant));
     }
 
-    /** The check of determinism judges the calls of all others, so it cannot run without them. */
+    /** The checks in only one list, or all checks if the determinism check, which needs them, is among those. */
     private List<CheckInfo> differences(List<String> some, List<String> others) {
         List<CheckInfo> different = all().stream()
                 .filter(check -> some.contains(check.id()) != others.contains(check.id()))

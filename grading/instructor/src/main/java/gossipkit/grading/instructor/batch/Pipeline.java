@@ -18,23 +18,22 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * What every batch does, whatever it grades: it makes one job of identical submissions, uses the grades that an earlier
- * call has kept, gives the other jobs to graders, and keeps their results.
+ * Runs a batch of code or of tests: it makes one job of identical submissions, reuses cached grades, gives the other
+ * jobs to graders, and caches their results.
  */
 public final class Pipeline implements AutoCloseable {
 
     /** Writes the reports of each submission as soon as there is a result, from whichever thread it comes. */
     public interface Reports {
 
-        /** What is graded of each submission. */
         JobKind kind();
 
-        /** Those files of it are graded. */
+        /** Called with the files of the submission that will be graded. */
         default void found(Submission submission, SubjectSources sources) {}
 
         Grade write(Submission submission, JobResult result);
 
-        /** @param wasRead whether the files that were {@link #found} are still its files */
+        /** @param wasRead whether the files passed to {@link #found} still belong to the submission */
         void write(Submission submission, Ungradable why, boolean wasRead);
 
         /** Writes the files on the whole cohort, once each submission has its report. */
@@ -59,10 +58,10 @@ public final class Pipeline implements AutoCloseable {
     private BatchProgress progress;
 
     /**
-     * Locks the folder for results until it is closed.
+     * Locks the results folder until this pipeline is closed.
      *
      * @param listener told whenever a submission has its report
-     * @param notices told what the user should know, such as why a kept grade cannot be used
+     * @param notices told what the user should know, such as why a cached grade cannot be used
      */
     public Pipeline(BatchOrder order, Reports reports, Consumer<BatchProgress> listener, Consumer<String> notices) {
         this.order = order;
@@ -97,7 +96,7 @@ public final class Pipeline implements AutoCloseable {
         return new BatchResult(grades, open.size());
     }
 
-    /** One job for all submissions that are identical; a submission that cannot be read has its report already. */
+    /** Makes one job of each group of identical submissions, and reports unreadable submissions at once. */
     private Collection<Job> jobs(JobKind kind, List<Submission> submissions) {
         String suite = Fingerprint.ofSuite(kind.lab().id(), true);
         Map<GradeKey, Job> jobs = new LinkedHashMap<>();
@@ -115,12 +114,12 @@ public final class Pipeline implements AutoCloseable {
         return jobs.values();
     }
 
-    /** A cached grade of that job with other hidden checks, whose other results are still true. */
+    /** A cached grade of the job that differs only in its hidden checks, so its other results still hold. */
     Optional<TimedReport> findReusable(Job job) {
         return store.findReusable(job);
     }
 
-    /** Keeps a job's result, and writes its reports. */
+    /** Caches a job's result, and writes its reports. */
     public void graded(Job job, JobResult result) {
         if (result.graderFault().isEmpty()) {
             store.keep(job.key(), result);
@@ -138,7 +137,6 @@ public final class Pipeline implements AutoCloseable {
         }
     }
 
-    /** Tells the user something, in a line. */
     void notice(String text) {
         notices.accept(text);
     }

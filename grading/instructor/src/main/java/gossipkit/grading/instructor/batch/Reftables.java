@@ -19,7 +19,7 @@ import org.eclipse.jgit.lib.Constants;
 import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.lib.Ref;
 
-/** Reads untrusted reftables, and gives refs and reflogs as git's text files would have them. */
+/** Reads an untrusted clone's reftables, git's binary storage for refs. Returns refs and reflogs as text. */
 final class Reftables {
 
     /** Roughly the memory that a record takes beside its name. */
@@ -74,8 +74,8 @@ final class Reftables {
     }
 
     /**
-     * The old and the new id of each move of a branch. JGit cannot read the logs: it takes git's time zone 1100 for
-     * minutes, and refuses it. A damaged log is skipped like a damaged line of text, since no mark needs a log.
+     * The old and the new commit id of each move of a branch. JGit cannot read these logs: it misreads a time zone such
+     * as 1100 as minutes, and rejects it. A damaged log is skipped, since no mark needs a log.
      */
     Collection<String> branchLogs() throws IOException {
         Map<String, String> moves = new TreeMap<>();

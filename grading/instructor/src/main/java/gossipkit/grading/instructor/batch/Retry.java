@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Repeats work on the database while its server is away, as during a restart. */
+/** Retries work on the database of the grading queue while its server is down, as during a restart. */
 public final class Retry {
 
     static final Duration OUTAGE_MAX = Duration.ofMinutes(5);
@@ -22,7 +22,7 @@ public final class Retry {
     private final Duration outageMax;
     private final Consumer<String> notices;
 
-    /** Work that does no harm if it is done twice. */
+    /** Must be idempotent. */
     @FunctionalInterface
     public interface Work {
         void run() throws SQLException;
@@ -65,7 +65,7 @@ public final class Retry {
         } catch (SQLException e) {
             requireOutage(e);
         } catch (RuntimeException e) {
-            // The scheduler wraps what the database says.
+            // The scheduler library wraps the database's exceptions.
             if (!(e.getCause() instanceof SQLException refusal)) {
                 throw e;
             }

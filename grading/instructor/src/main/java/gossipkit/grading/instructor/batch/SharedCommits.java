@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.commons.io.function.IOFunction;
 
-/** Which clones of a batch have a commit. */
+/** Records which clones of a batch have each commit, to tell a learner's own commits from shared ones. */
 final class SharedCommits {
 
-    /** Older commits of a clone get no holder, so that a few huge histories do not fill the memory. */
+    /** The most commits of one walk whose holder is recorded, so that huge histories do not fill the memory. */
     private static final int COMMITS_MAX = 20_000;
 
-    // The keys are text, which keeps a map fast even if made-up keys all have one hash code.
+    // The keys are strings, which keeps a map fast even if forged ids all have one hash code.
     private final Map<String, Integer> clonesByCommit = new HashMap<>();
     private final Map<String, Set<String>> holdersByCommit = new HashMap<>();
 

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Keeps the reports of earlier batches from being taken for results of this one. Nothing is deleted. */
+/** Moves earlier batches' reports aside in a results folder, so that nobody takes them for current results. */
 final class StaleReports {
 
     private static final String ASIDE = "earlier-reports";
@@ -44,7 +44,7 @@ final class StaleReports {
         }
     }
 
-    /** Some file systems take names that differ in case for the same. */
+    /** Whether the folder has one of the names. Some file systems ignore case. */
     private static boolean isAmong(Path folder, List<String> names) throws IOException {
         for (String name : names) {
             if (name.equalsIgnoreCase(folder.getFileName().toString())

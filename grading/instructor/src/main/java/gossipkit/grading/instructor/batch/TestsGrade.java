@@ -7,15 +7,14 @@ import gossipkit.grading.core.submission.Ungradable;
 import java.util.Optional;
 
 /**
- * What came of a learner's own tests. Points are no part of it: what a mutant is worth may change.
+ * The result of running a learner's own tests in a batch. It has no points, since a mutant's worth may change.
  *
- * @param reason why they were not graded
- * @param isolation where they ran
+ * @param reason why the tests were not graded
+ * @param isolation where the tests ran
  */
 public record TestsGrade(Verdict verdict, Optional<String> reason, Isolation isolation, TestResults results)
         implements JobResult {
 
-    /** The grade of tests that could not be graded. */
     public static TestsGrade of(Ungradable why, Isolation isolation) {
         return new TestsGrade(why.verdict(), Optional.of(why.reason()), isolation, TestResults.NONE);
     }

@@ -34,7 +34,7 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import org.apache.commons.io.IOUtils;
 
-/** The temporary copies that a batch grades: the files of a downloaded zip. */
+/** Unpacks a platform's zip of submissions into a temporary folder for a batch. Closing deletes the folder. */
 public final class Unpacked implements AutoCloseable {
 
     private static final int FILES_MAX = 500_000;
@@ -46,7 +46,6 @@ public final class Unpacked implements AutoCloseable {
     private final List<TemporaryFolder> folders = new ArrayList<>();
     private final Map<Path, String> damaged = new LinkedHashMap<>();
 
-    /** Whether that is a download that is still packed. */
     public static boolean isZip(Path path) {
         return Files.isRegularFile(path)
                 && path.toString().toLowerCase(Locale.ROOT).endsWith(".zip");
@@ -103,7 +102,7 @@ public final class Unpacked implements AutoCloseable {
         }
     }
 
-    /** A failure concerns only the submission in which it happens, unless not even that can be created. */
+    /** A failure affects only the entry's submission, unless the submission's top entry cannot be created. */
     private void extract(ZipFile zip, ZipEntry entry, Path folder) throws IOException {
         String name = entry.getName().replace('\\', '/');
         Path file = folder;
@@ -143,7 +142,7 @@ public final class Unpacked implements AutoCloseable {
         return start.flip() + end;
     }
 
-    /** Windows forbids some signs in names, and Java in the C locale all beyond ASCII. */
+    /** Replaces illegal characters: Windows forbids some, and Java in the C locale all beyond ASCII. */
     private static Path resolve(Path folder, String name) {
         try {
             return folder.resolve("./" + name).normalize();

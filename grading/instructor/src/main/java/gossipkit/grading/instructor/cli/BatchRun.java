@@ -107,7 +107,7 @@ final class BatchRun {
         return othersGraded && result.faults() == 0 ? ExitStatus.OK : ExitStatus.FAULT;
     }
 
-    /** Returns false if the grader itself failed on one of them. */
+    /** Grades the other commits that notices name. Returns false if the grader itself failed on any. */
     private boolean gradeOtherVersions(Pipeline.ScoredReports reports, Graders graders) {
         List<Submission> others = gradebook.handIns().otherCode();
         if (others.isEmpty()) {

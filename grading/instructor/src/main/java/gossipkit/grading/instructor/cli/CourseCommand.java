@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code kit course}. */
+/** {@code kit course}: creates an instructor's course folder, or checks it and lists what it changes. */
 @Command(
         name = "course",
         description = "Write or check the folder of your course: its points, deadlines, checks and mutants.",
@@ -49,7 +49,7 @@ final class CourseCommand extends Subcommand {
         return ExitStatus.OK.code();
     }
 
-    /** A course with a mistake does not get as far as any command. */
+    /** Does not validate the course: an invalid course is rejected before any command runs. */
     @Command(name = "check", description = "Read the course that --course names, and list what it changes in each lab.")
     int check() {
         CourseFolder course = ActiveCourse.folder()

@@ -27,13 +27,16 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The options that change marks or what reports reveal, as a results folder keeps them: a file for each. */
+/**
+ * Saves the batch options that change marks or what reports reveal in the results folder, one file each. A later run
+ * into that folder reuses these "kept" options unless they are given again or forgotten.
+ */
 final class KeptTerms {
 
     /** The columns of --adjust that do not count, because they were notes in release 1.2.0. */
     static final String NOTES = "notes";
 
-    /** All that a folder can keep. */
+    /** The options that a results folder can keep. */
     static final List<String> NAMES = List.of(
             "adjust",
             "anonymous",
@@ -72,7 +75,7 @@ final class KeptTerms {
     /** A leak cannot be undone, so its warning stands below all others. */
     private Optional<String> lastWarning = Optional.empty();
 
-    /** Downloads of different labs often have the same name, and so the same results folder. Each keeps its own options. */
+    /** Each lab keeps its own options, since downloads of two labs often share a name and so a results folder. */
     KeptTerms(Path out, Lab lab, Consumer<String> notices) {
         this.out = out;
         this.notices = notices;
@@ -125,7 +128,7 @@ final class KeptTerms {
         notices.accept(notice);
     }
 
-    /** Tells something now, and again after the summary. */
+    /** Shows a warning now, and again after the summary. */
     void warn(String warning) {
         warnings.add(warning);
         tell(warning);
@@ -172,7 +175,7 @@ final class KeptTerms {
         return Optional.of(table);
     }
 
-    /** Releases up to 1.4.0 kept no fitted names. A table that they accepted must not stop this run. */
+    /** Accepts the table's names as known learners. Releases up to 1.4.0 did not save which names had matched. */
     private void acceptNamesIn(Path kept, Layout layout) {
         try {
             unknownNames.addFitted(Table.read(kept, layout, warning -> {}));
@@ -222,7 +225,7 @@ final class KeptTerms {
                 .orElse(false);
     }
 
-    /** Keeps the value of an option. If it has none now, returns the one that it had before. */
+    /** Keeps the option's value if it is given. Otherwise returns the value kept from an earlier run. */
     Optional<String> omitted(String option, Optional<?> named) {
         named.ifPresent(value -> put(option, value));
         return named.isPresent() ? Optional.empty() : text(option);

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** The last run into a results folder, by any release. */
+/** The marks of the previous batch in a results folder, to show which marks the current batch changes. */
 final class LastRun {
 
     private final Lab lab;
@@ -23,7 +23,7 @@ final class LastRun {
     private final Optional<MarkRecord> marks;
     private boolean hadUnsavedTables;
 
-    /** Also gives those terms the options that an earlier release used, but did not save. */
+    /** Also adds to {@code kept} the options that an earlier release used, but did not save. */
     LastRun(Lab lab, KeptTerms kept) {
         this.lab = lab;
         this.kept = kept;
@@ -62,7 +62,7 @@ final class LastRun {
         }
     }
 
-    /** The names and ids of its learners. */
+    /** The names and ids of the last run's learners. */
     Stream<String> names() {
         return marks.stream()
                 .flatMap(last -> last.marks().stream())

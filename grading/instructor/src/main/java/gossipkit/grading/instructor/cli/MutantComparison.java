@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Gets the mutants that the class report of {@code kit batch} compares submissions with. */
+/** Finds the mutants, with their failed checks, that a batch's cohort report compares submissions with. */
 record MutantComparison(Equipment equipment, BatchOrder order, Progress progress, Consumer<String> beforeGrading) {
 
     /** @param failures the failed checks of each submission, named as in its report */
@@ -30,7 +30,7 @@ record MutantComparison(Equipment equipment, BatchOrder order, Progress progress
         } catch (UsageError none) {
             return KnownMistakes.absent(none.getMessage());
         }
-        // The whole lab, so that what is recorded or kept stays valid when a task is dropped.
+        // Uses the lab with all tasks, so that recorded and cached results stay valid when a task is dropped.
         Grader grader = equipment.outcomes(Labs.whole(order.lab().id()));
         MutantRun run = new MutantRun(equipment.subjects(), grader, order.seed().value(), 1);
         Map<String, String> names = new LearnersView(order.hiddenChecks(), true).names(run.catalogue());

@@ -13,7 +13,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code kit pit}: the last step of {@code mvn -Pmutation verify}. */
+/** {@code kit pit}: runs PIT on references and variants, as the last step of {@code mvn -Pmutation verify}. */
 @Command(name = "pit", hidden = true, description = "Run PIT where there are no current results, for kit report.")
 final class PitCommand extends Subcommand {
 

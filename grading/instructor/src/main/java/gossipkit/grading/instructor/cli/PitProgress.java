@@ -4,7 +4,7 @@ import gossipkit.grading.cli.ProgressLine;
 import gossipkit.grading.core.engine.Progress;
 import gossipkit.grading.instructor.batch.BatchProgress;
 
-/** Shows how many of PIT's mutants are done, and the time left, in the words of a batch. */
+/** Shows how many of PIT's mutants are done, and the time left, in the format of a batch's progress line. */
 record PitProgress(ProgressLine line) implements Progress {
 
     @Override

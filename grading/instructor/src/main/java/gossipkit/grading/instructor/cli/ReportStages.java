@@ -18,8 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Makes mutation reports in the order in which their reader wants the results: the score of the written mutants, PIT on
- * the references, the kill matrices, and PIT on the variants. Before each long wait, it shows and writes what it has.
+ * Runs the stages of {@code kit report} in the order in which an instructor wants the results: the score of the written
+ * mutants, PIT on the references, the kill matrices, and PIT on the variants. Before each long wait, it shows and
+ * writes the results so far.
  *
  * @param page the file to open
  * @param mutated the checks of the labs on which PIT is to run

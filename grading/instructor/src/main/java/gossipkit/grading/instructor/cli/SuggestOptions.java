@@ -29,7 +29,7 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code --suggest} and {@code --submissions} of {@code kit report}. */
+/** The options {@code --suggest} and {@code --submissions}, with which {@code kit report} proposes tests. */
 final class SuggestOptions {
 
     @Option(
@@ -71,7 +71,7 @@ final class SuggestOptions {
         Submissions.requireOutside(submissions, out);
     }
 
-    /** Grades the submissions for the imported lab among those, if there are any. */
+    /** Grades {@code --submissions} for the imported lab, and returns the submissions with full marks. */
     Cohort cohort(
             List<Lab> labs, Equipment equipment, Path out, long seed, Progress progress, Consumer<String> notices) {
         Optional<Lab> lab = labs.stream().filter(Lab::isImported).findFirst();

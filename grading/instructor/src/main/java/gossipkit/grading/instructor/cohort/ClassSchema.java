@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A version of the class report's files. Both have the keys and columns of the first. Only {@code similar} cannot have
- * both forms at once: pairs in the first, groups in the second.
+ * A format version of the cohort report's files, such as {@code class.json}. The second keeps the keys and columns of
+ * the first, except that {@code similar} lists groups instead of pairs.
  */
 public enum ClassSchema {
     FIRST,
@@ -20,7 +20,7 @@ public enum ClassSchema {
     private static final String CLASS = "class.json";
 
     /**
-     * The schema that was asked for, or else the one that the folder has: the programs that read it expect that.
+     * The requested schema, or else the schema that the folder already has, which its readers expect.
      *
      * @throws UsageError if there is none with that number
      */
@@ -48,7 +48,7 @@ public enum ClassSchema {
         }
     }
 
-    /** The content of each file by its name. All say the same numbers. */
+    /** The content of each file of the report, by its name. */
     public Map<String, String> files(ClassReport report) {
         Map<String, String> files = ClassTables.of(report, this);
         files.put(CLASS, ClassJson.of(report, this));

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Runs the parts of a batch that no mark depends on. If one fails, the instructor gets a notice, and still the marks. */
+/** Runs the steps of a batch that no mark depends on. A failure becomes a notice, and the batch goes on. */
 public record OptionalSteps(Gradebook gradebook) {
 
     /** @param what completes the notice "the kit could not ...", so it starts with a verb */

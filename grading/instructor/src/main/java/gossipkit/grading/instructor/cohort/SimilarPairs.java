@@ -10,7 +10,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Similar sources as schema 1 of the class report lists them. {@code class.json} has the components as they are.
+ * Submissions with similar sources, in pairs, as schema 1 of the cohort report lists them. The components of this
+ * record are written to {@code class.json} unchanged.
  *
  * @param identical groups of submissions with the same text
  * @param pairs the most similar first; of identical submissions, the first stands for all

@@ -7,17 +7,18 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The comparison of a cohort's sources. It ignores code that much of the cohort has, such as a helper from a lecture.
+ * Finds submissions with similar sources for the cohort report, by their {@link Prints} (hashes of code fragments). It
+ * ignores code that much of the cohort has, such as a helper from a lecture.
  *
  * @param compared the submissions with enough code of their own, each with the prints of only that code
- * @param tooShort how many others have sources
+ * @param tooShort how many submissions have too little code to compare
  */
 public record Similarity(List<AlikeSources> groups, List<Entry> compared, int tooShort) {
 
-    /** Fewer prints come from some hundred tokens of one's own, which may be alike by chance. */
+    /** Fewer prints cover only a few hundred tokens, which may be alike by chance. */
     private static final int PRINTS_MIN = 20;
 
-    /** In a small cohort, a third may be a few friends who share their code. */
+    /** Common code needs this many holders, since a third of a small cohort may be friends who share code. */
     private static final int COMMON_HOLDERS_MIN = 5;
 
     static Similarity of(List<Entry> entries, List<AlikeSources.Known> known) {

@@ -36,7 +36,6 @@ public final class BenchCommand extends Subcommand {
     @Option(names = "--simulate", description = "Instead, measure how fast the simulator is.")
     private boolean simulate;
 
-    /** Uses the Maven on the PATH. */
     public BenchCommand(KitFolder kit) {
         this(kit, File.separatorChar == '\\' ? "mvn.cmd" : "mvn");
     }

@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A card from another version of the kit. It is true if all that it says holds, though this kit may have more. */
+/**
+ * A lab's {@link gossipkit.grading.instructor.publish.Card} (its JSON description for a learning platform) from another
+ * version of the kit. Such a card is valid if each of its claims still holds, even if this kit has more.
+ */
 public final class EarlierCard {
 
     private static final String PASS = "/deploy/validation/expected_pass";
@@ -31,7 +34,7 @@ public final class EarlierCard {
         }
     }
 
-    /** @return empty if this version of the kit wrote it */
+    /** @return empty if this version of the kit wrote the card */
     public static Optional<EarlierCard> of(JsonNode card) {
         String version = card.at("/deploy/kit_version").asText(KitVersion.text());
         return version.equals(KitVersion.text()) ? Optional.empty() : Optional.of(new EarlierCard(card));
@@ -43,7 +46,7 @@ public final class EarlierCard {
     }
 
     /**
-     * Lets the card expect each mutant that has moved since then at its item of today.
+     * Updates the expected task of each mutant that has moved to another task since the card was written.
      *
      * @return a note on each such mutant
      */
@@ -62,7 +65,7 @@ public final class EarlierCard {
         return notes;
     }
 
-    /** The mutants that it names, each declared for the item that the card expects it to fail. */
+    /** The mutants that the card names, each declared for the task that the card expects it to fail. */
     public List<KnownMutant> mutants(List<KnownMutant> all) {
         List<KnownMutant> named = new ArrayList<>();
         for (KnownMutant mutant : all) {

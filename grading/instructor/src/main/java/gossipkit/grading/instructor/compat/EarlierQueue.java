@@ -26,7 +26,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The grades and jobs that other versions of the kit, or other checks, have left in a queue. */
+/** Reports the grades and jobs that other kit versions left in the grading queue, and can take over those jobs. */
 public final class EarlierQueue {
 
     private static final String FIRST_TABLE = "gossipkit_grades";
@@ -58,13 +58,13 @@ public final class EarlierQueue {
     private final Consumer<String> notices;
     private final String suite = Fingerprint.ofSuite();
 
-    /** @param queue stays the caller's to close */
+    /** @param queue the caller must close it */
     public EarlierQueue(GradeQueue queue, Consumer<String> notices) {
         this.queue = queue;
         this.notices = notices;
     }
 
-    /** Those graders, which first say so if the queue has outdated grades of the submissions. */
+    /** Wraps the graders so that they first report any outdated grades of the submissions in the queue. */
     public Graders announcing(Graders graders) {
         return (jobs, answers) -> {
             queue.retry(notices).run(() -> tellOfGrades(jobs));
@@ -86,7 +86,7 @@ public final class EarlierQueue {
         }
     }
 
-    /** Says so if jobs wait that no worker of this version takes. */
+    /** Gives a notice if the queue has waiting jobs that no worker of this version takes. */
     public void tellOfJobs() {
         queue.retry(notices).run(() -> {
             int waiting = waiting().size();

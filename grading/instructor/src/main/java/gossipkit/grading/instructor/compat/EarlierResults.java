@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the tables and reports of a results folder tell about a run that left no {@link MarkRecord}. */
+/** Recovers marks and options from a results folder of an earlier release, which wrote no {@link MarkRecord}. */
 public final class EarlierResults {
 
     private static final JsonMapper JSON = new JsonMapper();
@@ -32,7 +32,7 @@ public final class EarlierResults {
     private final List<List<String>> grades;
     private final JsonNode cohort;
 
-    /** The first report. All have the same settings. */
+    /** The first submission's report. All reports have the same settings. */
     private final JsonNode report;
 
     /** @throws UsageError if grades.csv is damaged */
@@ -55,7 +55,7 @@ public final class EarlierResults {
                 && report.path("exercise").asText(lab.id()).equals(lab.id());
     }
 
-    /** Whether release 1.2.0 or an earlier one wrote them. These kept no options. */
+    /** Whether the results are from release 1.2.0 or earlier, which saved no options. */
     public boolean keptNoOptions() {
         return Files.notExists(out.resolve("terms"))
                 && report.path("kit").asText("1.2.0").matches("1\\.[012]\\..*");

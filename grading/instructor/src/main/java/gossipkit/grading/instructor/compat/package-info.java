@@ -1,5 +1,5 @@
 /**
- * Keeps what earlier releases offered to instructors working: their commands, cards and queues. What
- * learners need too is in {@code gossipkit.grading.compat}.
+ * Supports instructors' commands, platform cards, queues and results folders from earlier releases. Compatibility code
+ * that learners need too is in {@code gossipkit.grading.compat}.
  */
 package gossipkit.grading.instructor.compat;

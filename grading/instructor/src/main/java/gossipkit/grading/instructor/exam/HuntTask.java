@@ -8,10 +8,10 @@ import gossipkit.grading.report.text.MarkdownText;
 import java.nio.file.Files;
 
 /**
- * What all learners of a hunt get, beside the class with their bug.
+ * The files that every learner gets in a hunt, beside their own buggy class.
  *
  * @param instructions the text of {@code HUNT.md}
- * @param test the text of the test that they begin with
+ * @param test the source of the test that learners start from
  */
 public record HuntTask(Lab lab, String instructions, String test) {
 

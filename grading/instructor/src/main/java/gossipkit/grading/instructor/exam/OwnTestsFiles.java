@@ -7,9 +7,9 @@ import gossipkit.grading.report.text.Paint;
 import java.util.List;
 
 /**
- * The files with the report on one learner's tests.
+ * Writes the report on one learner's own tests as JSON, text, Markdown and HTML.
  *
- * @param finalMark the lines of its sum, which the texts and the page end with
+ * @param finalMark the lines that explain the final mark, shown at the end of the report
  */
 public record OwnTestsFiles(OwnTestsReport report, List<String> finalMark) {
 

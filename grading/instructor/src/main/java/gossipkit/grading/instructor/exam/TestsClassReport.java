@@ -23,14 +23,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The own tests of a whole class: each submission's score, and how many found each mutant.
+ * The cohort report of {@code kit batch --tests}: each submission's score, and how many killed each mutant.
  *
  * @param rows sorted by name
- * @param marks what the gradebook has
+ * @param marks the marks and notices from the gradebook
  */
 public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks) {
 
-    /** The table of mutants. A batch of classes writes no file of this name. */
+    /** The table of mutants. A batch that grades code writes no file of this name. */
     public static final String FOUND = "found.csv";
 
     /** With so many tests or rows that fail on the reference, a submission gets a notice. */
@@ -43,17 +43,17 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks
      */
     public record Row(String name, String folder, OwnTestsReport report) {
 
-        /** Its score, or nothing if it has none: an empty cell is not a zero. */
+        /** The score, or an empty string if there is none: an empty cell is not a zero. */
         public String score() {
             return report.verdict().hasScore() ? report.score().toString() : "";
         }
 
-        /** Why it was not graded; empty if it was. */
+        /** Why the submission was not graded; empty if it was. */
         public String reason() {
             return report.verdict() == Verdict.GRADED ? "" : OwnTestsText.result(report);
         }
 
-        /** How many of its tests and rows fail on the reference. */
+        /** How many of the submission's tests and rows fail on the reference. */
         public long failing() {
             return report.results().ofLab().tests().stream()
                     .flatMap(test -> test.faults().stream())
@@ -96,7 +96,7 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks
             return losses;
         }
 
-        /** Where its report is, from the class report. */
+        /** The link to the submission's report, relative to the cohort report. */
         public String link() {
             return "reports/" + folder.replace(" ", "%20") + "/tests.html";
         }
@@ -123,12 +123,11 @@ public record TestsClassReport(BatchOrder order, List<Row> rows, MarkSheet marks
                 .toList();
     }
 
-    /** How many submissions have that verdict. */
     public long count(Verdict verdict) {
         return rows.stream().filter(row -> row.report().verdict() == verdict).count();
     }
 
-    /** The rows in the order of the page. Without names, that is by score: the alphabet would give them away. */
+    /** The rows in page order. An anonymous page sorts by score, since alphabetical order would reveal names. */
     public List<Row> shown() {
         return order.anonymous()
                 ? rows.stream()

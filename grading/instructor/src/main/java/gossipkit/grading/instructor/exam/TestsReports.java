@@ -35,7 +35,7 @@ public final class TestsReports implements Pipeline.ScoredReports {
     private final List<TestsClassReport.Row> rows = new ArrayList<>();
 
     /**
-     * @param grader of the order's lab
+     * @param grader grades tests for the batch's lab
      * @param hideMutants whether learners' reports number the mutants instead of naming them
      */
     public TestsReports(BatchOrder order, OwnTestsGrader grader, Gradebook gradebook, boolean hideMutants) {
@@ -74,7 +74,7 @@ public final class TestsReports implements Pipeline.ScoredReports {
     public synchronized Grade write(Submission submission, JobResult grade) {
         String name = submission.name();
         OwnTestsReport report = grader.report(name, seed, (TestsGrade) grade);
-        // As a part, tests are graded first, and the report on the code has the final mark.
+        // If tests are only a part of the mark, they are graded first, and the code's report has the final mark.
         boolean isPart = gradebook.scheme().hasTestsPart();
         String result = OwnTestsText.result(report);
         if (report.verdict().hasScore()) {

@@ -19,10 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Grades tests in a worker of a batch. It compiles the mutants of a lab once, for all its jobs. */
+/** Grades learners' own tests in a worker of a batch. It compiles a lab's mutants once, for all its jobs. */
 public final class TestsWorker {
 
-    /** What is identical is graded once, and gets its names afterwards. */
+    /** A placeholder, since identical submissions are graded once and get their names afterwards. */
     private static final String NAME = "this submission";
 
     private final KitFolder kit;
@@ -30,19 +30,18 @@ public final class TestsWorker {
     private final Map<String, OwnTestsGrader> graders = new HashMap<>();
     private IsolatedTests isolated;
 
-    /** @param sandbox asked at the first job; what it gives lives as long as this process */
+    /** @param sandbox called at the first job; the sandbox then lives as long as this process */
     public TestsWorker(KitFolder kit, Supplier<IsolatedTests> sandbox) {
         this.kit = kit;
         this.sandbox = sandbox;
     }
 
-    /** Reports tell this seed, and tests can print what it gives them: it must not lead back to a hidden one. */
+    /** The seed for learners' tests. Reports and tests can print it, so it must not reveal a hidden seed. */
     public static long seedOfTests(Seed seed) {
         return seed.told()
                 .orElseGet(() -> new Sha256().add(seed.value() + " own tests").number());
     }
 
-    /** Grades the tests of one job. */
     public TestsGrade grade(GradeRequest request, Seed seed) {
         try {
             Lab lab = request.labToGrade();

@@ -7,14 +7,14 @@ import gossipkit.grading.gradebook.marking.Adjustments;
 import gossipkit.grading.instructor.exam.OwnTestsGrader;
 import gossipkit.grading.mutation.GradedMutants;
 
-/** Refuses a course under which a lab cannot be marked. Batches, packages and their graders all ask it first. */
+/** Rejects course settings under which a lab cannot be marked, before a batch or an autograder package runs. */
 public final class CourseGuard {
 
     private CourseGuard() {}
 
     /** @throws UsageError if no submission to that lab could get the mark that the course describes */
     public static void require(KitFolder kit, Lab lab) {
-        // The columns of --adjust are named after the parts of the mark, so it refuses a part with a taken name.
+        // Throws if a part of the mark has the name of another column of the --adjust table.
         Adjustments.layout(lab.terms());
         if (lab.isTestsOnly() && lab.terms().parts().containsKey("code")) {
             throw new UsageError(

@@ -33,8 +33,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Refuses a lab whose reference loses anything with that seed. It grades the reference if a course imports, writes or
- * adds checks to the lab, or if the lab differs from its {@link FailureRecord}.
+ * Stops a batch or an autograder package if the lab's reference fails a check with the given seed. The reference is
+ * graded only if a course imports, writes or extends the lab, or if the lab differs from its {@link FailureRecord}.
  */
 public final class ReferenceGuard {
     private static final int LOSSES_SHOWN_MAX = 5;
@@ -55,7 +55,7 @@ public final class ReferenceGuard {
      * The reference is trusted, so this also works on a machine that has no sandbox for submissions.
      *
      * @param insideGrader whether submissions will run without a process of their own
-     * @throws UsageError that names the checks
+     * @throws UsageError if the reference fails; the message names the checks
      */
     public void require(boolean insideGrader) {
         List<Loss> losses = losses(insideGrader);
@@ -91,8 +91,8 @@ public final class ReferenceGuard {
     }
 
     /**
-     * The checksum of a mutant's line covers the checks, the card and the reference, so one current line is enough.
-     * Only a mutant of the bonus has all files of the reference.
+     * Whether the lab has changed since its record was written. Each mutant's checksum covers the checks, lab.yaml and
+     * the reference, so one match is enough. Only a bonus mutant covers all files of the reference.
      */
     private boolean differsFromRecord() {
         Lab whole = Labs.whole(lab.id());

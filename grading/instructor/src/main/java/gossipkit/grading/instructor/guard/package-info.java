@@ -1,2 +1,2 @@
-/** Stops what would wrong a whole cohort, before any mark is written. */
+/** Detects a broken course or lab before any mark is written, since it would affect the whole cohort. */
 package gossipkit.grading.instructor.guard;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A jar that the kit puts into the Maven repository of a built grader, under its own group. */
+/** The Maven coordinates of a jar in the repository that comes with a handout's or package's grader. */
 record Artifact(String name, String version) {
 
     private static final String GROUP = "gossipkit";
@@ -16,7 +16,7 @@ record Artifact(String name, String version) {
         return new Artifact(parts[0], parts[1]);
     }
 
-    /** Where its file with that ending lies in the repository. */
+    /** The path of this artifact's file with that ending, such as {@code .jar}, in the repository. */
     String path(String ending) {
         return GROUP + "/" + name + "/" + version + "/" + name + "-" + version + ending;
     }
@@ -36,7 +36,7 @@ record Artifact(String name, String version) {
                 """.formatted(GROUP, name, version, dependencies).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** In a Maven repository, the path of a jar says what it is called: group, artifact and version. */
+    /** Derives group, artifact and version from the jar's path in a Maven repository. */
     private static String dependency(String jar) {
         String[] parts = jar.split("/");
         int last = parts.length - 1;

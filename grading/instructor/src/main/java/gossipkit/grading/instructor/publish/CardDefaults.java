@@ -8,7 +8,7 @@ import gossipkit.grading.core.search.Subject;
 import gossipkit.grading.core.submission.KitFolder;
 import java.time.Duration;
 
-/** What the {@link Card} of a lab says where its author has written nothing else. */
+/** The default content of a lab's {@link Card}, the JSON that describes the lab to a learning platform. */
 final class CardDefaults {
 
     private CardDefaults() {}

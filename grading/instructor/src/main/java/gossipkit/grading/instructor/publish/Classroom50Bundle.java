@@ -14,7 +14,7 @@ import org.tukaani.xz.LZMA2Options;
 import org.tukaani.xz.XZOutputStream;
 
 /**
- * Fits the grader into a bundle that Classroom 50 accepts.
+ * Packs the grader for the platform Classroom 50, within that platform's size limit.
  *
  * @param bytesMax the limit for all files of an assignment, as one tar.gz
  */

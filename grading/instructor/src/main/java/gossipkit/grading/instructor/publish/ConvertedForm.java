@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A lab that release 1.2.0 or 1.3.0 has imported into four modules. Its folders decide what is secret. */
+/** Hands out a lab that release 1.2.0 or 1.3.0 imported into four Maven modules. Folders decide what is secret. */
 record ConvertedForm(Lab lab) implements HandoutForm {
 
     @Override

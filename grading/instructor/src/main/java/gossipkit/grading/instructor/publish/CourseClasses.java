@@ -18,9 +18,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What a built grader gets of the course, so that it needs no {@code --course}.
+ * Adds a course's classes and settings to a handout's or package's grader, which then needs no {@code --course}.
  *
- * @param labs those that it grades: it gets nothing of the others, which may be next month's exam
+ * @param labs the labs to grade; nothing of other labs is added, since they may be next month's exam
  */
 record CourseClasses(KitFolder kit, Collection<Lab> labs) {
 
@@ -55,7 +55,7 @@ record CourseClasses(KitFolder kit, Collection<Lab> labs) {
         return jar.isPresent() ? CodeSources.contents(jar.get(), wanted) : new TreeMap<>();
     }
 
-    /** An own lab may have packages of any name, so its sources tell what is its own. */
+    /** Whether the jar entry belongs to the lab. A course's own lab may use any package, so its sources decide. */
     private boolean isOf(Lab lab, String module, String entry) {
         Path main = kit.rootOf(lab).resolve(module + "/src/main");
         return entry.matches("gossipkit/(tests/)?" + lab + "/.*")

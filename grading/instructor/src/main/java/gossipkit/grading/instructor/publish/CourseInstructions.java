@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Writes the points, the pass mark and the deadline of a course into the pages of a lab. */
+/** Rewrites a lab's instruction pages for a handout, with the course's points, pass mark and deadline. */
 final class CourseInstructions {
 
     private static final Pattern PASSING = Pattern.compile(
@@ -23,7 +23,7 @@ final class CourseInstructions {
     private static final Pattern MISTAKES = Pattern.compile("(?m)^## .*(classic mistakes|erreurs classiques)$");
     private static final Pattern TITLE = Pattern.compile("(?m)^# .*$");
 
-    /** Sums in running text, which other points make untrue. */
+    /** Sentences that state sums of points, which are wrong once the course changes the points. */
     private static final Pattern SUM =
             Pattern.compile("(Tasks\\s+\\d+\\s+to\\s+\\d+\\s+are|Each\\s+task\\s+is)\\s+worth\\s+\\d+\\s+points\\.\\s");
 
@@ -46,15 +46,15 @@ final class CourseInstructions {
     private final Lab card;
 
     /**
-     * @param lab as the course sets it
-     * @param card as its pages describe it
+     * @param lab the lab with the course's settings
+     * @param card the same lab as its lab.yaml and its original pages describe it
      */
     CourseInstructions(Lab lab, Lab card) {
         this.lab = lab;
         this.card = card;
     }
 
-    /** A page of the lab, by its file name. It stays the same if the course changes nothing. */
+    /** Returns the page with that file name, adapted to the course; unchanged if the course changes nothing. */
     String page(String name, String original) {
         if (lab.terms().equals(CourseTerms.NONE)
                 && lab.java() == JavaRelease.DEFAULT

@@ -14,10 +14,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Runs git without the user's settings, and with one author and date, so that the same files give the same commit.
+ * Runs git for handouts. It ignores the user's settings and fixes author and date, so commits are reproducible.
  *
- * @param folder where it runs
- * @param variables more of git's environment
+ * @param folder the working directory
+ * @param variables additional environment variables
  */
 record Git(Path folder, Map<String, String> variables) {
 
@@ -38,7 +38,6 @@ record Git(Path folder, Map<String, String> variables) {
         executables.forEach(program -> run("update-index", "--chmod=+x", "--", program));
     }
 
-    /** The paths of all files in a commit. */
     List<String> filesOf(String commit) {
         return paths("ls-tree", "-r", "--name-only", "-z", commit);
     }
@@ -51,7 +50,7 @@ record Git(Path folder, Map<String, String> variables) {
     }
 
     /**
-     * What a command prints, without the space around it.
+     * Runs a command, and returns its trimmed output.
      *
      * @throws GraderFault if it fails
      */
@@ -68,7 +67,7 @@ record Git(Path folder, Map<String, String> variables) {
         List<String> command = new ArrayList<>(List.of("git", "-c", "init.defaultBranch=main"));
         command.addAll(List.of(arguments));
         Program git = new Program(command).in(folder).mergingErrors();
-        // Whoever hands out may have settings of git's, and may be in another repository.
+        // The instructor's environment may have git settings, or point to another repository.
         git.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
         git.environment().putAll(environment());
         try {

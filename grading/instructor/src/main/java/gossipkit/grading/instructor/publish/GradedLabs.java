@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The labs that a package grades, and the Java release that they need.
+ * The labs that an autograder package or a CI workflow grades, and the Java release that they need.
  *
  * @param only the one lab to which a workflow is limited
  */
@@ -27,7 +27,7 @@ public record GradedLabs(List<String> names, int java, Optional<String> only) {
         return new GradedLabs(List.of(lab.id()), lab.java().number(), Optional.empty());
     }
 
-    /** The sum of their worst cases. A handout may have labs of a course that this command has not loaded. */
+    /** The longest time to grade all labs. A handout may have labs of a course that is not loaded. */
     public long minutes() {
         return only.map(List::of).orElse(names).stream()
                 .mapToLong(name -> Labs.has(name) ? WorstCaseTime.minutes(Labs.of(name)) : MINUTES_OF_UNKNOWN_LAB)

@@ -20,15 +20,15 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.zip.Deflater;
 
-/** The libraries of a built grader, by their paths in its Maven repository. */
+/** Selects the library jars for a handout's or package's grader, by their paths in its Maven repository. */
 final class GraderLibraries {
 
-    /** Byte Buddy, which AssertJ needs, has all its classes a second time there, in a newer class file format. */
+    /** Byte Buddy, which AssertJ needs, has a second copy of its classes in this folder, for newer JVMs. */
     private static final String BYTE_BUDDY_COPY = "META-INF/versions/9/net/bytebuddy/";
 
     private final SortedMap<String, byte[]> libraries;
 
-    /** For {@code grade-tests} at home, and for checks that use them. The learner's own build names these libraries itself. */
+    /** For running {@code grade-tests} locally, and for checks. A learner's build declares its own libraries. */
     private final SortedMap<String, byte[]> testLibraries = new TreeMap<>();
 
     GraderLibraries(KitFolder kit, Collection<Lab> labs, BuiltGrader.Use use) throws IOException {
@@ -57,7 +57,7 @@ final class GraderLibraries {
         }
     }
 
-    /** JUnit 4, Hamcrest and Truth travel only with the labs that use them, since platforms limit the size of a package. */
+    /** Adds JUnit 4, Hamcrest or Truth only for a lab that uses it, since platforms limit a package's size. */
     private void add(List<TestLibrary> ofLab) throws IOException {
         for (Path jar : TestLibrary.jars(ofLab.stream()
                 .filter(one -> !TestLibrary.OF_LEARNERS.contains(one))
@@ -68,7 +68,7 @@ final class GraderLibraries {
         }
     }
 
-    /** Projects need none of the libraries of the built-in labs. */
+    /** Imported projects need none of the libraries of the built-in labs. */
     private void trimForProjects() throws IOException {
         libraries
                 .keySet()

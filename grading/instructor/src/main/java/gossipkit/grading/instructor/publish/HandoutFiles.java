@@ -9,8 +9,8 @@ import java.util.SortedMap;
 /**
  * The files of a handout while it is put together, by their paths with {@code /} between the parts.
  *
- * @param ofKit these are adapted to the course, and searched for secrets
- * @param ofTeachers these are laid over the rest, as they are
+ * @param ofKit the kit's files, which are adapted to the course and searched for secrets
+ * @param ofTeachers the files of imported projects, which are copied unchanged and override the kit's
  */
 record HandoutFiles(SortedMap<String, byte[]> ofKit, SortedMap<String, byte[]> ofTeachers) {
 

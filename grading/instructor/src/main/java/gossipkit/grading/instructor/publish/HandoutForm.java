@@ -17,16 +17,19 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** How a lab is handed out. The defaults are those of a lab whose sources lie in the kit's four modules. */
+/**
+ * Decides which files of a lab go into a handout, and which are secret. The default methods suit a lab whose sources
+ * lie in the kit's four Maven modules; imported labs override them.
+ */
 public interface HandoutForm {
 
-    /** Of each lab, by its name. */
+    /** The folders to hand out for a built-in lab. {@code %s} is the lab's name. */
     List<String> FOLDERS = List.of(
             "exercise/%s",
             "exercise/src/main/java/gossipkit/exercise/%s",
             "exercise/src/main/java/gossipkit/%s",
             "tests/src/main/java/gossipkit/tests/%s");
-    /** The same of a course's own lab, whose packages may have any name. */
+    /** The folders to hand out for a course's own lab, whose packages may have any name. */
     List<String> OF_OWN_LAB = List.of("exercise/%s", "exercise/src/main", "tests/src/main/java");
 
     static HandoutForm of(Lab lab) {
@@ -38,7 +41,7 @@ public interface HandoutForm {
 
     Lab lab();
 
-    /** What shows that a starter with that grade gives too much away. */
+    /** Why a starter with that grade gives too much away; empty if it does not. */
     default Optional<String> problemOfStarter(GradeReport report) {
         boolean earnsNothing =
                 report.verdict() == Verdict.GRADED && report.score().equals(Points.ZERO);
@@ -50,7 +53,7 @@ public interface HandoutForm {
         return false;
     }
 
-    /** The lab in a folder of its own, if it can be built there. */
+    /** The lab as a standalone Maven project; empty if it needs the kit's modules. */
     default Optional<ProjectFiles> standalone(KitFolder kit, boolean alone, Optional<ProjectPlace> earlier)
             throws IOException {
         return Optional.empty();
@@ -79,7 +82,7 @@ public interface HandoutForm {
                 .map(type -> "exercise/src/main/java/" + type.getPackageName().replace('.', '/'));
     }
 
-    /** What a built grader gets of the teacher's project, by path on the class path. */
+    /** The files of an imported project that the grader needs, by their paths on the class path. */
     default SortedMap<String, byte[]> graderEntries(KitFolder kit, boolean withHidden) throws IOException {
         return new TreeMap<>();
     }

@@ -12,10 +12,10 @@ record HandoutModules(KitFolder kit, HandoutFiles files) {
 
     static final String POM_BESIDE_PROJECT = "labs.xml";
 
-    /** What labs share. */
+    /** The folders that all labs need. */
     private static final List<String> SHARED = List.of("exercise/docs", "exercise/src/main/java/gossipkit/net");
 
-    /** @param version of the grader's jars */
+    /** @param version the version of the grader's jars */
     void add(List<Lab> labs, String version) throws IOException {
         for (String folder : SHARED) {
             files.addAll(kit.root(), kit.root().resolve(folder));
@@ -24,7 +24,7 @@ record HandoutModules(KitFolder kit, HandoutFiles files) {
             addLab(lab);
         }
         files.ofKit().keySet().removeIf(Contents::isHidden);
-        // In the kit's own build, its modules have its own version; here, that of the jars.
+        // A handout depends on the version of the grader's jars, not on its own project version.
         files.replace("pom.xml", "${project.version}", version);
         files.replace("pom.xml", "<module>grading/parent</module>", "<module>grading</module>");
         if (files.ofTeachers().containsKey("pom.xml")) {

@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A handout that was written earlier, and may have commits of the instructor's by now. It knows whose each file is. */
+/** The git repository of a handout that is to be updated. Tells which files the kit may replace or delete. */
 public final class HandoutRepository {
 
     /** A line of {@link Starters#FILE}. */
@@ -27,15 +27,15 @@ public final class HandoutRepository {
     /** Learners edit these too, once they have them. */
     private static final Pattern EDITED = Pattern.compile(
             "\\.gitignore|\\.(run|vscode)/.*|exercise/(src/test/.*|(.*/)?quiz\\.txt|(.*/)?scenarios/.*)");
-    /** Files elsewhere may be the instructor's, in a history that was squashed. */
+    /** Files that an update may delete. Others may be the instructor's, if the history was squashed. */
     private static final Pattern REMOVABLE = Pattern.compile("(exercise|tests)/.*|LICENSE");
 
-    /** Matches the folders of a path; its group is that of a project. */
+    /** Matches all folders of a path. Group 1 is the folder of an imported project, if any. */
     private static final String BELOW_PROJECT = "^(labs/[a-z]+/)?(?:.*/)?";
 
     private final Path folder;
     private final Git git;
-    /** The kit's last commit. */
+    /** The last commit that the kit made, on which an update builds. */
     private final String base;
 
     private final List<String> baseFiles;
@@ -65,17 +65,17 @@ public final class HandoutRepository {
         labs = findLabs();
     }
 
-    /** Whether it was handed out with {@code --course}. */
+    /** Whether the handout was written with {@code --course}. */
     public boolean hasCourse() {
         return baseFiles.contains(Contents.COURSE_MARK);
     }
 
-    /** The labs that it has, in the order in which they were handed out. */
+    /** The handout's labs, in the order in which they were handed out. */
     public List<Lab> labs() {
         return labs;
     }
 
-    /** Where it has teachers' projects, by lab. */
+    /** The location of each imported project in the handout, by lab. */
     Map<String, ProjectPlace> places() {
         return places;
     }
@@ -102,14 +102,14 @@ public final class HandoutRepository {
         return places.values().stream().anyMatch(place -> place.given().contains(path));
     }
 
-    /** By the file's name: if the teacher has moved it, learners must not get the class twice. */
+    /** Compares only file names, so that learners do not get a class twice after the instructor has moved it. */
     boolean hasStarterLike(String path) {
         return baseFiles.stream()
                 .anyMatch(old -> !isGiven(old)
                         && old.replaceFirst(BELOW_PROJECT, "$1").equals(path.replaceFirst(BELOW_PROJECT, "$1")));
     }
 
-    /** Not even a new file goes beside a starter: a learner may have a helper class of that name. */
+    /** Whether an update must leave the path alone. A new file beside a starter could clash with a learner's. */
     boolean isLearners(String path) {
         Matcher starter = STARTER.matcher(path);
         return starter.matches()

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * An update is a commit on top of the kit's last one, merged into the current branch: so git keeps the instructor's
- * changes, and learners can pull.
+ * Updates an existing handout. It commits the new files on top of the kit's last commit, and merges that into the
+ * current branch. So git keeps the instructor's changes, and learners can pull.
  */
 public final class HandoutUpdate {
 
@@ -42,7 +42,7 @@ public final class HandoutUpdate {
     }
 
     /**
-     * Commits those files of a new handout that are not the learners', or changes nothing.
+     * Commits the files of a new handout, except those that learners edit. Changes nothing if it fails.
      *
      * @param starters the paths of the files that learners edit in teachers' projects
      */
@@ -102,7 +102,7 @@ public final class HandoutUpdate {
         return List.copyOf(differing.keySet());
     }
 
-    /** Starters stay as they were handed out. With this kit's checksums, their labs could look begun. */
+    /** Keeps the old starters' checksums. With new checksums, an untouched starter could look edited. */
     private void keepStarterChecksums(Starters starters, SortedMap<String, byte[]> files) throws IOException {
         Map<String, String> kept = new TreeMap<>();
         for (Lab lab : earlier.labs()) {

@@ -18,15 +18,15 @@ import java.util.TreeSet;
 import org.apache.commons.io.FilenameUtils;
 
 /**
- * A file of an imported lab, as the search for leaks sees it.
+ * A file of an imported lab, with the part of its text that learners may see. Input to {@link LeakSearch}.
  *
- * @param path from the folder of its project or starter
- * @param visible what its role gives learners of its text
+ * @param path relative to the folder of its project or starter
+ * @param visible the part of the text that learners get, which depends on the role
  * @param isPublished whether the teacher has made it public on purpose
  */
 record LabFile(Path file, String path, Place place, Role role, String text, String visible, boolean isPublished) {
 
-    /** The options of the import reach only the files of the project. */
+    /** Where the file lies. The options of {@code kit lab import} affect only files in the project. */
     enum Place {
         PROJECT,
         STARTER,
@@ -77,7 +77,7 @@ record LabFile(Path file, String path, Place place, Role role, String text, Stri
         return files;
     }
 
-    /** Copies of a file have the same text, even if the file is binary. */
+    /** Decodes a file so that its copies have the same text, even if the file is binary. */
     static String textOf(byte[] content) {
         return TextFile.decode(content).replace("\r\n", "\n").replace('\r', '\n');
     }

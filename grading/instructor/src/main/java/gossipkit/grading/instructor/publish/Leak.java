@@ -3,7 +3,7 @@ package gossipkit.grading.instructor.publish;
 import org.apache.commons.lang3.StringUtils;
 
 /**
- * Something private in a file for learners.
+ * Private content, such as a solution, that {@link LeakSearch} found in a file meant for learners.
  *
  * @param line 0 if it is the whole file
  */

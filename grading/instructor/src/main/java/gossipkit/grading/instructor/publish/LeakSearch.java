@@ -19,12 +19,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.apache.commons.io.FilenameUtils;
 
-/** Searches what learners would get of an imported lab for its solution and its private parts, whatever the roles say. */
+/** Searches the files that learners would get of an imported lab for its solution and other private content. */
 final class LeakSearch {
 
     private static final int DEPTH_MAX = 4;
 
-    /** Shorter data, such as an expected number, is equal by chance. */
+    /** Shorter data, such as an expected number, may match by chance. */
     private static final int DATA_CHARS_MIN = 24;
 
     /** Shorter data, such as an expected message, may well be quoted in the instructions. */
@@ -120,7 +120,7 @@ final class LeakSearch {
                 + (file.isJava() ? ofSource : ".");
     }
 
-    /** The first finding, as it follows the name of the file. */
+    /** The first finding, as the text to append to the file's name. */
     private Optional<String> search(String path, byte[] content, boolean isOfStarter, int depth) {
         Optional<Leak> leak = depth == 0 && path.endsWith(".java") ? Optional.empty() : privateType(path, content);
         if (leak.isEmpty() && !path.endsWith(".class")) {
@@ -160,7 +160,7 @@ final class LeakSearch {
         return Optional.empty();
     }
 
-    /** In a class file, a backup, or a source in an archive. */
+    /** Finds a copy of a private class in a class file, a backup file, or a source in an archive. */
     private Optional<Leak> privateType(String path, byte[] content) {
         List<String> declared = List.of();
         if (path.endsWith(".class")) {

@@ -22,10 +22,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** What a package needs beside the learners' grader to compute a mark. */
+/** The files that an autograder package needs, beside the learners' grader, to compute a mark. */
 record MarkingFiles(KitFolder kit, Lab lab) {
 
-    /** The jar with {@link MarkCommand}. Platforms limit a package's size, so only tests bring whole modules. */
+    /** The jar with {@link MarkCommand}. To keep packages small, it has whole modules only if tests are graded. */
     static byte[] commandJar(boolean withTests) throws IOException {
         Pattern wanted = Pattern.compile(
                 withTests ? "gossipkit/.*\\.class" : ".*/(autograder/.*|guard/.*|gradebook/.*|OwnTestsReport)\\.class");

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Tells learners, in one language, how their course turns a score into a final mark. */
+/** The sentences, in one language, that tell learners in a handout how a score becomes a final mark. */
 record MarkingNotice(
         String pointsPerDay,
         String percentPerDay,

@@ -11,7 +11,7 @@ import javax.lang.model.SourceVersion;
 import org.apache.commons.lang3.StringUtils;
 
 /**
- * Code that is found by its tokens, whatever its layout and comments.
+ * Private code that {@link LeakSearch} looks for. Matching is by Java tokens, ignoring layout and comments.
  *
  * @param renamable the names that a copy may have changed, each to one other name
  */
@@ -30,7 +30,7 @@ record Passage(List<String> tokens, Set<String> renamable) {
             for (JavaLexer.Token token : JavaLexer.scan(code)) {
                 line += StringUtils.countMatches(code.substring(counted, token.start()), '\n');
                 counted = token.start();
-                // Where these stand is a matter of style.
+                // Braces and "final" are a matter of style, so they are ignored.
                 if (!List.of("{", "}", "final").contains(token.text())) {
                     tokens.add(token.text());
                     lines.add(line);

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
 
-/** Reads the kit's files as git would check them out, whatever the instructor's system and editor have done to them. */
+/** Reads files for a handout as git would check them out, whatever the instructor's system or editor changed. */
 final class PortableFiles {
 
     private static final Pattern TEXT =

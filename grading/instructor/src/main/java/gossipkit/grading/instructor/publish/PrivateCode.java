@@ -15,16 +15,16 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Finds copies of the code of the reference, of hidden tests and of private classes. */
+/** The part of {@link LeakSearch} that finds copies of the reference, of hidden tests and of private classes. */
 final class PrivateCode {
 
-    /** Anybody may write a shorter body, unless it has a telling literal. */
+    /** A shorter method body may match by chance, unless it has a distinctive literal. */
     private static final int TOKENS_MIN = 16;
 
     /** From this length on, a body is recognised even if the fields and methods that it uses have other names. */
     private static final int LONG_TOKENS_MIN = 30;
 
-    /** An edited copy is only recognised of a method with so many fingerprints: about ten lines. */
+    /** Edited copies are recognised only for methods with this many fingerprints, about ten lines. */
     private static final int PRINTS_MIN = 14;
 
     private static final int PERCENT_MIN = 80;

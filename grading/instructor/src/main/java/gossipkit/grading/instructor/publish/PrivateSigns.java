@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.commons.io.FilenameUtils;
 
-/** Finds what is no copy of anything private, but shows by a marker, its name or its use that it is not for learners. */
+/**
+ * The part of {@link LeakSearch} that finds content which is not a copy of private code, but looks private: a solution
+ * marker, a name such as "answer key", or a class that only hidden tests use.
+ */
 final class PrivateSigns {
 
     private static final Pattern ANSWER_KEY =
@@ -39,7 +42,7 @@ final class PrivateSigns {
                 .toList());
     }
 
-    /** A file that public code or the reference reads is data, whatever its name. */
+    /** Flags a name that suggests answers, unless public code or the reference reads the file as data. */
     Optional<Leak> inName(String path) {
         String name = FilenameUtils.getName(path);
         String ending = name.replaceFirst(".*\\d", "") + "\"";
@@ -102,7 +105,7 @@ final class PrivateSigns {
                 .filter(any -> sharesFile && servesHiddenTests(type));
     }
 
-    /** A word in the name of a learner's class or method is the topic, not a mark. */
+    /** Whether a test is labelled hidden or secret. The word is ignored if the reference's names have it too. */
     private boolean saysHidden(Declaration type, MethodTree test) {
         return HIDDEN.matcher(type.name() + test.getName() + test.getModifiers())
                 .results()

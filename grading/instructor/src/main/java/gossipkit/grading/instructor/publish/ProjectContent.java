@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The teacher's files that learners get: the starter, the given files and the visible tests. */
+/** Collects the files of an imported project that learners get: the starter, given files and visible tests. */
 public final class ProjectContent {
 
     private final SortedMap<String, byte[]> all = new TreeMap<>();

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The teacher's project as learners get it: the starter, the given files, the visible tests, and a pom that runs them. */
+/** An imported project as a handout has it: its {@link ProjectContent}, checked for leaks, and a working pom. */
 final class ProjectFiles {
 
     private static final String POM = "pom.xml";
@@ -25,7 +25,7 @@ final class ProjectFiles {
 
     /**
      * @param alone whether the handout has no other lab, so that the project can be its root
-     * @param earlier its place in the handout that is updated
+     * @param earlier the project's place in the handout that is updated
      */
     ProjectFiles(KitFolder kit, Lab lab, boolean alone, Optional<ProjectPlace> earlier) throws IOException {
         ProjectFolder project = new ProjectFolder(kit.rootOf(lab));
@@ -67,7 +67,7 @@ final class ProjectFiles {
                 path.endsWith(".java") ? TextFile.decode(content).getBytes(StandardCharsets.UTF_8) : content);
     }
 
-    /** By path from the folder of its {@link #place}. */
+    /** All files, by their paths relative to the project's folder in the handout. */
     SortedMap<String, byte[]> files() {
         return files;
     }
@@ -84,7 +84,7 @@ final class ProjectFiles {
         return place;
     }
 
-    /** What the teacher should know. */
+    /** Messages for the instructor who writes the handout. */
     List<String> notes() {
         return notes;
     }

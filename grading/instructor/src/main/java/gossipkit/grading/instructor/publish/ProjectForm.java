@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 
-/** A teacher's project is handed out as it is. The roles of its files decide what is secret. */
+/** Hands out an imported lab in the instructor's own project layout. Each file's role decides if it is secret. */
 record ProjectForm(Lab lab) implements HandoutForm {
 
     @Override
@@ -43,7 +43,7 @@ record ProjectForm(Lab lab) implements HandoutForm {
         return Optional.of(new ProjectFiles(kit, lab, alone, earlier));
     }
 
-    /** Learners keep their classes in the kit's package. They get the given files and the tests to read. */
+    /** For a handout that already has this lab in the kit's modules: adds the given files and tests to read. */
     @Override
     public void addToModules(Path root, HandoutFiles files) throws IOException {
         ProjectFolder project = new ProjectFolder(root);
@@ -72,13 +72,13 @@ record ProjectForm(Lab lab) implements HandoutForm {
         return entries;
     }
 
-    /** The names and lines of a project may well be in the kit too. */
+    /** None, since a project's names and lines may also occur in the kit's public files. */
     @Override
     public List<Path> secretSources(KitFolder kit) {
         return List.of();
     }
 
-    /** A teacher may well have a class that is named like one of a reference. */
+    /** Exempts the project, whose classes may be named like those of a built-in reference. */
     @Override
     public void exemptFromSearch(Set<String> paths) {
         paths.removeIf(path -> path.contains(ProjectJar.rootOf(lab.id())));

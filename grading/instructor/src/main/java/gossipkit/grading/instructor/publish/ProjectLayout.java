@@ -35,7 +35,7 @@ final class ProjectLayout {
     private String tests;
 
     /**
-     * A starter that the teacher has named. Its paths are the learners' already.
+     * A starter folder that the instructor named at the import. Its paths are already the learners' paths.
      *
      * @param reference the reference's sources, by the teacher's paths
      */
@@ -126,7 +126,7 @@ final class ProjectLayout {
         return tests;
     }
 
-    /** The learners' path for one of the teacher's. A folder ends with a slash. */
+    /** Maps a path in the instructor's project to the path that learners get. A folder ends with a slash. */
     String pathOf(String path) {
         if (packages.containsKey(path) && !keepsPaths) {
             return (testFiles.contains(path) ? tests : sources) + packages.get(path) + FilenameUtils.getName(path);

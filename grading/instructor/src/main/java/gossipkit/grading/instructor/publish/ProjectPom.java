@@ -23,7 +23,7 @@ import javax.xml.stream.XMLStreamReader;
 import org.apache.commons.io.FilenameUtils;
 
 /**
- * The pom for a project that has none that works in a handout.
+ * Checks whether an imported project's own pom works in a handout, and generates a pom in case it does not.
  *
  * @param folder the project's folder in the handout
  */
@@ -38,12 +38,12 @@ record ProjectPom(Lab lab, ProjectLayout layout, String folder) {
     /** A plugin's own file, an address, or a path with a property. */
     private static final Pattern ELSEWHERE = Pattern.compile("^(google|sun)_checks\\.xml$|^https?:|\\$\\{");
 
-    /** What a pom needs that learners get neither with those files nor from a repository. */
+    /** Names something that the pom needs, but that is neither among the files nor in a Maven repository. */
     static Optional<String> missing(String pom, Set<String> files) {
         return missingPath(pom, files).or(() -> localParent(pom)).or(() -> localDependency(pom));
     }
 
-    /** Without a relativePath, Maven looks in the folder above. In doubt the parent is there: a generated pom needs none. */
+    /** Finds a parent pom that learners may lack. In doubt it counts as local, since a generated pom is safe. */
     private static Optional<String> localParent(String pom) {
         boolean isFound = !values(pom, "project/parent/relativePath").isEmpty()
                 || values(pom, "project/parent/groupId").stream().anyMatch(PUBLIC_GROUP.asMatchPredicate());
@@ -88,7 +88,7 @@ record ProjectPom(Lab lab, ProjectLayout layout, String folder) {
                 .findFirst();
     }
 
-    /** The texts of the elements whose paths end with a match. Entities stay unresolved: Maven knows more of them than XML does. */
+    /** The texts of the elements whose paths end in {@code names}. Entities stay unresolved: Maven has its own. */
     static List<String> values(String pom, String names) {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
@@ -143,7 +143,7 @@ record ProjectPom(Lab lab, ProjectLayout layout, String folder) {
                         moved(card.find("workingDirectory").map(CardNode::text).orElse(".")));
     }
 
-    /** Sources at the top of a handout lie around those of the labs that an update adds. */
+    /** Excludes the folders of labs that an update may add, if the source root is the handout's root. */
     private String otherLabs(String element) {
         return Stream.of("labs/", "exercise/src/", "tests/src/", "grading/")
                 .filter(other -> (folder + layout.sources()).isEmpty() && !layout.hasSourceIn(other))
@@ -163,7 +163,7 @@ record ProjectPom(Lab lab, ProjectLayout layout, String folder) {
         return text.replace("&", "&amp;").replace("<", "&lt;");
     }
 
-    /** None has the scope test, since tests may lie beside the code. */
+    /** No dependency has the scope {@code test}, since tests may lie beside the code. */
     private String dependencies() {
         StringBuilder xml = new StringBuilder();
         boolean usesJqwik =

@@ -28,7 +28,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The labs that a handout has as the teacher's own projects, and the pages that the kit adds for them. */
+/** The imported labs that a handout has as standalone projects, and the pages that the kit adds for them. */
 final class Projects {
 
     private static final String ATTRIBUTES = "* text=auto eol=lf\n*.cmd text eol=crlf\n*.jar binary\n";
@@ -72,7 +72,7 @@ final class Projects {
                 .toList();
     }
 
-    /** Their files and libraries, and the list of their places, by path in the handout. */
+    /** The projects' files and libraries, and the list of their locations, by path in the handout. */
     SortedMap<String, byte[]> files() {
         SortedMap<String, byte[]> files = new TreeMap<>();
         ObjectNode places = new ObjectMapper().createObjectNode();

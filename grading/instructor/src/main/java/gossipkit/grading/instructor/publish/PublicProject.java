@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a grader that learners can read has of an imported lab. Its card names nothing private and has no comments. */
+/** An imported lab for a grader that learners can read: no hidden files, and nothing private in its lab.yaml. */
 final class PublicProject {
 
     private static final Pattern OF_FILES =
@@ -58,7 +58,7 @@ final class PublicProject {
                 .toList();
     }
 
-    /** Its files, by their paths on the class path, if the search finds nothing in them. */
+    /** The public files, by their paths on the class path. Throws if the search finds a leak in them. */
     SortedMap<String, byte[]> entries(LeakSearch search) {
         search.requireNoneIn(files);
         String root = ProjectJar.rootOf(lab.id());

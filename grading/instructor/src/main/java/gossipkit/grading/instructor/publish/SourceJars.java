@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The sources of the checks and of the simulator, in jars beside their classes: an editor can step into them. */
+/** Builds a handout's source jars for the checks and the simulator, so that a debugger can step into them. */
 final class SourceJars {
 
     private static final List<String> MODULES = List.of("exercise", "tests");
@@ -22,8 +22,8 @@ final class SourceJars {
     private final SortedMap<String, SortedMap<String, byte[]>> jars = new TreeMap<>();
 
     /**
-     * @param labs what is handed out: the sources of other labs stay here
-     * @param version of the jars with the classes
+     * @param labs the labs to hand out; the sources of other labs are left out
+     * @param version the version of the jars with the classes
      */
     SourceJars(KitFolder kit, Collection<Lab> labs, String version) throws IOException {
         List<Path> roots = Stream.concat(Stream.of(kit.root()), labs.stream().map(kit::rootOf))

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Estimates how long the code of a submission is graded if each task uses up its CPU time. */
+/** Estimates the longest time to grade a submission, when each task uses up its CPU time. Used for timeouts. */
 public final class WorstCaseTime {
 
     /** Time for starting and compiling, and for the runs that explain a failure. */

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import net.jqwik.api.Property;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** The points, rules, hints and classic mistakes of a card fit the lab's checks. */
+/** Checks for {@code kit verify} that the points, rules, hints and classic mistakes in lab.yaml fit the checks. */
 final class CardReview {
 
     private static final int POINTS = 100;
@@ -151,7 +151,7 @@ final class CardReview {
         }
     }
 
-    /** With clauses for its rules, a check needs no hints, and may add one. */
+    /** A check whose rules have clauses uses the clauses' hints, and may add one hint of its own. */
     private Optional<String> problemOfOwnHints(CheckInfo check) {
         if (check.hints().size() > 1 || lab.clauses().isEmpty()) {
             return problemOfHints(check.hints());
@@ -189,7 +189,7 @@ final class CardReview {
         return Optional.empty();
     }
 
-    /** Hints by check cannot know the clause, so they ask a question and name the rule. */
+    /** A check's own hints cannot know which clause failed, so they must ask a question and name the rule. */
     private static Optional<String> problemOfHints(List<String> hints) {
         Optional<String> ofOne = problemOfEachHint(hints);
         if (ofOne.isPresent()) {
@@ -257,7 +257,7 @@ final class CardReview {
         return " " + item.id() + ":\n";
     }
 
-    /** A check's id without its item. */
+    /** A check's id without its task. */
     private static String name(String id) {
         return id.substring(id.indexOf('.') + 1);
     }

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The classes of a lab's checks fit the items and rules of its card. Nothing can be graded until they do. */
+/** Verifies that a lab's classes of checks fit the tasks and rules in lab.yaml, which all grading needs. */
 final class CheckClasses {
 
     private final KitFolder kit;
@@ -55,7 +55,7 @@ final class CheckClasses {
         return LabFile.read(kit.sourceOf(type));
     }
 
-    /** The catalogue refuses two checks with one id, and guarantees that do not fit the card. */
+    /** The catalogue refuses two checks with one id, and guarantees that do not fit lab.yaml. */
     private void requireACatalogue() {
         try {
             CheckCatalogue.of(lab);

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The classes of a lab exist, compile against its interface, and can be loaded. Nothing of them runs. */
+/** Checks for {@code kit verify} that a lab's starter, reference and other implementations compile and load. */
 final class ClassesReview {
 
     private final Subjects subjects;
@@ -40,7 +40,7 @@ final class ClassesReview {
         return Finding.of("starter and reference " + standard.demandOnClasses(), standard.calledType(), flaws);
     }
 
-    /** Whether a submission in a process of its own can be called as one at home is. */
+    /** Checks that all arguments and results of the lab's interface can be sent to and from the sandbox. */
     Finding crossing() {
         List<Flaw> flaws = new ArrayList<>();
         for (Part part : lab.parts()) {
@@ -51,7 +51,7 @@ final class ClassesReview {
         return Finding.of("all arguments and results can be sent to the sandbox", "their types fit", flaws);
     }
 
-    /** The variants and the trivial classes; empty if the lab has none and needs none. */
+    /** Checks the variants and the trivial implementations; empty if the lab has none and needs none. */
     Optional<Finding> samples() {
         List<Flaw> flaws = new ArrayList<>();
         int count = 0;

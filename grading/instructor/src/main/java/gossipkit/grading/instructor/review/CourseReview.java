@@ -26,14 +26,13 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Finds the checks and the mutants of a course that would not count. It runs before each command. */
+/** Rejects a course whose own checks or mutants would not run or not count. It runs before each command. */
 public final class CourseReview {
 
     private final CourseFolder course;
     private final Subjects subjects;
     private final KitFolder kit;
 
-    /** @param subjects has the mutants */
     public CourseReview(CourseFolder course, Subjects subjects) {
         this.course = course;
         this.subjects = subjects;
@@ -124,7 +123,7 @@ public final class CourseReview {
                 .toList();
     }
 
-    /** The checks of an unmarked class run if it is a group of a marked class, or a contract that one uses. */
+    /** A class without {@code @Checks} runs only as a supertype or a group of checks of a class that has it. */
     private static boolean hasChecksThatDoNotRun(Class<?> type, List<Class<?>> marked) {
         return Stream.of(type.getDeclaredMethods()).anyMatch(CheckMethod::isCheck)
                 && marked.stream().noneMatch(type::isAssignableFrom)

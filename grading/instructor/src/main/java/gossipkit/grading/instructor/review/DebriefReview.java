@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import picocli.CommandLine.Help;
 
-/** A lab's debrief has experiments, and their commands print the answers that it shows. */
+/** Checks for {@code kit verify} that the commands in a lab's debrief print the answers that the page shows. */
 final class DebriefReview {
 
     private static final String PROMISE = "the debrief's experiments print its answers";

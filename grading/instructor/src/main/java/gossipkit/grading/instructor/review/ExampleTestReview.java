@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 
-/** The test at the end of the instructions works as a learner's own test. */
+/** Checks for {@code kit verify} that the last example test in the instructions works as a learner's test. */
 final class ExampleTestReview {
 
     private static final String PROMISE = "the example test passes on correct solutions and fails on a trivial one";

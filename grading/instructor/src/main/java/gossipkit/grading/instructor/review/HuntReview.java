@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The bugs of a lab's hunt fit their variant, and each fails the item of its mutant. */
+/** Checks for {@code kit verify} that each bug of a lab's hunt applies to its variant, and fails its task. */
 final class HuntReview {
 
     private static final String PROMISE = "each bug of the hunt fails its task";
@@ -58,7 +58,7 @@ final class HuntReview {
     private Optional<String> problemOf(Bug bug, Grader grader) {
         String item = bug.mutant().declared();
         try {
-            // First as it was written: only a source without errors can be rearranged.
+            // Compiles the original first, because only a source without errors can be rearranged.
             equipment.subjects().compile(sources(bug, bug.source()));
             try (LoadedSubject subject = equipment.subjects().load(sources(bug, bug.rearranged(SEED)))) {
                 List<CheckInfo> checks = grader.catalogue().of(lab.item(item).orElseThrow());

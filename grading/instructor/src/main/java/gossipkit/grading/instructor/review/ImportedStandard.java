@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** An imported lab needs only tests, a reference and a starter. What else it lacks is advice. */
+/** What {@code kit verify} demands of an imported lab: tests, a reference and a starter. The rest is optional. */
 record ImportedStandard(Lab lab) implements LabStandard {
     @Override
     public <T> Optional<T> unlessOptional(T problem) {

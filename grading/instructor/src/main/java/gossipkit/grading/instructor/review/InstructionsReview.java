@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The instructions for one class of a lab fit the card, the checks and the interface. */
+/** Checks for {@code kit verify} that a lab's README.md or BONUS.md fits lab.yaml, the checks and the interface. */
 final class InstructionsReview {
 
     private static final String PROMISE = "the instructions fit lab.yaml";
@@ -58,7 +58,7 @@ final class InstructionsReview {
         this.page = LabFile.read(kit.instructions(lab).resolve(isExercise() ? "README.md" : "BONUS.md"));
     }
 
-    /** @param checks empty if they cannot be listed: then the rules of the tasks are not compared */
+    /** @param checks empty if the checks cannot be listed; the rules of the tasks are then not compared */
     static Finding review(KitFolder kit, Lab lab, Optional<CheckCatalogue> checks) {
         List<Flaw> flaws = lab.parts().stream()
                 .flatMap(part -> new InstructionsReview(kit, lab, part).flaws(checks).stream())
@@ -110,7 +110,7 @@ final class InstructionsReview {
         return rule.toLowerCase(Locale.ROOT);
     }
 
-    /** The lines of one kind must be those of the card, in its order. */
+    /** The page's lines that match {@code kind} must be those that lab.yaml implies, in the same order. */
     private <T> void requireLines(Pattern kind, List<T> ofCard, Function<T, String> line) {
         List<String> expected = ofCard.stream().map(line).toList();
         List<MatchResult> found = page.matches(kind);
@@ -233,7 +233,7 @@ final class InstructionsReview {
                 .forEach(sentence -> flaws.add(page.flaw("it does not state the guarantee \"" + sentence + "\"")));
     }
 
-    /** If the page has that sentence, its numbers must be those of the card. */
+    /** If the page has that sentence, its numbers must be those of lab.yaml. */
     private void requireNumbers(Pattern sentence, String what, int... numbers) {
         List<String> expected = IntStream.of(numbers).mapToObj(String::valueOf).toList();
         for (MatchResult found : page.matches(sentence)) {

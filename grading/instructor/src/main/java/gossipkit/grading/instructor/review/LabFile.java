@@ -13,7 +13,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * The text of one file of a lab, which can tell the line of a flaw.
+ * The text of one file of a lab. The reviews of {@code kit verify} use it to give a {@link Flaw} its line.
  *
  * @param text with {@code \n} as the end of each line; empty if there is no such file
  */
@@ -23,7 +23,7 @@ record LabFile(Path path, String text) {
         return of(path, Files.isRegularFile(path) ? TextFile.read(path) : "");
     }
 
-    /** The card that the kit runs with. The package has no source of it. */
+    /** The lab.yaml on the class path, which the kit runs with. An installed kit has no source file for it. */
     static LabFile card(KitFolder kit, Lab lab) {
         return of(kit.card(lab), Resource.text(Labs.class, "/gossipkit/tests/" + lab + "/lab.yaml"));
     }
@@ -45,7 +45,6 @@ record LabFile(Path path, String text) {
         return matches(Pattern.compile("(?ms)^```" + Pattern.quote(info) + " *\n(.*?)^```"));
     }
 
-    /** The line of the character at that index. */
     int lineAt(int index) {
         return 1 + (int) text.chars().limit(index).filter(c -> c == '\n').count();
     }
@@ -54,7 +53,7 @@ record LabFile(Path path, String text) {
         return new Flaw(path, lineAt(index), what);
     }
 
-    /** @param landmarks texts that lead to the line, each after the one before; the search ends at one that is missing */
+    /** @param landmarks texts to find one after another; the flaw is at the last one found before a miss */
     Flaw flaw(String what, String... landmarks) {
         int index = -1;
         for (String landmark : landmarks) {

@@ -9,7 +9,7 @@ import gossipkit.grading.instructor.authoring.Finding;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Verifies one lab: first what can be read and compiled, then the grades, then all that is built on them. */
+/** Runs {@code kit verify} for one lab: first the reviews of its files, then those that need grades. */
 public final class LabReview {
 
     /** The detail for an optional part that a lab does not have. */
@@ -36,11 +36,7 @@ public final class LabReview {
         this.progress = progress;
     }
 
-    /**
-     * Examines all that belongs to the lab.
-     *
-     * @return whether all is in order
-     */
+    /** Runs all reviews, and returns whether the lab passes them. */
     public boolean run(int seeds) {
         Optional<CheckCatalogue> checks = checks();
         checks.ifPresent(all -> tell(CardReview.review(kit, all)));

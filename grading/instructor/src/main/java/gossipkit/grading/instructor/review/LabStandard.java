@@ -12,20 +12,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What {@code verify} demands of a lab, as far as that depends on whether it was written for the kit or imported. */
+/** The demands of {@code kit verify} that differ between a lab written for the kit and an imported lab. */
 public sealed interface LabStandard permits WrittenStandard, ImportedStandard {
 
     static LabStandard of(Lab lab) {
         return lab.isImported() ? new ImportedStandard(lab) : new WrittenStandard(lab);
     }
 
-    /** Keeps a problem with rules, hints, mutants or samples if the lab must have these. */
+    /** Returns the problem, or empty if rules, hints, mutants and variants are optional for this lab. */
     <T> Optional<T> unlessOptional(T problem);
 
     /** What is wrong with a task that has so many visible and hidden classes of checks. */
     Optional<String> problemOfTask(Item task, long shown, long hidden);
 
-    /** What the lab's own implementations must do, as the end of a promise. */
+    /** The words that complete "starter and reference ..." in a finding, such as "compile". */
     String demandOnClasses();
 
     /** The name of the type that the checks call. */
@@ -43,6 +43,6 @@ public sealed interface LabStandard permits WrittenStandard, ImportedStandard {
     /** Runs the reference together with its checks in the sandbox, if the checks run there. */
     Optional<Finding> sandbox(Equipment equipment, CheckCatalogue checks);
 
-    /** Reviews all that is built on grades. */
+    /** Runs the last reviews, which need a lab that can be graded, or gives advice on optional parts. */
     void extras(Equipment equipment, CheckCatalogue checks, Consumer<Finding> listener, Consumer<String> progress);
 }

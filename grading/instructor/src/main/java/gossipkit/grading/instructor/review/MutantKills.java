@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Finds out whether mutants are killed by the items that they declare, with each of several seeds. */
+/** Checks for {@code kit verify} that each mutant is killed by the task that it declares, with several seeds. */
 final class MutantKills {
 
     private final Subjects subjects;
@@ -70,7 +70,7 @@ final class MutantKills {
         return !grader.grade(base, firstSeed, Optional.empty()).failures().isEmpty();
     }
 
-    /** Returns the first seed with which the mutant passes its item. */
+    /** Returns the first seed with which the mutant passes its task. */
     private Optional<Long> survivingSeed(KnownMutant mutant, LoadedSubject subject) {
         Optional<Item> item = lab.item(mutant.declared());
         List<CheckInfo> candidates =
@@ -96,7 +96,7 @@ final class MutantKills {
                 .anyMatch(mistake -> candidates.stream().map(CheckInfo::id).anyMatch(mistake.checks()::contains));
     }
 
-    /** The mutants have just been graded: what they are told of is what learners are told of. */
+    /** Checks that each classic mistake was reported for some mutant. Call {@link #killed} first. */
     Finding classicMistakes() {
         List<String> unmade = lab.classicMistakes().stream()
                 .filter(mistake -> !noticed.contains(mistake))

@@ -20,7 +20,7 @@ import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The mutants of a lab name its rules and items, and still fit its reference. */
+/** Checks for {@code kit verify} that each mutant names a known rule and task, and applies to the reference. */
 final class MutantsReview {
 
     private static final String PROMISE = "each mutant applies to the reference";

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/** The questions, the key and the blank sheet of a lab's quiz fit each other. */
+/** Checks for {@code kit verify} that a quiz's questions, answer key and blank answer sheet fit each other. */
 final class QuizReview {
 
     private static final String PROMISE = "the quiz fits its answers";

@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** The starter has a TODO for each task, and its exceptions name their tasks and methods: reports rely on that. */
+/**
+ * Checks for {@code kit verify} that the starter has a TODO for each task, and that its placeholder exceptions name
+ * their task and method. Reports rely on both.
+ */
 final class StarterReview {
 
     private static final Pattern TODO = Pattern.compile("// " + StarterTodo.MARK + ": ");

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
-/** Grades the teacher's tests as a submission to a lab in which learners write only tests. */
+/** Checks that the instructor's own tests get 100 as a submission to a lab in which learners write only tests. */
 public record TestsOnlyReview(KitFolder kit, Lab lab) {
 
     private static final long SEED = 1;

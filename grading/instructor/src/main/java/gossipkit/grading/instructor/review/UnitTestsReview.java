@@ -33,7 +33,7 @@ import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/** The lab's own JUnit tests, and the worked examples of its instructions, compile and pass. It needs no Maven. */
+/** Compiles and runs a lab's own JUnit tests and its instructions' examples for {@code kit verify}, without Maven. */
 final class UnitTestsReview {
 
     private static final String PROMISE = "the worked examples and the lab's unit tests pass";

@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
  */
 final class WorkedExamples {
 
-    /** The name of the test class. */
     static final String CLASS = "ExamplesOfThePageTest";
 
     private static final Pattern EXPECTATION = Pattern.compile("(.+);\\s*// => (.*)");

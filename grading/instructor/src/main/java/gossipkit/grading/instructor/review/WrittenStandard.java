@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A lab that was written for the kit has all that the authors' guide describes. */
+/** What {@code kit verify} demands of a lab written for the kit: everything in the authors' guide. */
 record WrittenStandard(Lab lab) implements LabStandard {
     @Override
     public <T> Optional<T> unlessOptional(T problem) {

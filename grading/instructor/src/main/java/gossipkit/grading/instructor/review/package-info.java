@@ -1,2 +1,2 @@
-/** {@code kit verify}: checks that a lab keeps its promises, and names the files to change. */
+/** {@code kit verify}: checks that a lab is consistent and grades correctly, and names the files to change. */
 package gossipkit.grading.instructor.review;

@@ -3,7 +3,7 @@ package gossipkit.grading.mutation.report;
 import gossipkit.grading.report.text.MarkdownText;
 import java.util.List;
 
-/** The {@code report.md} at the top: a table of all labs, one lab in full, and the others folded. */
+/** Writes the mutation report's top-level {@code report.md}: a table of all labs, one lab in full, the rest folded. */
 final class CourseMarkdown {
 
     private CourseMarkdown() {}

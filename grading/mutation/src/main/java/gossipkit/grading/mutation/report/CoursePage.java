@@ -4,11 +4,7 @@ import gossipkit.grading.report.html.Page;
 import gossipkit.grading.report.html.Templates;
 import java.util.List;
 
-/**
- * {@code index.html}: a row for each lab.
- *
- * @param reports in the order of the course
- */
+/** The data for {@code index.html} of the mutation report, which has a row for each lab, in the course's order. */
 public record CoursePage(List<InstructorReport> reports) {
 
     static String of(List<InstructorReport> reports) {

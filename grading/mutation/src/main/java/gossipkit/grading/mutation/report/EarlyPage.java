@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Stands in for the pages of a report until its matrix is complete.
+ * A placeholder page with the scores, shown until the kill matrix of the mutation report is complete.
  *
- * @param findings what the screen has said so far about each lab, the score first
+ * @param findings the lines printed so far for each lab, the score first
  */
 public record EarlyPage(Map<Lab, List<String>> findings) {
 
@@ -18,7 +18,6 @@ public record EarlyPage(Map<Lab, List<String>> findings) {
             + " The command replaces it when it ends. If you have stopped the command, run it again."
             + " Any JSON files and mutation-report.html beside it are from an earlier report.";
 
-    /** The page's title, in the form that the layout template takes. */
     public Page page() {
         return Page.of("How good the checks are (incomplete) - Gossip Kit");
     }

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Computes a lab's mutation score first, and then its full report. It reuses recorded and cached results. */
+/** Computes one lab's mutation report in two steps, the score first. It reuses recorded and cached results. */
 public final class LabAnalysis {
 
     private final KitFolder kit;
@@ -58,7 +58,7 @@ public final class LabAnalysis {
         return run.catalogue();
     }
 
-    /** Runs only what the score needs. That includes the reference: a check that fails it kills every mutant. */
+    /** Runs only what the score needs. That includes the reference: a check failing there would kill every mutant. */
     public WrittenScore score(Progress progress) {
         List<MutantResult> decided = List.of();
         try {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The share of mutants that the checks of each lab must kill.
+ * The option {@code --min-score} of the mutation report: the share of mutants that each lab's checks must kill.
  *
  * @param percent from 0 to 100
  * @param needsWrittenMutants whether a lab falls short if it has no written mutants
@@ -19,7 +19,7 @@ public record MinimumScore(BigDecimal percent, Predicate<Lab> needsWrittenMutant
 
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
 
-    /** @throws UsageError if it is no percentage */
+    /** @throws UsageError if {@code percent} is not between 0 and 100 */
     public MinimumScore {
         if (percent.signum() < 0 || percent.compareTo(HUNDRED) > 0) {
             throw new UsageError("--min-score is a percentage from 0 to 100: not " + percent);
@@ -27,8 +27,8 @@ public record MinimumScore(BigDecimal percent, Predicate<Lab> needsWrittenMutant
     }
 
     /**
-     * Why a lab does not reach it, a sentence for each reason. A score that PIT has not measured on today's reference
-     * does not reach it. The variants count once PIT has mutated them: Maven alone can mutate only references.
+     * One sentence for each reason why the lab misses the minimum. A missing or stale PIT score for the reference is
+     * such a reason. Variants count only once PIT has run on them, since Maven alone can mutate only references.
      */
     public List<String> shortfalls(InstructorReport report) {
         if (!report.matrix().hasScore()) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether each result of a report was recorded, cached or computed now. For PIT's results, see {@link PitOutcome}.
+ * Whether each result of a mutation report was recorded, cached or computed now. For PIT, see {@link PitOutcome}.
  *
  * @param mutants the origin of each mutant's result with each seed
  * @param classicRuns the origin of each classic mutant's verdict and smallest run

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tells how to repeat what a report did not run itself. */
+/** Builds the commands that recompute the results which a mutation report took from a record or the cache. */
 public final class Reruns {
 
     private final InstructorReport report;
@@ -22,13 +22,13 @@ public final class Reruns {
         this.kit = kit;
     }
 
-    /** With the paths of this machine. */
+    /** The commands for the terminal, with the paths of this machine. */
     public static List<Rerun> onTerminal(InstructorReport report, Path out) {
         return new Reruns(report, KitCommand.ON_TERMINAL)
                 .list(report.provenance().cache().toString(), out.toString());
     }
 
-    /** Files are read on other machines, so they name no path of this one. */
+    /** The commands for report files. They name no local path, since the files are read on other machines. */
     public static List<Rerun> inFiles(InstructorReport report) {
         String ofLab = "mutation/" + report.lab();
         String inCheckout = "grading/target/" + ofLab;

@@ -7,14 +7,14 @@ import gossipkit.grading.mutation.MutantResult;
 import java.util.List;
 
 /**
- * A rule of the lab, with the checks and the mutants that cover it.
+ * A row of the mutation report's table of rules: a rule with the checks and the mutants that cover it.
  *
  * @param checks the class and method of each check that names the rule, as Maven's {@code -Dtest} takes them
  * @param mutants the written mutants that break the rule
  */
 public record RuleCoverage(Rule rule, List<String> checks, List<MutantResult> mutants) {
 
-    /** In the order of the instructions. */
+    /** One row for each rule, in the order of the instructions. */
     static List<RuleCoverage> of(InstructorReport report) {
         List<Rule> rules = report.lab().rules();
         // An imported lab has no rules, and loading its checks is costly.

@@ -7,14 +7,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * How many mutants the checks of one task kill.
+ * How many mutants the checks of one task kill, for the chart in the mutation report.
  *
- * @param ofMatrix a mutant counts for each task that kills it
- * @param ofPit those of PIT on the reference, which stops at the first check that fails
+ * @param ofMatrix the killed mutants of the kill matrix; a mutant counts for each task that kills it
+ * @param ofPit the killed PIT mutants of the reference; their runs stop at the first check that fails
  */
 public record TaskKills(Item task, long ofMatrix, long ofPit) {
 
-    /** In the order of the lab's tasks. */
     static List<TaskKills> of(InstructorReport report) {
         return report.lab().items().stream()
                 .map(task -> new TaskKills(

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which of a lab's written mutants are killed. This is known long before the whole kill matrix.
+ * The mutation score of a lab's written mutants (not PIT's). It is printed before the kill matrix is complete.
  *
  * @param matrix may be incomplete, except for each mutant's status
  */

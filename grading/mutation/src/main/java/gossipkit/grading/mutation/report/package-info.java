@@ -1,2 +1,2 @@
-/** The mutation report: its content, its history and its files. */
+/** The mutation report, which shows instructors how well the checks detect bugs: content, history and files. */
 package gossipkit.grading.mutation.report;

@@ -9,18 +9,18 @@ import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
-/** Puts all members in {@link Disguise}. */
+/** Wraps each member in a {@link Disguise}, so that a learner's test cannot tell which implementation it calls. */
 public final class DisguisingWrapper implements Wrapper {
 
     private final LongSupplier secret;
     private String vocabulary = "";
 
-    /** @param secret gives the secret number of the run that is under way */
+    /** @param secret supplies the secret seed of the current run */
     public DisguisingWrapper(LongSupplier secret) {
         this.secret = secret;
     }
 
-    /** A member's random numbers follow from the secret and the test's own: equal arguments give equal members. */
+    /** A member's random numbers derive from the secret and the test's generator, so equal arguments act alike. */
     @Override
     public Object create(Contract contract, Constructor constructor, Object[] arguments) throws Throwable {
 
@@ -36,11 +36,11 @@ public final class DisguisingWrapper implements Wrapper {
         return Disguise.of(contract.type(), constructor.call(secretArguments), chance);
     }
 
-    /** Only what rules speak of: an exception of the vocabulary, or the kind of one of the JDK. A message could name the class. */
+    /** Shows only an exception of the API types, or a JDK exception's bare type. A message could name the class. */
     @Override
     public Throwable shown(Throwable thrown) {
         if (thrown instanceof OutOfMemoryError) {
-            // That depends on the machine, so no test may take it for an answer.
+            // Memory depends on the machine, so no test may treat this as a result.
             return new EndlessCall("ran out of memory");
         }
         Throwable kind = new IllegalStateException("the call threw an exception");

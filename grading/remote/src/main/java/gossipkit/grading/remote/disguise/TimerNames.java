@@ -9,8 +9,9 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Gives the timers of one member random names. It needs an interface with {@code handleTimer(String)}, and timers that
- * are records with a component {@code name}; in any other lab, names stay as they are.
+ * Gives a member's timers random names, so that a learner's test cannot recognise the implementation by them. It needs
+ * an interface with {@code handleTimer(String)}, and timers that are records with a component {@code name}. In any
+ * other lab, names stay as they are.
  */
 final class TimerNames {
 
@@ -37,7 +38,7 @@ final class TimerNames {
                 && method.getParameterTypes()[0] == String.class;
     }
 
-    /** The arguments as the member must get them. A name that was never shown is unknown, even one of its own. */
+    /** Maps a timer's random name back to the member's own name. Any other name is passed on as unknown. */
     Object[] ownArguments(Method method, Object[] arguments) {
         return firesTimer(method) && arguments[0] instanceof String name
                 ? new Object[] {ownNames.getOrDefault(name, "unknown " + name)}

@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** The file system of the running check. It is made at its first use, so a check without files pays nothing. */
+/** The in-memory file system of an imported lab's running check. It is created on first use. */
 public final class CheckFiles {
 
     /** The name of the working directory, with the project's data files. */
@@ -23,10 +23,9 @@ public final class CheckFiles {
     /** The name of the folder with the files of the class path. */
     public static final String RESOURCES = "resources";
 
-    /** The folder for temporary files. */
     public static final String TEMPORARY = "/tmp";
 
-    /** What the files of a check may hold, with those that it begins with. */
+    /** The size limit of all files of a check, including the initial ones. */
     public static final int MEGABYTES_MAX = 64;
 
     private static final int BLOCK_BYTES = 1024;
@@ -36,12 +35,12 @@ public final class CheckFiles {
     private static FileSystem files;
     private static int temporaryFiles;
 
-    /** Names the file systems. Jimfs would need a source of randomness for that, which not every sandbox has. */
+    /** Numbers the file systems. Jimfs would name them randomly, but not every sandbox has a source of randomness. */
     private static long count;
 
     private CheckFiles() {}
 
-    /** The run of a test class begins, with a copy of that folder as its root. Nothing of an earlier run is left. */
+    /** Discards all files before a test class runs. The new root will be a copy of {@code folder}. */
     public static synchronized void reset(Optional<Path> folder, InstantSource time) {
         originals = folder;
         clock = time;
@@ -97,7 +96,7 @@ public final class CheckFiles {
         }
     }
 
-    /** A new name in that folder. The JDK would draw it at random. */
+    /** A numbered name for a temporary file, in place of the JDK's random name. */
     static synchronized Path temporary(Path folder, String prefix, String suffix) {
         return folder.resolve(Objects.toString(prefix, "") + ++temporaryFiles + Objects.toString(suffix, ".tmp"));
     }

@@ -18,7 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.OpenOption;
 import java.nio.file.StandardOpenOption;
 
-/** Stands in for the constructors that open a file. The default charset is UTF-8 on every system. */
+/** Replaces the JDK constructors that open a file, so that they use {@link CheckFiles}. UTF-8 is the default. */
 public final class FileStreams {
 
     /** The arguments of a {@link TextInput} or {@link TextOutput}. */

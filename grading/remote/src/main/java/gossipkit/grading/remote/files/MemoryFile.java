@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A {@link File} among the {@link CheckFiles}. To the JDK its path is invalid, so neither an inherited method nor a
- * library that is handed this object reaches the machine's file of that name.
+ * Replaces {@link File} with a file in the in-memory {@link CheckFiles}. The JDK sees an invalid path, so neither an
+ * inherited method nor a library that gets this object reaches the real file of that name.
  */
 public class MemoryFile extends File {
 
@@ -27,7 +27,6 @@ public class MemoryFile extends File {
         T on(Path path) throws IOException;
     }
 
-    /** The file at that path. */
     @SuppressWarnings("this-escape")
     public MemoryFile(Path path) {
         super(INVALID);

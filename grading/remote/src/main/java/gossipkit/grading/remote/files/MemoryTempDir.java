@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** Stands in for JUnit's {@code TempDir}, which cannot give a File in another file system. */
+/** Replaces JUnit's {@code TempDir}, which cannot create a {@code File} in the in-memory {@link CheckFiles}. */
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(MemoryTempDir.Injection.class)
 public @interface MemoryTempDir {

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.util.Objects;
 
-/** Stands in for the calls that make a Path or a File. The methods of {@link Files} then follow the path by themselves. */
+/** Replaces the JDK calls that create a Path or a File, so that these point into the in-memory {@link CheckFiles}. */
 public final class PathCalls {
 
     private PathCalls() {}
@@ -101,7 +101,7 @@ public final class PathCalls {
         return file(parent == null ? temporaryFolder("junit") : temporaryFolder(pathOf(parent), "junit"));
     }
 
-    /** For the parameter of a test, which JUnit may have made from a string. */
+    /** Moves a test's File or Path argument, which JUnit may have made from a string, into the check's files. */
     public static Object adopted(Object file) {
         if (file == null || !file.getClass().getModule().isNamed()) {
             return file;

@@ -10,12 +10,12 @@ import java.net.URLStreamHandler;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Stands in for the calls that find a resource. They find only the check's own, and never a class file. */
+/** Replaces the JDK calls that find a resource. They search only {@link CheckFiles}, and never find a class file. */
 public final class ResourceCalls {
 
     private ResourceCalls() {}
 
-    /** The gate lets a submission call none of its methods. */
+    /** Safe, because the gate lets a submission call no method of the real loader. */
     @Replaces("java/lang/Class.getClassLoader")
     public static ClassLoader loader(Class<?> type) {
         return type.getClassLoader();

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
-/** Stands in for {@code RandomAccessFile}. */
+/** Replaces {@code RandomAccessFile} in an imported lab, for a file in the in-memory {@link CheckFiles}. */
 public class SeekableFile extends FileStreams.Input implements DataOutput {
 
     public SeekableFile(FileChannel channel) {

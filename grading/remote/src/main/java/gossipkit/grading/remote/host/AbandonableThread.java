@@ -4,12 +4,12 @@ import java.lang.management.ManagementFactory;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Java cannot kill a thread, so one that does not return is abandoned. {@link Steps} stops it at its next step. */
+/** A thread for untrusted code. If it hangs it is abandoned, and {@link Steps} stops it at its next step. */
 public class AbandonableThread extends Thread {
 
     private static final Map<Long, Long> NANOS_BY_ABANDONED_ID = new ConcurrentHashMap<>();
 
-    /** Every step asks, and most processes never abandon a thread. */
+    /** A shortcut: every step checks for abandonment, and most processes never abandon a thread. */
     private static volatile boolean anyAbandoned;
 
     private volatile boolean abandoned;
@@ -26,7 +26,7 @@ public class AbandonableThread extends Thread {
         interrupt();
     }
 
-    /** The CPU time of all abandoned threads in nanoseconds, for which no later test is to blame. */
+    /** The CPU time of all abandoned threads in nanoseconds, which must not be charged to later tests. */
     public static long computedByAbandoned() {
         NANOS_BY_ABANDONED_ID.replaceAll(
                 (id, last) -> Math.max(last, ManagementFactory.getThreadMXBean().getThreadCpuTime(id)));

@@ -10,7 +10,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Replaces calls in a class, however they are written: as calls, or as references to methods and constructors. */
+/** Base class of the bytecode visitors that replace calls, including method and constructor references. */
 public abstract class CallRewriter extends ClassVisitor {
 
     static final int HIDDEN = Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNTHETIC;
@@ -20,7 +20,7 @@ public abstract class CallRewriter extends ClassVisitor {
     private String className;
     private boolean isInterface;
 
-    /** @param bridgePrefix begins the names of the methods that this adds. With a hyphen, no source can declare them */
+    /** @param bridgePrefix the prefix of added methods. A hyphen in it prevents clashes with declared methods */
     protected CallRewriter(ClassVisitor next, String bridgePrefix) {
         super(Opcodes.ASM9, next);
         this.bridgePrefix = bridgePrefix;
@@ -35,7 +35,7 @@ public abstract class CallRewriter extends ClassVisitor {
         return Optional.empty();
     }
 
-    /** The class to make or extend in place of that one. */
+    /** The class to instantiate or extend in place of {@code type}. */
     protected String subclassOf(String type) {
         return StandIns.subclassOf(type);
     }

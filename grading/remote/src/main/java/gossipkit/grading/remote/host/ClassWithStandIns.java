@@ -7,7 +7,7 @@ import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
-/** Makes a class use the {@link StandIns}, and gives it a {@code hashCode()} if it would inherit that of Object. */
+/** Rewrites a class to use the {@link StandIns}, and adds a repeatable {@code hashCode()} if it inherits Object's. */
 final class ClassWithStandIns extends CallRewriter {
 
     /** No source can declare a member with a hyphen in its name. */

@@ -7,18 +7,17 @@ import java.util.BitSet;
 import java.util.Optional;
 
 /**
- * Records which probes the calls of a run reach. Only the copy of a submission in which the grader looks for suspect
- * lines has probes. The grader numbers them, and only the grader knows their lines.
+ * Records which probes (coverage points in the bytecode) a run reaches. The grader adds probes only to the copy of a
+ * submission in which it looks for suspicious lines, and only the grader knows the line of each probe.
  *
- * <p>What runs between calls is left out, such as the code of a returned collection: a host runs that at other times
+ * <p>Code that runs between calls is left out, such as that of a returned collection: a host runs it at other times
  * than a check does.
  */
 public final class Coverage {
 
-    /** The most probes that a submission can have. */
     public static final int PROBES_MAX = Short.MAX_VALUE;
 
-    /** How many probes in a row an {@code observe} method chooses from. */
+    /** The number of consecutive probes that an {@code observe} method chooses from. */
     public static final int OUTCOMES = 3;
 
     private static final BitSet REACHED = new BitSet();
@@ -27,17 +26,15 @@ public final class Coverage {
 
     private Coverage() {}
 
-    /** A call begins. */
     public static void beginCall() {
         inCall = true;
     }
 
-    /** The call has returned or thrown. */
     public static void endCall() {
         inCall = false;
     }
 
-    /** The probes that were reached since this was last asked. */
+    /** Returns the probes that were reached, and clears them. */
     public static BitSet take() {
         BitSet taken = (BitSet) REACHED.clone();
         REACHED.clear();
@@ -49,7 +46,7 @@ public final class Coverage {
         REACHED.or(probes);
     }
 
-    /** The code has come to that probe. */
+    /** Called by each probe. */
     public static void reach(int probe) {
         if (inCall) {
             REACHED.set(probe);
@@ -76,12 +73,10 @@ public final class Coverage {
         reach(value == null || Optional.empty().equals(value) ? firstProbe : firstProbe + 1);
     }
 
-    /** Writes what {@link #read} reads. */
     public static void write(Encoder to, BitSet probes) {
         to.blob(probes.toByteArray());
     }
 
-    /** Reads what another process has written. */
     public static BitSet read(Decoder from) throws IOException {
         byte[] bits = from.blob();
         if (bits.length > PROBES_MAX / Byte.SIZE + 1) {

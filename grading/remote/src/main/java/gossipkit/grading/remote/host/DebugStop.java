@@ -19,7 +19,7 @@ public final class DebugStop extends RuntimeException {
         line = getStackTrace()[0];
     }
 
-    /** The line that has thrown this exception since the last time of asking. */
+    /** Returns and clears the line that last threw this exception. */
     public static Optional<StackTraceElement> takeLine() {
         Optional<StackTraceElement> taken = Optional.ofNullable(line);
         line = null;

@@ -18,7 +18,6 @@ public final class DefaultZone {
         return OF_MACHINE;
     }
 
-    /** Makes UTC the default. */
     public static void fix() {
         TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
     }

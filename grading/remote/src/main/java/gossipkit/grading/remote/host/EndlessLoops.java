@@ -9,19 +9,19 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Remembers the loops in which calls of a submission have used up their steps. Most checks meet such a loop again, and
- * each would otherwise pay for all the steps. Only rounds in a row count, so a later call that merely enters the loop
- * often, or works long elsewhere, keeps its full budget.
+ * Remembers the loops in which a submission has hit its step limit, so that later checks can stop there early. Only
+ * consecutive iterations count, so a later call that merely enters the loop often, or works long elsewhere, keeps its
+ * full budget. A site is the place of a step, as packed by {@link StepSite}.
  */
 public final class EndlessLoops {
 
-    /** A prime. Sites that share a slot hide each other, but a set would slow down every long call. */
+    /** The size of a hash table, a prime. Colliding sites overwrite each other, but a set would be too slow. */
     private static final int SLOTS = 4_093;
 
     private final List<LoopNest> known = new ArrayList<>();
     private final int[] lateSites = new int[SLOTS];
 
-    /** The loops of one method that were still running when the steps ran out, and their rounds in the current call. */
+    /** The loops of one method that were running when the steps ran out, and their iterations in the current call. */
     private record LoopNest(int[] sites, int[] rounds) {
 
         boolean isEndlessAt(int site) {
@@ -70,7 +70,7 @@ public final class EndlessLoops {
         lateSites[Math.floorMod(site, SLOTS)] = site;
     }
 
-    /** The call has used up its steps. It was stuck in the method that took late steps without being entered anew. */
+    /** Called at the step limit. The call was stuck in each method that took late steps without being entered anew. */
     void rememberCall() {
         Map<Integer, List<Integer>> byMethod = IntStream.of(lateSites)
                 .filter(site -> site != 0)

@@ -16,13 +16,13 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * Counts the objects that a member holds. It reads the fields of the submission's classes, and asks
- * {@link JdkHolders} about all other objects. The count does not depend on where the member runs. A value counts each
- * time it is referred to: whether two equal values are one object differs between the isolations.
+ * Counts the objects that a member holds, for checks on memory use. It reads the fields of the submission's classes,
+ * and asks {@link JdkHolders} about all other objects. A value counts once for each reference to it, because equal
+ * values may be one object in the grader's process and two in the sandbox.
  */
 public final class Footprint {
 
-    /** A long text or array counts as one object for so many of its elements. */
+    /** This many elements of a text or a primitive array count as one object. */
     private static final int ELEMENTS_OF_AN_OBJECT = 8;
 
     private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -31,12 +31,12 @@ public final class Footprint {
 
     private Footprint() {}
 
-    /** Whether a check asks for the count with that method, which no lab's interface has. */
+    /** Whether the method is a check's request for the count. No lab's interface declares it. */
     public static boolean isAskedBy(Method method) {
         return method.getName().equals("countHeldObjects");
     }
 
-    /** The objects that can be reached from the member, and from those values of its static fields. */
+    /** Counts the objects reachable from the member and from the values of its static fields. */
     public static long of(Object member, Collection<Object> statics) {
         Footprint footprint = new Footprint();
         footprint.reach(member);
@@ -58,7 +58,7 @@ public final class Footprint {
         }
     }
 
-    /** The clock and the random stream that a member was given. The result of {@code Random.from} may wrap an own one. */
+    /** Whether the grader supplied this clock or generator. {@code Random.from} may wrap the submission's own. */
     private static boolean isOfGrader(Object object) {
         return (object instanceof InstantSource || object instanceof RandomGenerator)
                 && !isOfSubmission(object)
@@ -69,7 +69,7 @@ public final class Footprint {
         return object.getClass().getClassLoader() instanceof SubmissionLoader;
     }
 
-    /** A record of a vocabulary. It is immutable, so it is part of no cycle. */
+    /** Whether the object is a record of the API types. Those are immutable, so they are part of no cycle. */
     private static boolean isValue(Object object) {
         return object instanceof Record
                 && object.getClass().getProtectionDomain() == Address.class.getProtectionDomain();
@@ -83,7 +83,7 @@ public final class Footprint {
         }
     }
 
-    /** The host's stand-ins and the gate's collections count as those of the JDK do. */
+    /** The kit's replacements for JDK classes are counted like the originals, not by their fields. */
     private static boolean hasFieldsToRead(Object object, Class<?> type) {
         boolean isCollection = object instanceof Map<?, ?> || object instanceof Collection<?>;
         return type != null

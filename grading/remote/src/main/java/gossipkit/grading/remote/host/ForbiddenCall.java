@@ -6,7 +6,7 @@ package gossipkit.grading.remote.host;
  */
 public final class ForbiddenCall extends Error {
 
-    /** Begins the message of a test that reaches a trap in a library or a given class by itself. */
+    /** The start of the message if a test, not the submission, reaches a trap in a library or a given class. */
     public static final String BY_TEST = "the test has called code that submissions can call too, which ";
 
     private static final long serialVersionUID = 1L;
@@ -24,7 +24,7 @@ public final class ForbiddenCall extends Error {
         }
         String message = line + ": " + reason;
         if (Branches.isAnyTurned()) {
-            // The kit has led the code here, so it is not the submission's doing.
+            // The kit has forced a branch that leads here, so the submission is not to blame.
             return new AssertionError(message);
         }
         line.submission().reachedForbidden(message);

@@ -28,8 +28,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What an object of the JDK holds for its user. Public methods are asked where they tell, because their answers are
- * the same in every JDK, and leave out spare capacity.
+ * Lists the contents of JDK objects, for the object count of {@link Footprint}. It prefers public methods to fields,
+ * because their answers are the same in every JDK, and leave out spare capacity.
  */
 final class JdkHolders {
 
@@ -55,7 +55,7 @@ final class JdkHolders {
 
     private JdkHolders() {}
 
-    /** How many numbers or characters it holds, as an array of primitives does. */
+    /** How many numbers or characters the object holds. */
     static long primitivesIn(Object object) {
         if (object instanceof CharSequence text) {
             return text.length();
@@ -84,7 +84,7 @@ final class JdkHolders {
         return object instanceof BigInteger number ? number.bitLength() : 0;
     }
 
-    /** Passes on each object that it holds; some may be null. Fields that a subclass outside the JDK adds are left out. */
+    /** Passes on each object that {@code object} holds; some may be null. Fields of non-JDK subclasses are skipped. */
     static void forEachIn(Object object, Consumer<Object> held) {
         held.accept(comparatorOf(object));
         if (object instanceof Map<?, ?> map) {
@@ -118,7 +118,7 @@ final class JdkHolders {
         return object instanceof PriorityBlockingQueue<?> queue ? queue.comparator() : null;
     }
 
-    /** A builder of an {@code IntStream} has one, with the numbers in it. */
+    /** The builder of an {@code IntStream} keeps its numbers in such a buffer. */
     private static boolean isBufferOfAStream(Object object) {
         return object instanceof Iterable<?>
                 && object.getClass().getPackageName().equals("java.util.stream");

@@ -7,9 +7,9 @@ import java.lang.reflect.Method;
 import java.util.Optional;
 
 /**
- * Reads what the JDK keeps private: no public method tells what a stream or a composed function holds. The option
- * {@code --add-opens} would allow it too, but an editor that runs the checks does not pass that. On a Java where this
- * way is closed, nothing is read: a leak may then go unnoticed, but no correct class fails.
+ * Reads private fields of the JDK for {@link JdkHolders}: no public method tells what a stream or a composed function
+ * holds. {@code --add-opens} would work too, but an IDE that runs the checks does not pass it. If a Java version blocks
+ * this access, nothing is read: a leak may then go unnoticed, but no correct class fails.
  */
 final class JdkInternals {
 
@@ -20,7 +20,7 @@ final class JdkInternals {
 
     private JdkInternals() {}
 
-    /** Libraries for serialisation may call any constructor. By reflection: the compiler warns of each use. */
+    /** Uses the constructor factory for serialisation libraries. Reflection avoids javac's warning about it. */
     private static Optional<Lookup> trustedLookup() {
         try {
             Class<?> factories = Class.forName("sun.reflect.ReflectionFactory");
@@ -44,7 +44,7 @@ final class JdkInternals {
         }
     }
 
-    /** Its value on this thread; null if it has none yet, because {@code get()} would make one. */
+    /** The value on this thread, or null if there is none yet. A plain {@code get()} would create one. */
     static Object valueOf(ThreadLocal<?> local) {
         try {
             Object values =

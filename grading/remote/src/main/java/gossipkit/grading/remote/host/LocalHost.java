@@ -15,8 +15,8 @@ public final class LocalHost {
 
     /**
      * @param classes class files by binary name
-     * @param className the one that keeps to the contract
-     * @throws ReflectiveOperationException if it does not
+     * @param className the class that implements the contract
+     * @throws ReflectiveOperationException if the class does not fit the contract
      */
     public LocalHost(Map<String, byte[]> classes, String className, Contract contract, Wrapper wrapper)
             throws ReflectiveOperationException {
@@ -25,10 +25,10 @@ public final class LocalHost {
     }
 
     /**
-     * The result of one call.
+     * Decodes and makes one call, and returns its encoded result.
      *
-     * @param call untrusted; it may only make a member, call one, or use a collection that one has returned
-     * @throws IOException if it is no such call
+     * @param call untrusted; it may only create a member, call a member, or use a collection that a member returned
+     * @throws IOException if it is any other call
      */
     public byte[] answer(byte[] call) throws IOException {
         int kind = new Decoder(call).u8();

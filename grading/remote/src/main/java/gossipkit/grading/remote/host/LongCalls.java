@@ -6,13 +6,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Stops a long call in an imported lab before it loses its process, and with it the other rows of its test. Many tests
- * may meet one endless loop, so a loop that has stopped two calls of a task cuts its later calls short, except
- * in a test with a timeout.
+ * Stops a long call in an imported lab before its process is killed, which would lose the other rows of its test. Many
+ * tests may reach one endless loop, so a loop that has stopped two calls of a task cuts later calls short, except in a
+ * test with a timeout. A turn is the run of one test or row.
  */
 public final class LongCalls {
 
-    /** A prime, so that the looks fall on every site of a loop. */
+    /** A prime, so that the periodic checks hit every site of a loop. */
     private static final int STEPS_BETWEEN_LOOKS = 1_021;
 
     private static final int LOOKS_BETWEEN_HEAP_READINGS = 64;
@@ -31,10 +31,10 @@ public final class LongCalls {
     private volatile boolean timeIsUp;
     private volatile boolean wasPaused;
 
-    /** A {@link StepSite} at which a call was stopped. That says nothing about a call with another budget. */
+    /** A {@link StepSite} at which a call was stopped. It applies only to calls with the same task and budget. */
     private record Loop(String task, long budget, int site) {}
 
-    /** A test or a row begins. Growing data stops none of its calls before so many steps. */
+    /** Starts a turn. Heap growth stops none of its calls before they have taken {@code steps} steps. */
     public void beginTurn(String ofTask, long steps, boolean isTimed, boolean isTraced) {
         task = ofTask;
         timed = isTimed;
@@ -44,12 +44,12 @@ public final class LongCalls {
         wasPaused = false;
     }
 
-    /** Half of the turn's CPU time is used up. A call that begins later is not to blame for the rest. */
+    /** Called when half of the turn's CPU time is used up. A call that begins later is not blamed for the rest. */
     public void halfTime() {
         ranAtHalfTime = true;
     }
 
-    /** The turn's CPU time is used up. */
+    /** Called when the turn's CPU time is used up. */
     public void timeUp() {
         wasPaused |= PausableSteps.isPaused();
         timeIsUp = true;
@@ -87,7 +87,7 @@ public final class LongCalls {
     private Optional<EndlessCall> revisit(Loop loop, int line) {
         revisited = loop;
         if (traced) {
-            // A traced run earns nothing. It must only end in the same words as the run that it repeats.
+            // A traced run earns no points. It only has to end with the same message as the run that it repeats.
             return Optional.of(EndlessCall.tooLongAt(line));
         }
         return endless.contains(loop) ? Optional.of(EndlessCall.cutShortAt(line)) : Optional.empty();

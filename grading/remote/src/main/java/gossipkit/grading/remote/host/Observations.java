@@ -5,15 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the kit has seen a submission do, apart from its answers.
+ * Records whether a submission has reached forbidden code, or has depended on the JVM's hash order.
  *
  * @param forbiddenCall the message of the first {@link ForbiddenCall}
- * @param usedOrder whether any member has read an order or a hash code that a real JVM would choose
- * @param orderLines the last lines at which the newest member with the other order did so
+ * @param usedOrder whether any member has read an iteration order or a hash code that a real JVM would choose
+ * @param orderLines the last lines at which the newest member that runs with reversed order did so
  */
 public record Observations(Optional<String> forbiddenCall, boolean usedOrder, List<String> orderLines) {
 
-    /** Nothing so far. */
     public static final Observations NONE = new Observations(Optional.empty(), false, List.of());
 
     private static final int LINES_MAX = 3;
@@ -25,7 +24,7 @@ public record Observations(Optional<String> forbiddenCall, boolean usedOrder, Li
         }
     }
 
-    /** These observations with a forbidden call, unless they have one. */
+    /** Adds a forbidden call. Only the first is kept. */
     public Observations withForbiddenCall(String message) {
         return new Observations(forbiddenCall.or(() -> Optional.of(message)), usedOrder, orderLines);
     }

@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Names the calls that have filled the stack, in words that do not depend on where the stack ended. */
+/** Names the recursive calls behind a stack overflow, for the report. The text is the same at any stack size. */
 public final class Recursion {
 
     /** The newest frames may belong to any helper that happened to be running. */

@@ -4,9 +4,9 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
 /**
- * Names the members of the JDK that a static method stands for. A receiver becomes the first parameter. A parameter of
- * the type Object stands for overloads: with a String, a File or a Charset. In place of a constructor, the method returns
- * the argument for another constructor of that class, or a record with several arguments.
+ * Marks a static method that replaces members of the JDK in rewritten bytecode. A receiver becomes the first parameter.
+ * A parameter of type Object covers the overloads for a String, a File or a Charset. A method that replaces a
+ * constructor returns the argument for another constructor of that class, or a record with several arguments.
  */
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Replaces {

@@ -21,7 +21,7 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.SimpleRemapper;
 
-/** Which parts of the JDK have a stand-in in {@link gossipkit.grading.remote.host.jdk}, and the code calling it. */
+/** Rewrites bytecode to call the repeatable JDK replacements in {@link gossipkit.grading.remote.host.jdk}. */
 public final class StandIns {
 
     static final String HASHES = Type.getInternalName(Hashes.class);
@@ -39,31 +39,31 @@ public final class StandIns {
             "java/util/logging/Formatter", Type.getInternalName(PrintingHandler.Format.class),
             "java/util/logging/SimpleFormatter", Type.getInternalName(PrintingHandler.Format.class));
 
-    /** Types that are replaced with a subclass where they are made or extended. */
+    /** Types that are replaced with a subclass where they are instantiated or extended. */
     private static final Map<String, String> SUBCLASSES = Map.of(
             "java/util/HashMap", Type.getInternalName(OrderedHashMap.class),
             "java/util/HashSet", Type.getInternalName(OrderedHashSet.class),
             "java/util/IdentityHashMap", Type.getInternalName(OrderedIdentityMap.class));
 
-    /** Without their owners, because a call can name any subclass. */
+    /** Factory methods, listed without their owners because a call can name any subclass. */
     private static final Set<String> SIZED_TABLES =
             Set.of("newHashMap(I)Ljava/util/HashMap;", "newHashSet(I)Ljava/util/HashSet;");
 
     private StandIns() {}
 
-    /** A visitor that passes a class on with the stand-ins in it. */
+    /** A visitor that inserts the stand-ins. */
     static ClassVisitor usedIn(ClassVisitor next, boolean addsHashCode) {
         return new ClassWithStandIns(new ClassRemapper(next, new SimpleRemapper(Opcodes.ASM9, TYPES)), addsHashCode);
     }
 
-    /** A class file with the stand-ins in it. */
+    /** Inserts the stand-ins into a class file. */
     public static byte[] usedIn(byte[] classFile) {
         ClassWriter writer = new ClassWriter(0);
         new ClassReader(classFile).accept(usedIn(writer, true), 0);
         return writer.toByteArray();
     }
 
-    /** A class of a test that sees the same hash codes as the submission, and a fixed order in its hash tables. */
+    /** Rewrites a test class so that it sees the submission's hash codes, and a fixed order in its hash tables. */
     public static byte[] hashesIn(byte[] classFile) {
         ClassWriter writer = new ClassWriter(0);
         CallRewriter hashes = new CallRewriter(writer, "hash-") {
@@ -78,12 +78,12 @@ public final class StandIns {
         return writer.toByteArray();
     }
 
-    /** The class to make or extend in place of that one. */
+    /** The class to instantiate or extend in place of {@code type}. */
     static String subclassOf(String type) {
         return SUBCLASSES.getOrDefault(type, type);
     }
 
-    /** Writes the code that replaces a call, and needs at most {@link Waits#STACK} more slots; empty if the call stays as it is. */
+    /** Writes the code that replaces a call, in at most {@link Waits#STACK} more slots; empty if the call stays. */
     static Optional<Consumer<MethodVisitor>> of(
             int opcode, String owner, String name, String type, boolean ofInterface) {
         Consumer<MethodVisitor> original = code -> code.visitMethodInsn(opcode, owner, name, type, ofInterface);

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 /** Recognises the TODO that marks an unwritten task in a starter: in a comment, or in the exception of a stub. */
 public final class StarterTodo {
 
-    /** A regular expression for a mark. Its group is the task: {@code 3}, or {@code B4} for one of the bonus. */
+    /** A regular expression for a TODO. Its group is the task: {@code 3}, or {@code B4} for a bonus task. */
     public static final String MARK = "TODO (B?\\d{1,8})";
 
     private static final Pattern ANY = Pattern.compile(MARK);
@@ -16,7 +16,7 @@ public final class StarterTodo {
         return "TODO " + task;
     }
 
-    /** Whether a stub has thrown this, which may be null. */
+    /** Whether a stub threw the exception, which may be null. */
     public static boolean is(Throwable thrown) {
         return thrown != null
                 && thrown.getClass() == UnsupportedOperationException.class

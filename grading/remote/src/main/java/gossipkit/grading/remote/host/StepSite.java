@@ -1,8 +1,8 @@
 package gossipkit.grading.remote.host;
 
 /**
- * Packs the place of a step into an int: a hash of the method, then the label of the loop, then its first line. The label
- * tells loops on one line apart. At the entry of a method, label and line are 0.
+ * Packs the place of a step into an int: a hash of the method, then the label of the loop, then its first line. The
+ * label tells loops on one line apart. At the entry of a method, label and line are 0.
  */
 final class StepSite {
 
@@ -12,7 +12,7 @@ final class StepSite {
 
     private StepSite() {}
 
-    /** Ignores the package, so that a class behaves the same wherever it was put. */
+    /** Ignores the package, so that moving a class does not change its sites. */
     static int ofMethod(String owner, String name, int number) {
         return (owner.substring(owner.lastIndexOf('/') + 1) + name + number).hashCode() << LOOP_BITS;
     }

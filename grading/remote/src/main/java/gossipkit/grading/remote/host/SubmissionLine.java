@@ -2,7 +2,7 @@ package gossipkit.grading.remote.host;
 
 import java.util.Optional;
 
-/** A line in the source of a submission. */
+/** A source line of a submission, found on the stack to say where it made a forbidden or blocking call. */
 record SubmissionLine(SubmissionScope submission, String file, int number) {
 
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);

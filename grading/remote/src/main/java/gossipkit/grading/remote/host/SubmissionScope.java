@@ -1,8 +1,7 @@
 package gossipkit.grading.remote.host;
 
-/** A class loader that has the classes of a submission, alone or beside tests. */
+/** Implemented by the class loaders of submissions, so that the kit can tell which stack frames are the learner's. */
 public interface SubmissionScope {
-    /** Whether the class with that binary name is the submission's. */
     boolean isOfSubmission(String className);
 
     /** Remembers that the submission has reached forbidden code. */
@@ -18,7 +17,7 @@ public interface SubmissionScope {
         return SubmissionLine.running().isPresent();
     }
 
-    /** The loops in which its calls have used up their steps. By default it remembers none. */
+    /** The loops in which the submission has hit its step limit. By default none are remembered. */
     default EndlessLoops endlessLoops() {
         return new EndlessLoops();
     }

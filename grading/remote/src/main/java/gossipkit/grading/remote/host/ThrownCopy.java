@@ -35,7 +35,7 @@ public final class ThrownCopy {
 
     private static final Map<Throwable, String> ORIGINAL_TYPES = Collections.synchronizedMap(new WeakHashMap<>());
 
-    /** The JDK generates a class for each of these constructors. */
+    /** A cache, since the JDK generates a class for each of these constructors. */
     private static final Map<Class<?>, Constructor<?>> CONSTRUCTORS = new ConcurrentHashMap<>();
 
     private final Class<?> api;
@@ -72,7 +72,7 @@ public final class ThrownCopy {
         }
     }
 
-    /** The name of the class that was thrown on the other side of a pipe; empty if it was thrown on this side. */
+    /** The original class name of a copied exception; empty if the exception was thrown in this process. */
     public static Optional<String> originalType(Throwable thrown) {
         return Optional.ofNullable(ORIGINAL_TYPES.get(thrown));
     }
@@ -138,7 +138,7 @@ public final class ThrownCopy {
                 .toList();
     }
 
-    /** If an API type builds the message, the copy does so again: it needs what the constructor was given. */
+    /** If an API type builds the message, returns the constructor's raw message, since the copy builds it again. */
     private String message(Throwable thrown, Class<?> type) throws Throwable {
         if (!isApi(type) || !isApi(messageOwner(thrown.getClass()))) {
             return thrown.getMessage();

@@ -14,8 +14,8 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * Stops a call that is about to block. A member has one thread, so nobody could wake it up. That is known before it
- * waits, without a clock. The methods that wait for a given time are forbidden, and so is {@code await}.
+ * Stops a submission's call that is about to block on a queue or a lock. A member has one thread, so nothing could wake
+ * it up, and no clock is needed to know that. The gate forbids timed waits and {@code await}.
  */
 public final class Waits {
 
@@ -45,8 +45,8 @@ public final class Waits {
     private Waits() {}
 
     /**
-     * Writes a call of {@link #before}, if a method with that signature may block. Its owner does not matter: an own
-     * interface can be implemented by an inherited method.
+     * Writes a call of {@link #before}, if a method with that signature may block. The owner is ignored, because a
+     * submission's interface can be implemented by a method inherited from the JDK.
      */
     static Optional<Consumer<MethodVisitor>> check(int opcode, String owner, String name, String type) {
         if (!BLOCKING.contains(name + type)) {
@@ -77,7 +77,7 @@ public final class Waits {
     /**
      * Called before each method that may block.
      *
-     * @param permits how many it asks for, if the receiver is a semaphore
+     * @param permits how many permits the call asks for, if the receiver is a semaphore
      * @param superclass the class that {@code super} stands for in the call; null in an ordinary call
      * @param signature the name and descriptor of the method
      * @throws EndlessCall if it would block

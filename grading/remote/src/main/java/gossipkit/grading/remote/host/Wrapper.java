@@ -2,10 +2,9 @@ package gossipkit.grading.remote.host;
 
 import gossipkit.grading.remote.wire.Contract;
 
-/** Stands between the pipe and the objects of the loaded class. By default it changes nothing. */
+/** Lets a host process change the objects and exceptions of the loaded class before its callers see them. */
 public interface Wrapper {
 
-    /** Callers see the objects as they are. */
     Wrapper NONE = new Wrapper() {};
 
     /** The constructor of the loaded class. */
@@ -20,7 +19,7 @@ public interface Wrapper {
         return constructor.call(arguments);
     }
 
-    /** What the caller is told instead of what a call threw. */
+    /** The exception that the caller sees in place of {@code thrown}. */
     default Throwable shown(Throwable thrown) {
         return thrown;
     }

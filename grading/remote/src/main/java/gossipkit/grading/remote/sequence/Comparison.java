@@ -1,14 +1,13 @@
 package gossipkit.grading.remote.sequence;
 
 /**
- * How an implementation has answered a sequence.
+ * Whether an implementation gave the expected results for a {@link Sequence} of calls.
  *
- * @param statement the index of the first statement that is not answered as expected, or else of the last
+ * @param statement the index of the first statement with an unexpected result, or else of the last statement
  * @param answer what that call did, such as {@code returns 3}; it may hold text of a submission
  */
 public record Comparison(Result result, int statement, String answer) {
 
-    /** The ways in which a comparison can end. */
     public enum Result {
         SAME,
         DIFFERENT,
@@ -16,7 +15,7 @@ public record Comparison(Result result, int statement, String answer) {
         STOPPED,
         /** Some call of the sequence has ended its process, or the process had to be killed. */
         LOST,
-        /** The call was not made, as when the implementation declares its member otherwise. */
+        /** The call could not be compared, as when the implementation declares the method differently. */
         UNKNOWN
     }
 

@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Evaluates the terms of one sequence. An {@link InvocationTargetException} holds what the implementation has thrown. Any
- * other {@link ReflectiveOperationException} means that the expression does not fit its declarations.
+ * Evaluates the {@link Term}s of one call sequence by reflection. An {@link InvocationTargetException} holds what the
+ * implementation threw. Any other {@link ReflectiveOperationException} means that a term does not fit its classes.
  */
 final class Evaluator {
 
@@ -67,7 +67,7 @@ final class Evaluator {
         if (value.isEmpty()) {
             return Members.field(members.type(term.type()), term.text()).get(null);
         }
-        // Equal literals of a test are one object, which code that compares with == notices.
+        // Java interns string literals, and code that compares with == depends on it.
         return value.get() instanceof String text ? text.intern() : value.get();
     }
 
@@ -133,7 +133,7 @@ final class Evaluator {
         throw missing == null ? new NoSuchMethodException(call.name()) : missing;
     }
 
-    /** A method without a result gives {@code Void.class}, which tells it from one that returns null. */
+    /** A void method returns {@code Void.class}, to tell it from a method that returns null. */
     private static Object invoke(Executable member, Object target, Object[] arguments)
             throws ReflectiveOperationException {
         if (member instanceof Method method) {

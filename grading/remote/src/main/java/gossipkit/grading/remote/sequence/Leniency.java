@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 
-/** Something that a suggested test ignores in standard output. Several apply in the order of their declaration. */
+/** A difference in standard output that a suggested test ignores. Several apply in the order of their declaration. */
 public enum Leniency {
     TRAILING_BLANKS("(?m)[ \\t]+$", ""),
     LINE_BREAKS("\\n", ""),
@@ -28,12 +28,12 @@ public enum Leniency {
         this.change = change;
     }
 
-    /** The call on a string that has this effect in a test. */
+    /** The Java source of the String call that does the same in a generated test. */
     public String source() {
         return source;
     }
 
-    /** The output without all that is ignored. */
+    /** Normalises the output by applying each leniency. */
     public static String apply(List<Leniency> ignored, String output) {
         String rest = output;
         for (Leniency one : ignored) {

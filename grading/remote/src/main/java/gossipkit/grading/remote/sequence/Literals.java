@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Converts between the values that have a text form and their terms. */
+/** Converts simple values, such as numbers and strings, to and from the {@link Term}s of a call sequence. */
 public final class Literals {
 
     private static final Map<String, Function<String, Object>> PARSERS = Map.ofEntries(

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.objectweb.asm.Type;
 
-/** Finds the classes and members that terms name, in one implementation. Its declarations may differ from the reference's. */
+/** Looks up by reflection the classes, methods and fields that a {@link Term} names, in one implementation. */
 public final class Members {
 
     private static final List<Class<?>> PRIMITIVES = List.of(
@@ -28,7 +28,7 @@ public final class Members {
         PRIMITIVES.forEach(type -> types.put(type.getName(), type));
     }
 
-    /** The term of a constructor or method of that class, without target and arguments. */
+    /** The term of a constructor or method, without target and arguments. */
     public static Term of(Class<?> owner, Executable member) {
         if (member instanceof Method method) {
             Kind kind = Modifier.isStatic(method.getModifiers()) ? Kind.STATIC_CALL : Kind.CALL;
@@ -46,7 +46,7 @@ public final class Members {
         return types.get(name);
     }
 
-    /** The members that a test could mean by this call: first those with the reference's parameters. */
+    /** The methods or constructors that the call could mean. Those with the reference's parameters come first. */
     public List<Executable> overloads(Class<?> owner, Term call) {
         return found.computeIfAbsent(owner, first -> new HashMap<>())
                 .computeIfAbsent(call.text(), first -> search(owner, call));

@@ -4,12 +4,12 @@ import gossipkit.grading.remote.host.Limits;
 import gossipkit.grading.remote.host.Steps;
 import java.io.OutputStream;
 
-/** Stops a call that prints far more than is expected of it. A loop that prints would take seconds to use up its steps. */
+/** Stops a call of a played sequence that prints too much. A printing loop would take seconds to use up its steps. */
 public final class OutputLimit extends OutputStream {
 
     private long bytesLeft = Long.MAX_VALUE;
 
-    /** A call begins. It may print any amount if its output is not asserted. */
+    /** Sets the limit for the next call, which may print any amount if its output is not asserted. */
     public void begin(Statement expected) {
         bytesLeft = expected.printed().kind() == Term.Kind.ANY ? Long.MAX_VALUE : Limits.PRINTED_BYTES;
     }

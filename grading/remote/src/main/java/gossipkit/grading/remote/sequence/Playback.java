@@ -8,13 +8,13 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * A sequence with the reference's answers. It ends before the first call that could not be made or was stopped.
+ * A call sequence with the reference's results. It ends before the first call that was impossible or was stopped.
  *
  * @param probes the coverage of the run
  */
 public record Playback(Sequence sequence, BitSet probes, long steps) {
 
-    /** A run that has cost its process. It counts as a very long one. */
+    /** A run whose process crashed or hung. It counts as a very long run. */
     public static final Playback LOST = new Playback(new Sequence(List.of()), new BitSet(), Integer.MAX_VALUE);
 
     public static void write(Encoder to, Playback playback) {

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Judges a result as the assertions of a suggested test do. */
+/** Compares the result of a played call with the expected {@link Term}, as a suggested test's assertions would. */
 public final class ResultMatcher {
 
     private static final int DOUBLE_DIGITS = 6;
@@ -25,7 +25,7 @@ public final class ResultMatcher {
         this.toleranceMin = toleranceMin;
     }
 
-    /** How far a result may be from that floating-point literal: a power of ten that grows with it, or the given minimum. */
+    /** The allowed error of a floating-point result: a power of ten that grows with it, at least {@code minimum}. */
     public static double tolerance(Term expected, double minimum) {
         double size = Math.abs(Double.parseDouble(expected.text()));
         int magnitude = Double.isFinite(size) && size > 1 ? (int) StrictMath.log10(size) : 0;

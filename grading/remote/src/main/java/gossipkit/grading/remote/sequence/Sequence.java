@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The calls of one test, in their order. */
+/** The calls of one test as data, in their order. The kit records and plays them to suggest tests for imported labs. */
 public record Sequence(List<Statement> statements) {
 
     public Sequence {

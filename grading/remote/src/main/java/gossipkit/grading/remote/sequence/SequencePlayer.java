@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Function;
 
-/** Makes the calls of one sequence, one at a time. */
+/** Makes the calls of one {@link Sequence} on an implementation, and records or compares their results. */
 public final class SequencePlayer {
 
     private final Evaluator evaluator;
@@ -20,7 +20,7 @@ public final class SequencePlayer {
     private final Printed output;
     private final Function<Object, String> text;
 
-    /** What a call has done. {@code thrown} is null if it has returned. */
+    /** The outcome of a call. {@code thrown} is null if the call returned. */
     private record Effect(Object result, Throwable thrown, String printed, List<Object> arguments) {}
 
     /** @param text writes a value for a report */
@@ -52,7 +52,7 @@ public final class SequencePlayer {
         return new String(output.takeRecent(), StandardCharsets.UTF_8).replace("\r\n", "\n");
     }
 
-    /** The statement with this implementation's answer as the expected one; empty if its call cannot be made. */
+    /** Makes the call, and returns the statement with its result as the expected one; empty if it is impossible. */
     public Optional<Statement> observe(Statement statement) {
         try {
             return Optional.of(expecting(statement, play(statement)));
@@ -70,7 +70,7 @@ public final class SequencePlayer {
                     Term.of(Kind.THROWN, effect.thrown().getClass().getName()));
         }
         Term result = call.kind() == Kind.NEW ? Term.of(Kind.OBJECT, call.type()) : read(effect.result());
-        // The rest of a long output is lost. A character has up to three bytes, and so has a line's end on Windows.
+        // Long output is truncated. A character takes up to three bytes, and so does a line end on Windows.
         boolean isWhole = effect.printed().length() * 3 < Limits.PRINTED_BYTES_OF_CALL;
         List<Term> arguments = new ArrayList<>();
         for (int index = 0; call.returnsNothing() && index < effect.arguments().size(); index++) {

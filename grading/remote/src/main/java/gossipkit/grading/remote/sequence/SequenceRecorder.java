@@ -13,7 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Keeps the traced calls of tests as sequences. An argument that no expression can make stays in them as a mere object. */
+/** Records the traced calls of tests as {@link Sequence}s. An argument with no Java expression is kept as opaque. */
 public final class SequenceRecorder {
 
     private static final int CALLS_OF_CASE_MAX = 100;
@@ -33,7 +33,7 @@ public final class SequenceRecorder {
     private int sizeOfCase;
 
     /**
-     * A call begins. Returns its term, which is empty if a long test repeats a member.
+     * Returns the term of a call that begins; empty if a long test repeats a method that is already recorded.
      *
      * @param target the object, or the class for a constructor or a static method
      */
@@ -51,7 +51,7 @@ public final class SequenceRecorder {
                         .toList()));
     }
 
-    /** A call has returned. Later calls may use its result, or the first elements of that. */
+    /** Records a call that returned. Later calls may use its result, or the first elements of the result. */
     public synchronized void returned(Term call, Object result) {
         Term variable = Term.variable(
                 add(call, Term.ANY), result == null ? "" : result.getClass().getName());
@@ -66,7 +66,7 @@ public final class SequenceRecorder {
         }
     }
 
-    /** A call has thrown. The exception is null if a constructor could not report it. */
+    /** Records a call that threw. The exception is null if a constructor could not report it. */
     public synchronized void threw(Term call, Throwable thrown) {
         add(call, Term.of(Kind.THROWN, thrown == null ? "" : thrown.getClass().getName()));
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One call of a sequence, with what is expected of it. {@link Term#ANY} expects only that nothing is thrown.
+ * One call of a {@link Sequence}, with what is expected of it. {@link Term#ANY} expects only that nothing is thrown.
  *
  * @param id the number by which later statements use its result
  * @param printed its standard output

@@ -7,7 +7,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A Java expression or a result, as a tree that needs none of the exercise's classes.
+ * An expression or a result in a recorded call {@link Sequence}, as a tree that needs none of the lab's classes.
  *
  * @param type the binary name of a value's class, of an array's elements, or of a member's owner
  * @param text a literal's value, a variable's number, or a member's name with its descriptor
@@ -18,7 +18,6 @@ public record Term(Kind kind, String type, String text, List<Term> parts) {
     public static final Term NULL = of(Kind.NULL, "");
     public static final Term ANY = of(Kind.ANY, "");
 
-    /** The forms of a term. */
     public enum Kind {
         NULL,
         /** A number, character, string, boolean, time or enum constant. */
@@ -44,7 +43,6 @@ public record Term(Kind kind, String type, String text, List<Term> parts) {
         ANY
     }
 
-    /** A term without text and parts. */
     public static Term of(Kind kind, String type) {
         return new Term(kind, type, "", List.of());
     }

@@ -27,7 +27,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Turns one argument or result into a term. A value that is too large to read in a test becomes a mere object. */
+/** Converts one argument or result of a call to a {@link Term}. A value too large to read in a test is opaque. */
 final class TermReader {
 
     private static final int PARTS_MAX = 400;
@@ -48,7 +48,7 @@ final class TermReader {
     private int room = PARTS_MAX;
 
     /**
-     * @param known the expression that has made an object, or null
+     * @param known gives the expression that created an object, or null
      * @param constructors as in {@link PlaySettings}
      */
     TermReader(Function<Object, Term> known, List<String> constructors) {

@@ -4,14 +4,14 @@ import gossipkit.grading.remote.host.Limits;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The steps that one call of a submission may take, and the calls that one case of a test or one try may make. */
+/** The limits of an imported test: the steps of one call into the submission, and the calls of one row or try. */
 public record CallLimits(long steps, long calls, Optional<Grading> grading) {
 
     /**
-     * What only the grade of a submission needs. For a mutant, the first stop is the whole answer.
+     * The further limits of a run that awards points. A mutant needs none, since the first stop kills it.
      *
      * @param task tests with the same value share what is known about endless loops
-     * @param stepsOfFreeHeap after so many steps, a call is stopped if its data is about to fill the heap
+     * @param stepsOfFreeHeap after this many steps, a call is stopped if its data is about to fill the heap
      * @param cpuMillis the CPU time after which the grader would end the process
      * @param rows how many rows earn points of their own, or 0 if all must pass
      * @param timed whether a timeout covers the test or a part of it. No other test can use up its limits
@@ -34,13 +34,12 @@ public record CallLimits(long steps, long calls, Optional<Grading> grading) {
         this(steps, calls, Optional.empty());
     }
 
-    /** The CPU time of one turn, in a process that allows at least so much. */
+    /** The CPU time limit of one test or row, but at least {@code least}. */
     public Duration computing(Duration least) {
         return Duration.ofMillis(
                 Math.max(least.toMillis(), grading.map(Grading::cpuMillis).orElse(0L)));
     }
 
-    /** Whether the test has a timeout that applies. */
     public boolean isTimed() {
         return grading.filter(Grading::timed).isPresent();
     }
@@ -70,7 +69,7 @@ public record CallLimits(long steps, long calls, Optional<Grading> grading) {
                         old.slowdown)));
     }
 
-    /** A multiple of the usual limits. */
+    /** The default limits, multiplied by {@code factor}. */
     public static CallLimits times(long factor) {
         return new CallLimits(Limits.STEPS_OF_CALL * factor, Limits.CALLS_OF_CHECK * factor);
     }

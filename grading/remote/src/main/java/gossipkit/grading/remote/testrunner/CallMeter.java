@@ -20,7 +20,7 @@ import org.junit.jupiter.api.function.ThrowingSupplier;
  * of {@link Steps}. A run that was stopped fails, whoever catches the error.
  */
 public final class CallMeter {
-    /** Why a test fails whose timeout is used up between two calls. */
+    /** The message of a test whose timeout expires between two calls. */
     public static final String TOO_SLOW = "the calls of this test together took longer than its timeout allows";
 
     private static final Duration THREADS_END_WITHIN = Duration.ofSeconds(2);
@@ -52,7 +52,7 @@ public final class CallMeter {
         return current;
     }
 
-    /** From now on this meter counts, also after {@link #end}. */
+    /** Makes this the current meter, even after {@link #end}. */
     void resume() {
         stop = stop == over || limits.isByRow() && stop instanceof EndlessCall ? null : stop;
         scope = null;
@@ -115,7 +115,7 @@ public final class CallMeter {
         }
     }
 
-    /** Charges the test's CPU time to the timeout that covers it now, if one does. Another thread calls this. */
+    /** Charges the test's CPU time to the timeout that covers it now, if any. A watchdog thread calls this. */
     static Optional<TimedScope> sample(LongSupplier cpuNanos, BooleanSupplier isInSubmission) {
         CallMeter meter = current;
         synchronized (meter) {
@@ -152,7 +152,7 @@ public final class CallMeter {
         }
     }
 
-    /** It stays empty unless the submission's classes are traced. */
+    /** The trace stays empty unless the submission's classes are traced. */
     CallTrace trace() {
         return trace;
     }
@@ -170,7 +170,7 @@ public final class CallMeter {
         }
     }
 
-    /** A case of a test or a try of a property begins, with its own limit of calls. */
+    /** Starts a row of a test or a try of a property, which has its own call limit. */
     static void nextCase() {
         endMethod();
         current.callsOfCase = 0;
@@ -192,7 +192,7 @@ public final class CallMeter {
         }
         TimedScope timed = scope;
         if (timed != null && timed.samplesOverdue() > 0) {
-            // Which call comes last is chance.
+            // The last call differs from run to run, so its line is not reported.
             testLine = "";
             stop(new EndlessCall(TOO_SLOW));
         }
@@ -222,7 +222,7 @@ public final class CallMeter {
         return Optional.ofNullable(stop == null ? Steps.spent() : stop);
     }
 
-    /** Whether no later run has begun, as one does if this run hangs. */
+    /** Whether this run is still the latest. If it hangs, a later run begins without waiting for it. */
     boolean isCurrent() {
         return current == this;
     }

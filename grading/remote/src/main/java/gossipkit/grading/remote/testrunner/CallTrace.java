@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Records the calls that enter a submission during one test, and keeps those of the case that fails. */
+/** Records a test's calls into a submission for the report, and keeps those of the row or try that fails. */
 public final class CallTrace {
-    /** After so many calls, values are shown without their contents. That bounds the cost of a long test. */
+    /** After this many calls, values are shown without their contents. That bounds the cost of a long test. */
     private static final int DETAILED_CALLS_MAX = 20_000;
 
     private static volatile SequenceRecorder recorder;
@@ -45,7 +45,7 @@ public final class CallTrace {
 
     CallTrace() {}
 
-    /** Starts or stops keeping the traced calls as data too, and returns the sequences that were kept until now. */
+    /** Starts or stops recording the traced calls as sequences, and returns the sequences recorded so far. */
     static List<Sequence> record(boolean on) {
         List<Sequence> recorded = isRecording() ? recorder.sequences() : List.of();
         recorder = on ? new SequenceRecorder() : null;
@@ -57,7 +57,7 @@ public final class CallTrace {
     }
 
     /**
-     * A method begins. Returns what it must pass on when it ends, which is null in a nested call.
+     * Called on entry to a method of the submission. Returns the handle to pass on at its exit; null in a nested call.
      *
      * @param target the object, or the class for a constructor or a static method
      */
@@ -81,7 +81,7 @@ public final class CallTrace {
         return call;
     }
 
-    /** A method returns. One without a result passes {@code Void.class}. */
+    /** Called when a method returns. A void method passes {@code Void.class}. */
     public static void returned(Object result, Object call) {
         if (call instanceof Call outermost) {
             outermost.term.ifPresent(term -> recorder.returned(term, result));
@@ -89,7 +89,7 @@ public final class CallTrace {
         }
     }
 
-    /** A method throws. If the call is null, the submission may still catch the exception. */
+    /** Called when a method throws. If {@code call} is null, the submission may still catch the exception. */
     public static void threw(Throwable thrown, Object call) {
         CallTrace trace = CallMeter.currentTrace();
         Call outermost = trace.running.get(Thread.currentThread());
@@ -101,7 +101,7 @@ public final class CallTrace {
         }
     }
 
-    /** Libraries call these for their tables and messages, and how often depends on the JDK. */
+    /** Whether a library, not the test, calls equals, hashCode or toString. The number of such calls varies by JDK. */
     private static boolean isIncidental(String method) {
         if (!List.of("equals", "hashCode", "toString").contains(method)) {
             return false;
@@ -158,7 +158,7 @@ public final class CallTrace {
         return values.of(value, calls < DETAILED_CALLS_MAX);
     }
 
-    /** A constructor cannot report that it throws. That shows when the test goes on. */
+    /** Ends a constructor call that is still open when the test continues: it threw, and could not report that. */
     void testContinues() {
         Call call = running.get(Thread.currentThread());
         if (call != null && call.isConstructor && !SubmissionScope.isRunning()) {

@@ -11,17 +11,14 @@ import java.util.Optional;
  */
 public record CheckAnswer(Ending ending, Rows rows, Usage usage, byte[] printed, byte[] probes, Trace trace) {
 
-    /** The answer for a check that has not run. */
     public static CheckAnswer of(Kind kind, String message) {
         return of(Ending.of(kind, message, TestPlace.NONE));
     }
 
-    /** The answer for a check of which only the ending is known. */
     public static CheckAnswer of(Ending ending) {
         return new CheckAnswer(ending, new Rows(0, 0), new Usage(0, 0, 0, 0), new byte[0], new byte[0], Trace.NONE);
     }
 
-    /** The ways in which a run can end. */
     public enum Kind {
         PASSED,
         SKIPPED,
@@ -30,9 +27,9 @@ public record CheckAnswer(Ending ending, Rows rows, Usage usage, byte[] printed,
         NOT_COMPILED,
         ENDLESS,
         FORBIDDEN,
-        /** The grader has stopped its process, or abandoned its thread. */
+        /** The grader killed the test's process, or abandoned its thread. */
         HUNG,
-        /** Its process has ended. */
+        /** The test's process ended unexpectedly. */
         DIED,
         /** Earlier tests have used up the time of the task, or were stopped in the same loop. */
         NOT_RUN;
@@ -79,7 +76,7 @@ public record CheckAnswer(Ending ending, Rows rows, Usage usage, byte[] printed,
      * The calls of one case of a traced test.
      *
      * @param before how many calls its earlier cases have made
-     * @param lines the last calls, with arguments and results; none if other threads have called, whose order is chance
+     * @param lines the last calls, with arguments and results; none if other threads made calls too
      */
     public record Trace(int before, int calls, List<String> lines) {
         public static final Trace NONE = new Trace(0, 0, List.of());
@@ -90,6 +87,6 @@ public record CheckAnswer(Ending ending, Rows rows, Usage usage, byte[] printed,
     /** How many cases of the test have ended, and how many of them have passed. A test without rows is one case. */
     public record Rows(int ended, int passed) {}
 
-    /** What the submission has used: in all, in its longest call, and in the case or try with the most calls. */
+    /** The submission's steps and calls: in total, in its longest call, and in the row or try with the most calls. */
     public record Usage(long steps, long stepsOfCallMax, long calls, long callsOfCaseMax) {}
 }

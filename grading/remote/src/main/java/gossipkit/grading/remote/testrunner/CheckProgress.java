@@ -3,11 +3,12 @@ package gossipkit.grading.remote.testrunner;
 import java.util.Optional;
 
 /**
- * A check has its turn, or has ended. It may have several turns: JUnit 4 runs all methods for one row, then for the next.
+ * A message from the test process to the grader about one check. A turn is a stretch of time in which one check runs. A
+ * check may have several turns, since JUnit 4 runs all methods for one row, then for the next.
  *
- * @param index its place in the list of requests
- * @param answer empty when a turn begins
- * @param slowCall present if the turn goes on, and has spent the most time there
+ * @param index the check's place in the list of requests
+ * @param answer present when the check has ended; empty when a turn begins
+ * @param slowCall present during a long turn: the call in which it has spent the most time
  */
 public record CheckProgress(int index, Optional<CheckAnswer> answer, Optional<SlowCall> slowCall) {
     CheckProgress(int index, Optional<CheckAnswer> answer) {
@@ -17,7 +18,7 @@ public record CheckProgress(int index, Optional<CheckAnswer> answer, Optional<Sl
     /** A call with the line that it runs, and the test's line. Each is empty if the stack has no such frame. */
     public record SlowCall(String call, String testPlace) {
 
-        /** Says that a timeout is used up. A process with the optimising compiler may still keep it. */
+        /** Signals an expired timeout. The test may still meet it in a process with the optimising compiler. */
         public static final SlowCall OVERDUE = new SlowCall("", "its timeout");
     }
 }

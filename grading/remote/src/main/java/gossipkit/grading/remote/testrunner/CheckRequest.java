@@ -1,7 +1,7 @@
 package gossipkit.grading.remote.testrunner;
 
 /**
- * One run of one test method of an imported lab.
+ * Asks the test process to run one test method of an imported lab.
  *
  * @param shrinkTries how many tries a failing property gets to find a smaller sample
  * @param resources the folder with the tests' resources. The check's files are a copy of its parent
@@ -9,7 +9,6 @@ package gossipkit.grading.remote.testrunner;
  */
 public record CheckRequest(
         TestName test, long seed, int shrinkTries, CallLimits limits, String resources, boolean traced) {
-    /** The request whose answer counts. */
     public CheckRequest untraced() {
         return new CheckRequest(test, seed, shrinkTries, limits, resources, false);
     }

@@ -28,7 +28,7 @@ import net.jqwik.api.lifecycle.TryExecutionResult;
 import net.jqwik.api.lifecycle.TryExecutor;
 import net.jqwik.api.lifecycle.TryLifecycleContext;
 
-/** Runs tests of one class of an imported lab on a submission, with new classes for both. It does the same in every process. */
+/** Runs tests of one class of an imported lab on a submission, in a new class loader, in or outside the sandbox. */
 public final class CheckRunner {
 
     private static final Map<TestName, Integer> DEBUGGED = new ConcurrentHashMap<>();

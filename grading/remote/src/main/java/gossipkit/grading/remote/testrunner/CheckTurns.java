@@ -18,9 +18,9 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Divides one JUnit execution among its checks. A turn begins when the previous test has finished, because JUnit makes the
- * instance of a test before it reports the start. So the first check pays for the set-up of the class, and the last one
- * for its clean-up.
+ * Splits one JUnit execution into turns, in each of which one check is charged for steps, time and output. A turn
+ * begins when the previous test has finished, because JUnit creates a test's instance before it reports the start. So
+ * the first check pays for the set-up of the class, and the last one for its clean-up.
  */
 final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
     private final List<RunningCheck> checks;
@@ -44,7 +44,7 @@ final class CheckTurns implements PostDiscoveryFilter, TestExecutionListener {
         return current;
     }
 
-    /** Runs the checks. One that JUnit does not reach as a part of its class gets no answer. */
+    /** Runs the checks. A check that JUnit does not reach as a part of its class gets no answer. */
     void run() {
         begin(checks.get(0));
         TestName first = current.request().test();

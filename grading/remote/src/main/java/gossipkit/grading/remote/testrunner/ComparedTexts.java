@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import org.opentest4j.AssertionFailedError;
 
 /**
- * Two texts that an assertion wanted to be equal. Lenient assertions have none: their first difference may be allowed.
+ * The two texts of a failed equality assertion. Lenient assertions are ignored: they may allow the first difference.
  *
  * @param remark what the message says before it quotes the texts
  */

@@ -11,10 +11,10 @@ import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.ClassNode;
 
-/** A class file whose constants hold a data file of a learner's tests. Thus the data travels with the tests. */
+/** Packs a data file of a learner's tests into the constants of a class file, so that it travels with the tests. */
 public final class DataClass {
 
-    /** Begins the reason of a test whose file is missing. */
+    /** The start of the message for a test whose data file is missing. */
     public static final String MISSING = "the kit has no file ";
 
     /** No source can declare a class with such a name. */
@@ -25,7 +25,7 @@ public final class DataClass {
 
     private DataClass() {}
 
-    /** Adds a class with that content to those classes, and returns the name of the resource that serves it. */
+    /** Adds a class with the content to {@code classes}, and returns the resource name that tests read it by. */
     public static String add(byte[] content, Map<String, byte[]> classes) {
         String name = PREFIX + UUID.nameUUIDFromBytes(content);
         ClassWriter writer = new ClassWriter(0);

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Describes what has ended a test. The methods of an exception may be the submission's, so steps must still be counted. */
+/** Turns the exception that ended a test into an {@link Ending}. It may run submitted code, so steps must count. */
 record Endings(TestLoader loader) {
     private static final int CAUSES_MAX = 20;
     /** The kit's replacements for parts of the JDK. Its hash tables pass most calls on, so only their ordering is slower. */
@@ -59,7 +59,7 @@ record Endings(TestLoader loader) {
             Kind kind = endless.isCutShort() ? Kind.NOT_RUN : Kind.ENDLESS;
             return Ending.of(kind, endless.of("a call").getMessage(), testPlace);
         } else if (thrown instanceof VirtualMachineError) {
-            // Where the stack or the heap ends is chance, so the newest line of the submission is not named.
+            // The place of the overflow differs between runs, so the submission's last line is not named.
             String type = thrown.getClass().getSimpleName();
             return new Ending(
                     Kind.CRASHED,
@@ -119,7 +119,7 @@ record Endings(TestLoader loader) {
                 frames(stack, loader::defines).findFirst().map(Endings::place).orElse(""));
     }
 
-    /** Whether the submission is running on that stack, outside all that is slower in the kit than in plain Java. */
+    /** Whether the stack is in the submission, and not in any code that is slower in the kit than in plain Java. */
     boolean runsAsInPlainJava(StackTraceElement[] stack) {
         boolean isSlowedDown = false;
         boolean isPlain = false;

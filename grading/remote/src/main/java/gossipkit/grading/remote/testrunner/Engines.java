@@ -23,7 +23,7 @@ import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/** The test engines, set up so that no result depends on the clock or on an earlier run. */
+/** Launches the JUnit and jqwik engines, set up so that no result depends on the clock or on an earlier run. */
 public final class Engines {
     /** These engines keep nothing of a run, so one instance serves a whole process. */
     public static final Engines SHARED = new Engines();
@@ -31,7 +31,7 @@ public final class Engines {
     /** The resource of an imported lab that holds the teacher's settings, if they apply. */
     public static final String LAB_SETTINGS = "gossipkit-junit.properties";
 
-    /** What a lab may set. Other settings could bring in threads, the clock or real files. */
+    /** The settings that a lab may change. Others could bring in threads, the clock or real files. */
     private static final Pattern ALLOWED =
             Pattern.compile("junit\\.jupiter\\.(testinstance|testmethod|testclass|displayname|params|conditions"
                     + "|execution\\.order|extensions\\.testinstantiation)\\..*"
@@ -47,7 +47,7 @@ public final class Engines {
             "junit.platform.discovery.issue.failure.phase", "execution",
             "junit.platform.stacktrace.pruning.enabled", "false");
 
-    /** Silenced, or their notes would be taken for a submission's output. A logger that nobody holds forgets its level. */
+    /** Silenced, or their messages would look like a submission's output. The list keeps them from being collected. */
     private static final List<Logger> LOGS = List.of(Logger.getLogger("net.jqwik"), Logger.getLogger("org.junit"));
 
     static {
@@ -69,7 +69,7 @@ public final class Engines {
                 .build());
     }
 
-    /** Runs tests of one engine. It looks for classes, and for its own parts, by the thread's context class loader. */
+    /** Runs tests of one engine, which loads classes through the thread's context class loader. */
     public void execute(
             String engine,
             List<? extends DiscoverySelector> tests,

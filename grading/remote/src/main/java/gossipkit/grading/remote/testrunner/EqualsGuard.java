@@ -19,18 +19,18 @@ import org.objectweb.asm.commons.AdviceAdapter;
 import org.objectweb.asm.commons.Method;
 
 /**
- * AssertJ and Truth ask the submission's object whether it equals the expected one. So where the JDK defines equality, an
- * {@code equals} of the submission that returns true although the JDK disagrees fails the test. The JDK is asked first, since
- * that method could change either object to match the other.
+ * Keeps a submission from passing assertions with an {@code equals} that always returns true: AssertJ and Truth ask the
+ * submission's object whether it equals the expected one. Where the JDK defines equality and disagrees, the test fails.
+ * The JDK is asked first, since {@code equals} could change either object to match the other.
  */
 public final class EqualsGuard extends ClassVisitor {
-    /** The JDK defines their equality, also in the classes of tests and libraries. */
+    /** The JDK defines equality for these types, even if a test or a library implements them. */
     private static final List<Class<?>> VALUES =
             List.of(Enum.class, List.class, Set.class, Map.class, File.class, Path.class);
 
     private static final Type GUARD = Type.getType(EqualsGuard.class);
 
-    /** Makes a visitor that adds the guard to a class with expanded frames. */
+    /** The visited class must be read with expanded frames. */
     public EqualsGuard(ClassVisitor next) {
         super(Opcodes.ASM9, next);
     }

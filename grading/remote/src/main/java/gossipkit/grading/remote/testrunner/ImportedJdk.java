@@ -17,10 +17,10 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.TimeZone;
 
-/** What an imported lab gets beside {@link RepeatableJdk}: the test's input, the locale, and older ways to a date or a seed. */
+/** Replaces JDK calls in imported labs, beyond {@link RepeatableJdk}: standard input, locale, calendars and seeds. */
 public final class ImportedJdk {
 
-    /** The JDK reads a year of two digits as lying in the century that began so many years ago. */
+    /** The JDK puts a two-digit year into the 100 years that began this many years ago. */
     private static final int CENTURY_AGE = 80;
 
     /** The arguments of a {@code GregorianCalendar}. */
@@ -134,7 +134,7 @@ public final class ImportedJdk {
         };
     }
 
-    /** A collection needs it for {@code toArray(T[])}. */
+    /** Allowed, because a collection needs it for {@code toArray(T[])}. */
     @Replaces({"java/lang/Class.getComponentType", "java/lang/Class.componentType"})
     public static Class<?> componentType(Class<?> type) {
         return type.getComponentType();

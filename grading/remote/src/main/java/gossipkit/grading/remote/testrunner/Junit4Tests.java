@@ -13,7 +13,7 @@ import org.junit.platform.launcher.TestIdentifier;
 
 /**
  * Finds and selects tests of JUnit 3 and 4. Their engine has no id for all rows of a method, and to list the rows it
- * would call the class under test. This class goes by names, since most graders lack that library.
+ * would call the class under test. This class matches by name, since JUnit 4 is usually not on the class path.
  */
 final class Junit4Tests {
 

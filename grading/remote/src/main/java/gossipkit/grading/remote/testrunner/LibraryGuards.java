@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * JUnit, AssertJ and Mockito use reflection on what a test names, where the gate cannot see it. The
- * libraries in this process are patched to ask here first. Each method returns the value that the library is to use.
+ * Keeps a learner's test from reaching forbidden code through the reflection of JUnit, AssertJ or Mockito, which the
+ * gate cannot see. The libraries are patched to call these methods first. Each returns the value to use, or throws.
  */
 public final class LibraryGuards {
 
@@ -44,10 +44,10 @@ public final class LibraryGuards {
     private static final Pattern GETTERS_OF_JDK = Pattern.compile("size|length|name|ordinal|toString|is(Empty|Present)"
             + "|get(Key|Value|Message|Cause|Seconds|EpochSecond|Nano)|to(Millis|EpochMilli)");
 
-    /** The vocabularies, what they share, and the simulator. */
+    /** The packages of the API types and of the simulator. */
     private static final Pattern PACKAGES_OF_LABS = Pattern.compile("gossipkit\\.\\w+");
 
-    /** A mock skips constructors and may claim anything, such as that its stream is parallel. */
+    /** The mockable JDK types. A mock skips constructors and may claim anything, such as a parallel stream. */
     private static final Pattern MOCKED_OF_JDK = Pattern.compile(
             "java\\.(lang\\.(Object|Runnable|Iterable|Comparable|Appendable|AutoCloseable)|time\\.(Clock|InstantSource)"
                     + "|io\\.(Closeable|(Buffered|Print)?(Reader|Writer|(In|Out)putStream|Stream))"
@@ -83,7 +83,7 @@ public final class LibraryGuards {
         return member;
     }
 
-    /** JUnit is about to read rows from that resource or file. The grader has renamed those that it has found. */
+    /** JUnit is about to read rows from that resource or file. The grader has renamed the files it found. */
     public static String rows(String name) {
         if (!(Thread.currentThread().getContextClassLoader() instanceof TestLoader tests
                 && name.startsWith("/")

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A text and the part of one line that differs from another text. Only that part shows its white space. */
+/** One text of a failed comparison, with a mark where it first differs. Only the marked part shows its white space. */
 record MarkedText(String text, int start, int end) {
     /** With its margins, a line fits a terminal of 80 columns. */
     private static final int COLUMNS_MAX = 52;
@@ -38,7 +38,7 @@ record MarkedText(String text, int start, int end) {
         return INVISIBLE.matcher(Character.toString(character)).matches();
     }
 
-    /** Whether it is one short line with a visible difference. */
+    /** Whether the text is one short line with a visible difference. */
     boolean isObvious() {
         return start == end && text.length() <= COLUMNS_MAX && !text.contains("\n");
     }

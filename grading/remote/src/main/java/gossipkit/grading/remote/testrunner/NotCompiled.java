@@ -1,6 +1,6 @@
 package gossipkit.grading.remote.testrunner;
 
-/** A check has reached code that does not compile with the submission. Catching this error does not help. */
+/** Thrown when a check reaches test or given code that does not compile with the submission. Catching it is futile. */
 public final class NotCompiled extends Error {
 
     private static final long serialVersionUID = 1L;
@@ -9,7 +9,7 @@ public final class NotCompiled extends Error {
         super(reason);
     }
 
-    /** Called in place of that code, which throws the result. */
+    /** Called by the stub that replaces such code. The stub throws the result. */
     public static Error reached(String reason) {
         NotCompiled error = new NotCompiled(reason);
         CallMeter.stop(error);

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
-/** What tests get in place of the real clock and of random numbers without a seed: the same in every run. */
+/** Replaces the real clock and unseeded random numbers in tests, so that every run gives the same results. */
 public final class RepeatableJdk {
 
     private static final Instant START = Instant.parse("2025-01-01T00:00:00Z");
@@ -32,18 +32,17 @@ public final class RepeatableJdk {
 
     private RepeatableJdk() {}
 
-    /** A run begins. */
     public static void reset(long seed) {
         reset(seed, Duration.ZERO);
     }
 
-    /** A run begins, with a clock that is so much ahead. */
+    /** Restarts the seeds and the clock for a new run. The clock starts {@code ahead} later than usual. */
     static void reset(long seed, Duration ahead) {
         reseed(seed);
         now = START.plus(ahead);
     }
 
-    /** The next test of a run begins. The clock goes on, since tests may share what they have read from it. */
+    /** Reseeds for the next test of a run. The clock is not reset, since tests may share times read from it. */
     static void reseed(long seed) {
         seeds = new SplittableRandom(seed);
     }
@@ -102,7 +101,6 @@ public final class RepeatableJdk {
         return factory.create(seed());
     }
 
-    /** Reads the simulated clock. */
     public static synchronized Instant instant() {
         now = now.plusNanos(NANOS_PER_READING);
         return now;
@@ -132,7 +130,7 @@ public final class RepeatableJdk {
     @Replaces("java/util/concurrent/TimeUnit.sleep")
     public static void sleep(TimeUnit unit, long time) throws InterruptedException {
         now = now.plusNanos(unit.toNanos(Math.max(0, time)));
-        // A test that has started threads sleeps to let them work. A submission must not stall its grade so.
+        // A test with threads really sleeps, to let them work. A submission must not delay its grading this way.
         if (!TestThreads.others().isEmpty() && !SubmissionScope.isRunning()) {
             unit.sleep(time);
         }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestIdentifier;
 
-/** What is known of one check while JUnit runs its class. */
+/** Collects the rows, output, usage and failure of one check while JUnit runs its class. */
 final class RunningCheck {
     private final CheckRequest request;
     private final Endings endings;
@@ -67,7 +67,7 @@ final class RunningCheck {
         skipped = true;
     }
 
-    /** Its test, one of its rows or the class around it has ended. */
+    /** Called when the check's test, one of its rows or the class around it has ended. */
     void finished(TestIdentifier test, TestExecutionResult result) {
         CallMeter.endMethod();
         boolean isOneOfMany =
@@ -93,7 +93,7 @@ final class RunningCheck {
         }
     }
 
-    /** A try of a property has ended. While it shrinks, jqwik ignores a failure of another type or place. */
+    /** Called after each try of a property. While it shrinks, jqwik ignores a failure of another type or place. */
     void tried(boolean falsified, Optional<Throwable> thrown) {
         if (!falsified || meter.stopped().isPresent()) {
             meter.trace().endCase(meter.stopped().isPresent());
@@ -114,7 +114,7 @@ final class RunningCheck {
         sample = arguments;
     }
 
-    /** Describes a failure at once: its message may be the submission's code, whose steps count only in a turn. */
+    /** Describes a failure now: its {@code getMessage} may be submitted code, which is limited only in a turn. */
     void endTurn(byte[] output) {
         Coverage.endCall();
         badEnding = meter.stopped()

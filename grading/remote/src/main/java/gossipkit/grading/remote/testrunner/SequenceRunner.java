@@ -34,7 +34,7 @@ import org.objectweb.asm.tree.ClassNode;
 /** Plays sequences on one implementation of an imported lab, under the limits of a test. */
 final class SequenceRunner {
 
-    /** Each variation starts so much later, which changes every field of the date. */
+    /** Each variation starts this much later, which changes every field of the date. */
     private static final Duration CLOCK_SHIFT = Duration.parse("P101DT7H11M13.017S");
 
     private static final int CLOCK_SHIFTS = 199;
@@ -97,7 +97,7 @@ final class SequenceRunner {
         return new Playback(new Sequence(answered), Coverage.take(), steps);
     }
 
-    /** Ends after a sequence that was stopped, since each costs a whole limit. */
+    /** Returns early after a sequence that was stopped, since each such sequence uses up a whole limit. */
     List<Comparison> compare(List<Sequence> sequences, PlaySettings settings) {
         List<Comparison> comparisons = new ArrayList<>();
         for (Sequence sequence : sequences) {

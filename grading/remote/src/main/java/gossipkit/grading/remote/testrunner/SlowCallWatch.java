@@ -14,18 +14,18 @@ import java.util.TimerTask;
 import java.util.function.Consumer;
 
 /**
- * Passes on the progress of checks, and adds where a long turn spends its time: a killed process cannot be asked. It reports
- * the most frequent of its stack samples, because the last one is chance.
+ * Watches a running check from a timer thread. It enforces CPU limits, and tells the grader where a slow check spends
+ * its time, since a killed process cannot be asked. It reports the most frequent stack sample, not the last one.
  */
 final class SlowCallWatch extends TimerTask implements Consumer<CheckProgress> {
     private static final Timer TIMER = new Timer("slow calls", true);
     private static final int PERIOD_MILLIS = 100;
     private static final int UNWATCHED_PERIODS = 10;
 
-    /** A call is asked to stop so long before the grader would end its process. */
+    /** A call is asked to stop this long before the grader would kill its process. */
     private static final int MARGIN_MILLIS = 500;
 
-    /** After a timeout, the call under way gets so long to end. Only one that does not is named in the report. */
+    /** After a timeout, the running call gets this many periods to end. The report names it only if it does not. */
     private static final int GRACE_PERIODS = 3;
 
     private final LongCalls longCalls;

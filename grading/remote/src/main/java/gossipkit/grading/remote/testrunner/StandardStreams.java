@@ -4,7 +4,7 @@ import gossipkit.grading.remote.host.Replaces;
 import java.io.InputStream;
 import java.io.PrintStream;
 
-/** Lets learners' tests in an imported lab give input and read output. {@link TestHost} undoes it after each run. */
+/** Lets learners' tests in an imported lab replace the standard streams. {@link TestHost} restores them after a run. */
 public final class StandardStreams {
 
     private StandardStreams() {}

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** Decides what is a test of JUnit or jqwik, in a class or in a source. It goes by names, since most graders lack JUnit 4. */
+/** Recognises JUnit and jqwik test methods. It matches by name, since JUnit 4 is usually not on the class path. */
 public final class TestMethods {
     /** The base class of the tests of JUnit 3, which have no annotation. */
     public static final String TEST_CASE = "junit.framework.TestCase";

@@ -14,13 +14,13 @@ import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.TestExecutionListener;
 
 /**
- * Names a test method, in whatever class loader.
+ * Identifies a test method by names alone, so that any process or class loader can run it.
  *
  * @param classes the test class, followed by the inner classes that lead to the method
- * @param parameters their types, with commas between them
+ * @param parameters the parameter types, separated by commas
  */
 public record TestName(String engine, List<String> classes, String method, String parameters) {
-    /** Runs it, with the classes of the thread's context class loader. */
+    /** Runs the test, with the classes of the thread's context class loader. */
     public void execute(TestExecutionListener listener) {
         int last = classes.size() - 1;
         if (last > 0 && engine.equals("jqwik")) {
@@ -35,7 +35,7 @@ public record TestName(String engine, List<String> classes, String method, Strin
         Engines.SHARED.execute(engine, List.of(selector), listener);
     }
 
-    /** Runs some tests of its class. If methods were selected instead, JUnit would keep the order of the selectors. */
+    /** Runs some tests of the class, in JUnit's order. Selecting methods instead would keep the selectors' order. */
     void executeClass(PostDiscoveryFilter wanted, TestExecutionListener listener) {
         Engines.SHARED.execute(engine, List.of(DiscoverySelectors.selectClass(classes.get(0))), listener, wanted);
     }
@@ -45,7 +45,7 @@ public record TestName(String engine, List<String> classes, String method, Strin
         return engine.equals(other.engine) && classes.get(0).equals(other.classes.get(0));
     }
 
-    /** Whether JUnit has found this method there. */
+    /** Whether the descriptor stands for this method. */
     boolean names(TestDescriptor test) {
         return test.getSource().orElse(null) instanceof MethodSource source
                 && source.getMethodName().equals(method)

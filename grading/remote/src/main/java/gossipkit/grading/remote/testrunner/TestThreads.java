@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
-/** The threads of a test. They inherit its class loader, which tells them from all others. */
+/** Finds the threads that a test has started. They are recognised by the context class loader that they inherit. */
 final class TestThreads {
     private static final long POLL_NANOS = 200_000;
 
@@ -22,7 +22,7 @@ final class TestThreads {
                 .toList();
     }
 
-    /** Waits until no other thread of the test has work to do, but at most so long. */
+    /** Waits until no other thread of the test is runnable, or until the limit has passed. */
     static void awaitIdle(Duration limit) {
 
         long start = System.nanoTime();

@@ -6,10 +6,10 @@ import java.util.regex.Pattern;
 import org.opentest4j.MultipleFailuresError;
 
 /**
- * Where the texts of a failed assertion first differ. It is found beside the test, since the texts may be too long to
- * send. No part is safe to print yet.
+ * Where the texts of a failed assertion first differ. It is computed in the test's process, since the texts may be too
+ * long to send. Its strings are not yet sanitised for printing.
  *
- * @param remark the test's own words, or empty
+ * @param remark the test's own message, or empty
  * @param summary one sentence with the place and both characters
  * @param excerpts the lines of both texts around that place
  */

@@ -40,7 +40,7 @@ final class TimedScope {
         return stepsOfCall;
     }
 
-    /** Whether counting must pause, since it would use up a notable part of the time. */
+    /** Whether step counting must pause, since it would use up a notable part of the timeout. */
     boolean isCostlyToCount(long stepsOfTest) {
         return stepsOfTest - stepsBefore > Limits.STEPS_OF_LONG_CALL;
     }

@@ -2,7 +2,7 @@ package gossipkit.grading.remote.testrunner;
 
 import java.util.Optional;
 
-/** A test has reached code that is forbidden, or that did not compile. Catching this error does not help. */
+/** Thrown when a learner's test reaches code that is forbidden, or did not compile. Catching it does not help. */
 public final class Trap extends Error {
 
     private static final long serialVersionUID = 1L;
@@ -27,7 +27,7 @@ public final class Trap extends Error {
         return trap;
     }
 
-    /** The first trap that was reached since this was last asked. */
+    /** Returns and clears the first trap that was reached. */
     static Optional<Trap> take() {
         Optional<Trap> reached = Optional.ofNullable(first);
         first = null;

@@ -24,8 +24,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Writes arguments and results as short texts that are the same in every process. It reads fields, and runs no code of the
- * submission: a {@code toString} could have effects, throw or hang.
+ * Formats arguments and results for a {@link CallTrace}, as short texts that are the same in every process. It reads
+ * fields, and runs no code of the submission: a {@code toString} could have effects, throw or hang.
  */
 final class ValueText {
     private static final int CHARS_MAX = 200;
@@ -56,7 +56,7 @@ final class ValueText {
         }
     }
 
-    /** A collection of the JDK may be a view of the submission's. This ends the attempt to read it. */
+    /** Throws if formatting a value has called the submission, as a JDK view of the submission's collection does. */
     void refuseCallback() {
         if (reader == Thread.currentThread()) {
             throw new IllegalStateException("reading a value must not run the submission");
@@ -78,7 +78,7 @@ final class ValueText {
         return names.computeIfAbsent(target, first -> type + "#" + counts.merge(type, 1, Integer::sum));
     }
 
-    /** The parts of a value share its room, so that large and cyclic values end. */
+    /** The parts of a value share the budget {@code room}, so that large and cyclic values end. */
     private String text(Object value, int room) {
         if (value == null) {
             return "null";
@@ -162,7 +162,7 @@ final class ValueText {
                         .anyMatch(value.getClass().getName()::startsWith);
     }
 
-    /** The names of generated and internal classes differ between processes, so these go by a supertype. */
+    /** The names of generated and internal classes differ between processes, so a supertype's name is used. */
     private static String typeName(Class<?> type) {
         boolean generated =
                 type.isHidden() || Proxy.isProxyClass(type) || type.getName().contains("$MockitoMock$");

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the type variables of a type's supertypes stand for: {@code T} is {@code String} in a {@code Stack<String>}. */
+/** Resolves the type variables of a type's supertypes: {@code T} is {@code String} in a {@code Stack<String>}. */
 final class TypeArguments {
 
     private final Map<Type, Type> values = new HashMap<>();
@@ -55,7 +55,7 @@ final class TypeArguments {
         Stream.of(raw.getGenericInterfaces()).forEach(this::add);
     }
 
-    /** The type without the variables that are known, and with its upper bound in place of each wildcard. */
+    /** Substitutes the known type variables, and replaces each wildcard with its upper bound. */
     Type resolve(Type type) {
         if (type instanceof ParameterizedType generic) {
             return new Applied(

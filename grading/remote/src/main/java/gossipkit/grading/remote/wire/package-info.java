@@ -1,2 +1,2 @@
-/** The format of the frames and values in a pipe. The sandbox gets it, so it uses only the JDK and the API types. */
+/** The wire format of the pipe to the sandbox. This code runs there too, so it uses only the JDK and the API types. */
 package gossipkit.grading.remote.wire;

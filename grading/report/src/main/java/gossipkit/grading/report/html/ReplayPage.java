@@ -8,24 +8,20 @@ import gossipkit.grading.report.text.FailureText;
 import java.util.Optional;
 
 /**
- * The page of one run of a check: the rule and the failure, every step, and the run as a diagram.
+ * The HTML page that {@code replay} writes for one run of a check: the rule, the failure, each step and a diagram.
  *
- * @param title what it is a run of, safe to print
- * @param check what came of the run
- * @param log its steps; empty if none was recorded
+ * @param title the subject and the check's id, safe to print
+ * @param check the result of the run
+ * @param log the steps of the run; empty if none was recorded
  * @param hintSteps how many of the check's hints to show
  * @param oldToken whether the run was named by a token of an earlier release
  */
 public record ReplayPage(String title, CheckReport check, Optional<RunLog> log, int hintSteps, boolean oldToken) {
 
-    /** What is said instead of "passed" of an old token: the checks of its release may have seen more in that run. */
+    /** Replaces "passed" for an old token, since the checks of its release may have found more in that run. */
     public static final String NOTHING = "NOTHING SHOWN: this old token shows no mistake";
 
-    /**
-     * The page of that result.
-     *
-     * @param check the same result, as its readers may see it
-     */
+    /** @param check the same result, reduced to what the page's readers may see */
     public static ReplayPage of(
             String subject, CheckResult result, CheckReport check, int hintSteps, boolean oldToken) {
         Optional<RunLog> log = result.story()
@@ -35,7 +31,6 @@ public record ReplayPage(String title, CheckReport check, Optional<RunLog> log, 
                 Harmless.line(subject + ": " + check.id(), Harmless.CHARS_MAX), check, log, hintSteps, oldToken);
     }
 
-    /** The whole page. */
     public String html() {
         return Templates.fill("report/replay.jte", this);
     }
@@ -44,12 +39,12 @@ public record ReplayPage(String title, CheckReport check, Optional<RunLog> log, 
         return addTo(Page.of(title).withStyle("report.css"));
     }
 
-    /** That page, with what it takes to show the failure and the steps on it. */
+    /** Adds to the page the style and the script that show the failure and the steps. */
     public Page addTo(Page page) {
         return page.withStyle("failure.css").withScript("replay.js");
     }
 
-    /** What came of the run, in a few words. */
+    /** The result of the run, in a few words. */
     public String verdict() {
         if (check.passed() && oldToken) {
             return NOTHING;

@@ -7,19 +7,19 @@ import gossipkit.grading.core.result.Suspects.SourceLine;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The source of a subject as a page shows it: the suspect lines are marked, and code far from them is folded. */
+/** Prepares a subject's source for an HTML report: marks a failure's suspicious lines, and folds distant code. */
 public record SuspectsView(Suspects suspects) {
 
     private static final int LINES_AROUND = 4;
 
     /**
-     * Lines in a row.
+     * Consecutive lines that are shown or folded together.
      *
-     * @param open whether they are near a suspect line
+     * @param open whether the lines are near a suspicious line, and so not folded
      */
     public record Stretch(boolean open, List<SourceLine> lines) {
 
-        /** {@code lines 12 to 40}. */
+        /** A label such as {@code lines 12 to 40}. */
         public String range() {
             int first = lines.get(0).place().line();
             return lines.size() == 1 ? "line " + first : "lines " + first + " to " + (first + lines.size() - 1);
@@ -39,7 +39,6 @@ public record SuspectsView(Suspects suspects) {
         return Harmless.line(file, Harmless.CHARS_MAX);
     }
 
-    /** The code of that file. */
     public List<Stretch> stretches(String file) {
         List<Stretch> stretches = new ArrayList<>();
         Place previous = null;
@@ -60,7 +59,7 @@ public record SuspectsView(Suspects suspects) {
         return suspects.lines().stream().anyMatch(suspect -> suspect.isWithin(LINES_AROUND, place));
     }
 
-    /** 1 for the best guess, and so on; 0 for a line that is no suspect. */
+    /** 1 for the most suspicious line, and so on; 0 for a line that is not suspicious. */
     public int rank(Place place) {
         return suspects.lines().indexOf(place) + 1;
     }

@@ -18,8 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * {@code classroom.json}, for the autograding reporter of GitHub Classroom: a test for each item. The reporter adds up
- * all tests, so the bonus has none. It divides by their number, so a subject without a grade has one, which says why.
+ * Writes {@code classroom.json} for the autograding reporter of GitHub Classroom, with a test for each task. The
+ * reporter adds up all tests, so the bonus has none. It divides by the number of tests, so an ungraded subject gets one
+ * test, which gives the reason.
  */
 final class ClassroomReport {
 

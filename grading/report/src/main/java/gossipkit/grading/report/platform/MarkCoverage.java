@@ -5,19 +5,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How much of a course's final mark a platform can compute. It always grades the code.
+ * How much of a course's final mark the autograder on a platform can compute. The code is always graded.
  *
  * @param tests whether it can grade learners' tests, which takes the reference and the mutants
  * @param lateness whether it has a hand-in time that learners cannot forge
  */
 public record MarkCoverage(CourseTerms terms, boolean tests, boolean lateness) {
 
-    /** The parts of the mark that get no points there. */
+    /** The parts of the mark that the platform cannot grade. */
     public List<String> missingParts() {
         return terms.parts().keySet().stream().filter(part -> !grades(part)).toList();
     }
 
-    /** How many of the final mark's 100 points it can award. */
+    /** How many of the final mark's 100 points the platform can award. */
     public int points() {
         return 100 - missingParts().stream().mapToInt(terms.parts()::get).sum();
     }

@@ -10,7 +10,7 @@ import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
-/** An element of an XML 1.0 document, with either text or other elements in it. */
+/** A minimal builder for XML reports such as {@code junit.xml}. An element holds text or other elements. */
 final class XmlElement {
 
     private final String name;
@@ -42,7 +42,7 @@ final class XmlElement {
     String document() {
         StringWriter document = new StringWriter();
         try {
-            // The JDK's own, whatever else is on the class path.
+            // Uses the JDK's own writer, whatever else is on the class path.
             XMLStreamWriter xml = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(document);
             xml.writeStartDocument("UTF-8", "1.0");
             write(xml, "\n");
@@ -74,7 +74,7 @@ final class XmlElement {
         }
     }
 
-    /** Without the characters that no XML document may have, not even escaped. */
+    /** Replaces with {@code ?} each character that XML 1.0 forbids even if it is escaped. */
     static String legal(String content) {
         StringBuilder legal = new StringBuilder(content.length());
         content.codePoints().map(c -> isLegal(c) ? c : '?').forEach(legal::appendCodePoint);

@@ -8,7 +8,7 @@ import gossipkit.grading.core.result.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The failure that a grade prints last: the end of its sequence diagram, and then its message, hint and replay command. */
+/** Formats the failure that a grade prints last, to fit a terminal: diagram, message, hint and replay command. */
 record ClosingFailure(Paint paint, String subject, int hintSteps, CheckCatalogue checks) {
 
     /** Leaves room on a terminal of 24 rows for the next task, the score and the shell's prompt. */

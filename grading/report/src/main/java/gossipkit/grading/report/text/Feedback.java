@@ -6,7 +6,6 @@ import java.util.stream.Stream;
 /** The instructor's paragraphs at the top of a report. The first may state the final mark. */
 public record Feedback(List<String> paragraphs, boolean opensWithMark) {
 
-    /** Paragraphs without a final mark. */
     public Feedback(List<String> paragraphs) {
         this(paragraphs, false);
     }
@@ -15,7 +14,7 @@ public record Feedback(List<String> paragraphs, boolean opensWithMark) {
         return new Feedback(Stream.concat(paragraphs.stream(), more.stream()).toList(), opensWithMark);
     }
 
-    /** Explains why the score in a report on code may differ from this account of the mark. */
+    /** Adds a note that the score below counts only the checks, and so may differ from the mark. */
     public Feedback aboveChecks() {
         String note = "the score and the verdict below count only the checks of your code";
         return paragraphs.isEmpty() ? this : and(List.of(note));

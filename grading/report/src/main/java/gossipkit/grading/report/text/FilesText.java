@@ -6,14 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Which file was graded and which were passed over, in words. */
+/** The lines of a report that say which of a submission's files were graded, and which were skipped. */
 public final class FilesText {
 
     private static final int HELPERS_LISTED = 5;
 
     private FilesText() {}
 
-    /** The files, unless there was nothing to choose. */
+    /** The selection of files, or empty if it is too obvious to mention. */
     public static Optional<FileSelection> worthTelling(Optional<FileSelection> files, Lab lab) {
         return files.filter(chosen -> !chosen.isObvious(lab.exercise().file()));
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The guarantees of a report: a line for each, and for those that do not hold what was found instead. */
+/** Formats the guarantees section of a text report: a line for each guarantee, and details for broken ones. */
 public final class GuaranteesText {
 
     private final Paint paint;
@@ -23,7 +23,7 @@ public final class GuaranteesText {
         this.failures = failures;
     }
 
-    /** Which tasks the deciding runs use, to follow "all must hold for a pass"; empty if they may use all. */
+    /** The text after "all must hold for a pass" that says which tasks the guarantees need; empty if any. */
     public static String scope(Lab lab) {
         return lab.guarantees().stream()
                         .allMatch(guarantee -> guarantee.laterTasks().isEmpty())
@@ -38,7 +38,7 @@ public final class GuaranteesText {
                 .orElse(1);
     }
 
-    /** {@code 2 broken, 1 not judged}. */
+    /** A count such as {@code 2 broken, 1 not judged}. */
     static String countUnmet(GradeReport report) {
         return report.unmetGuarantees().stream()
                 .collect(Collectors.groupingBy(
@@ -51,7 +51,7 @@ public final class GuaranteesText {
                 .collect(Collectors.joining(", "));
     }
 
-    /** What came of it, in a word or two. */
+    /** The state of the guarantee, in a word or two. */
     public static String word(GuaranteeReport guarantee) {
         return switch (guarantee.state()) {
             case HOLDS -> "holds";
@@ -98,7 +98,7 @@ public final class GuaranteesText {
         });
     }
 
-    /** What a failed run that does not decide the pass means. */
+    /** The note for a failed extra run, with a later task or at a larger scale, which does not prevent a pass. */
     public static String brokenWith(Lab lab, CheckReport run) {
         return lab.laterTask(run.id())
                         .map(task -> "broken with task " + task.task() + " (" + task.id() + ")")
@@ -113,13 +113,13 @@ public final class GuaranteesText {
                         guarantees.stream().anyMatch(guarantee -> guarantee.state() == GuaranteeReport.State.AT_RISK));
     }
 
-    /** One line for all, while the points are too few. */
+    /** A one-line summary of all guarantees, for a report whose score is below the pass mark. */
     String brief(GradeReport report) {
         return "\n  " + paint.strong("Guarantees") + " (end-to-end checks): " + countUnmet(report)
                 + ". They need the tasks up to " + lastTaskNeeded(report.lab()) + "; --all-failures lists them\n";
     }
 
-    /** Whole lines, the first of them empty; none if no guarantee was judged. */
+    /** The full section, which starts with a blank line; empty if no guarantee was judged. */
     String of(GradeReport report, boolean allHints) {
         if (report.guarantees().isEmpty()) {
             return "";
@@ -161,7 +161,7 @@ public final class GuaranteesText {
                 .orElse(List.of());
     }
 
-    /** A guarantee breaks for many reasons. So a reader who gets one hint gets that of the broken rule, if there is one. */
+    /** With only one hint, a broken rule's hint is preferred, since a guarantee can break for many reasons. */
     private boolean showsHints(GradeReport report, CheckReport guarantee) {
         return report.diagnosis().leadingGuarantee().filter(guarantee::equals).isPresent()
                 && (report.diagnosis().firstFailure().isEmpty() || failures.showsSeveralHints());

@@ -3,7 +3,7 @@ package gossipkit.grading.report.text;
 import gossipkit.grading.core.submission.LeftOut;
 import java.util.List;
 
-/** The parts of a learner's tests that are not graded, as text. */
+/** Formats the list of a learner's own tests and helpers that were not graded, for the report on tests. */
 public final class LeftOutText {
 
     private static final int SHOWN = 200;

@@ -4,7 +4,7 @@ import gossipkit.grading.core.lab.CourseTerms;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Puts an instructor's words into Markdown pages. */
+/** Escapes text and formats table rows for the Markdown pages and reports that the kit writes. */
 public final class MarkdownText {
 
     private MarkdownText() {}

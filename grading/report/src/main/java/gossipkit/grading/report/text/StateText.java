@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What a member holds beside what it should hold, as lines under a failure. A {@code !} marks what differs. */
+/** Formats a member's actual and expected state, under a failure in a text report. {@code !} marks differences. */
 final class StateText {
 
     private static final String LABEL = "state";

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Shows which of PIT's changes to a learner's class their own tests do not notice, at their lines in the source. */
+/** Shows a learner which PIT mutants of their class survive their own tests, at their lines in the source. */
 public final class SurvivorsText {
 
     private static final String SOURCES = "exercise/src/main/java/";
@@ -32,7 +32,7 @@ public final class SurvivorsText {
         return count(mutations, NOT_RUN) < mutations.size();
     }
 
-    /** Whether the tests run any of those mutations without noticing. */
+    /** Whether the tests run any of those mutations without killing it. */
     public static boolean hasSurvivors(List<Entry> mutations) {
         return count(mutations, SURVIVED) > 0;
     }

@@ -7,10 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The suspect lines of a failure, in words. */
+/** Formats for a text report the suspicious lines: the lines of a learner's code that may cause a failure. */
 public final class SuspectsText {
 
-    /** The sentence above the suspicious lines. */
     public static final String GUESS = "Suspicious lines of the failing run, the likeliest first. This is a guess.";
 
     private static final String LABEL = "look at";
@@ -18,7 +17,7 @@ public final class SuspectsText {
 
     private SuspectsText() {}
 
-    /** By method, each with its code; nothing if they are not shown with so many hints. */
+    /** The lines with their code, grouped by method; empty if that number of hints does not reveal them. */
     static List<String> lines(Suspects suspects, int hintSteps, int columns) {
         if (!suspects.areShownWith(hintSteps)) {
             return List.of();
@@ -41,7 +40,7 @@ public final class SuspectsText {
         return lines;
     }
 
-    /** The same without their code, for a low window. */
+    /** Only the files and line numbers, for a terminal with few rows. */
     public static List<String> brief(Suspects suspects, int hintSteps, int columns) {
         String places = suspects.lines().stream().map(SuspectsText::name).collect(Collectors.joining(", "));
         return suspects.areShownWith(hintSteps) ? Labelled.lines(LABEL, "a guess: " + places, columns) : List.of();

@@ -11,17 +11,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Where the hash codes of a class come from. */
+/** Classifies a class by where its hash codes come from, so that {@link Hashes} can make them repeatable. */
 enum HashKind {
-    /** The class computes them. Code of the submission does so with {@link Hashes}. */
+    /** The class computes its own hash codes. A submission's code does so through {@link Hashes}. */
     VALUE,
-    /** The JVM chooses them. */
+    /** The JVM chooses the hash codes. */
     IDENTITY,
     /** A path: its hash code holds the identity of its file system. */
     PATH,
-    /** The JDK combines those of the record's components. */
+    /** The JDK combines the hash codes of the record's components. */
     RECORD,
-    /** The JDK combines those of the elements. */
+    /** The JDK combines the hash codes of the elements. */
     CONTAINER;
 
     private static final List<Class<?>> CONTAINERS =

@@ -73,7 +73,7 @@ public final class Hashes {
         return object.getClass().getName() + "@" + Integer.toHexString(identity(object));
     }
 
-    /** For a class of the submission, which keeps its number in a field: that number, or a new one in place of 0. */
+    /** The identity number of an object that stores it in a field: {@code stored}, or a new number if that is 0. */
     public static int number(int stored) {
         return stored != 0 ? stored : MemberJvm.current().nextIdentity();
     }
@@ -103,9 +103,8 @@ public final class Hashes {
     }
 
     /**
-     * Tells a table about a new key. The key gets its number now, because insertions have a fixed order.
-     *
-     * @return whether the table's own order would be up to the JVM
+     * Called for each new key of a hash table. The key gets its identity number now, since insertions have a fixed
+     * order. Returns whether the table's own order would depend on the JVM.
      */
     static boolean register(Object key) {
         boolean byIdentity = dependsOnIdentity(key);

@@ -3,7 +3,7 @@ package gossipkit.grading.remote.host.jdk;
 import java.text.MessageFormat;
 import java.util.Locale;
 
-/** Prints what a logger was told. The line has no time in it, so that reports are repeatable. */
+/** Prints a submission's log message to standard error. The line has no time in it, so reports are repeatable. */
 final class LogLine {
 
     private LogLine() {}

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.function.ToIntFunction;
 
 /**
- * What a member would have to itself in a JVM of its own. There are two kinds of such JVMs. Checks run in the usual
- * one. In the other, identity hash codes differ and unordered collections iterate in reverse.
+ * Simulates the JVM-wide state of one member: identity hash codes, iteration order and loggers. Checks run with the
+ * usual order. With the other order, identity hash codes differ and unordered collections iterate in reverse.
  */
 public final class MemberJvm {
 
@@ -30,23 +30,21 @@ public final class MemberJvm {
     private boolean sorting;
 
     /**
-     * Creates the JVM that one member sees.
-     *
-     * @param otherOrder whether it is of the other kind
-     * @param orderUsed called whenever the member reads something in which the two kinds differ
+     * @param otherOrder whether to use the other order
+     * @param orderUsed called whenever the member reads something that differs between the two orders
      */
     public MemberJvm(boolean otherOrder, Runnable orderUsed) {
         this.otherOrder = otherOrder;
         this.orderUsed = orderUsed;
     }
 
-    /** The stand-ins serve this member on this thread from now on. */
+    /** Makes the JDK stand-ins use this state on the current thread. */
     public void enter() {
         ofAllThreads = null;
         CURRENT.set(this);
     }
 
-    /** The stand-ins serve this member on every thread until another enters, for a test that may start threads. */
+    /** Makes the JDK stand-ins use this state on all threads until another enters, for tests that start threads. */
     public void enterAllThreads() {
         ofAllThreads = this;
     }
@@ -60,12 +58,12 @@ public final class MemberJvm {
         return loggers;
     }
 
-    /** A number for an object that has none yet: positive, and the same sequence for every member. */
+    /** A new identity number, which is positive. Every member gets the same sequence of numbers. */
     synchronized int nextIdentity() {
         return Math.max(1, scramble(++drawn) >>> 1);
     }
 
-    /** The number of an object that has no field for it. */
+    /** The identity number of an object that has no field to store it. */
     synchronized int identityOf(Object object) {
         if (identities == null) {
             identities = new IdentityHashMap<>();
@@ -94,7 +92,7 @@ public final class MemberJvm {
         return ordered;
     }
 
-    /** Both kinds rank by the same hash codes, so that one order is exactly the reverse of the other. */
+    /** Both orders sort by the same hash codes, so that one is exactly the reverse of the other. */
     Ranking ranking(Collection<?> elements, ToIntFunction<Object> hash) {
         boolean wasSorting = sorting;
         sorting = true;

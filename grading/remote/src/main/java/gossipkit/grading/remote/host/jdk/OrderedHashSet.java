@@ -7,7 +7,7 @@ import java.util.Iterator;
 import java.util.Set;
 import java.util.Spliterator;
 
-/** Stands in for {@link HashSet}, as {@link OrderedHashMap} does for a map. */
+/** Replaces {@link HashSet} in a submission, with the same order on every JVM. See {@link OrderedHashMap}. */
 public class OrderedHashSet<E> extends HashSet<E> {
 
     private static final long serialVersionUID = 1L;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/** Stands in for {@link IdentityHashMap}, and iterates in the order of the {@link MemberJvm}. */
+/** Replaces {@link IdentityHashMap} in a submission, and iterates in the repeatable order of {@link MemberJvm}. */
 public class OrderedIdentityMap<K, V> extends IdentityHashMap<K, V> {
 
     private static final long serialVersionUID = 1L;
@@ -23,7 +23,7 @@ public class OrderedIdentityMap<K, V> extends IdentityHashMap<K, V> {
 
     @Override
     public V put(K key, V value) {
-        // The key gets its number now, because insertions have a fixed order.
+        // The key gets its identity number now, because insertions have a fixed order.
         Hashes.identity(key);
         return super.put(key, value);
     }

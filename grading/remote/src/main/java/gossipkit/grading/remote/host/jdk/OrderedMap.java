@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 
-/** A view of a map that iterates in the order of the {@link MemberJvm}. */
+/** A view of a submission's map that iterates in the repeatable order of {@link MemberJvm}. */
 final class OrderedMap<K, V> extends AbstractMap<K, V> {
 
     private final Map<K, V> map;

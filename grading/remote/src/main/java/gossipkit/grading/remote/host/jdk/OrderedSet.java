@@ -5,14 +5,14 @@ import java.util.Iterator;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 
-/** A view of a set that iterates in the order of the {@link MemberJvm}. */
+/** A view of a submission's set that iterates in the repeatable order of {@link MemberJvm}. */
 final class OrderedSet<E> extends AbstractSet<E> {
 
     private final Set<E> elements;
     private final ToIntFunction<Object> hash;
     private final boolean immutable;
 
-    /** Present once an immutable set has been iterated. */
+    /** The cached order of an immutable set; null until the first iteration. */
     private Ranking fixed;
 
     OrderedSet(Set<E> elements, ToIntFunction<Object> hash) {
@@ -56,7 +56,7 @@ final class OrderedSet<E> extends AbstractSet<E> {
             return ordered;
         }
         return new Iterator<>() {
-            /** Moves along, to throw when the set is changed during the loop, as the JDK does. */
+            /** Advances in parallel, so that a change during the loop throws as it does in the JDK. */
             private Iterator<E> watch = elements.iterator();
 
             private E last;

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collector;
 import java.util.stream.Collectors;
 
-/** Gives the sets and maps that the JDK makes for a submission the order of the {@link MemberJvm}. */
+/** Wraps the sets and maps from JDK factories, so that a submission sees the repeatable order of {@link MemberJvm}. */
 public final class Orders {
 
     private static final String IMMUTABLE = "java.util.ImmutableCollections$";
@@ -34,13 +34,13 @@ public final class Orders {
         return Collectors.collectingAndThen(collector, Orders::collected);
     }
 
-    /** Replaces the result of {@code HashMap.newHashMap(size)}, but not that of an own method with this name. */
+    /** Replaces the result of {@code HashMap.newHashMap(size)}, but not that of a submission's method of this name. */
     public static <K, V> HashMap<K, V> sized(int size, HashMap<K, V> map) {
         boolean ofJdk = map != null && map.getClass() == HashMap.class && map.isEmpty();
         return ofJdk ? new OrderedHashMap<>((int) Math.ceil(size / LOAD_FACTOR)) : map;
     }
 
-    /** Replaces the result of {@code HashSet.newHashSet(size)}, but not that of an own method with this name. */
+    /** Replaces the result of {@code HashSet.newHashSet(size)}, but not that of a submission's method of this name. */
     public static <E> HashSet<E> sized(int size, HashSet<E> set) {
         boolean ofJdk = set != null && set.getClass() == HashSet.class && set.isEmpty();
         return ofJdk ? new OrderedHashSet<>((int) Math.ceil(size / LOAD_FACTOR)) : set;

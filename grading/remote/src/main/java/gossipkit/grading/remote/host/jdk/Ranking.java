@@ -8,9 +8,9 @@ import java.util.Objects;
 import java.util.function.ToIntFunction;
 
 /**
- * The elements of a hash table, sorted by rank, and by their text where ranks are equal. Each loop over the table needs
- * one, and sorting takes over twenty times as long as the loop in plain Java. So a ranking reuses an earlier one for
- * the elements that both have.
+ * The elements of a hash table in a repeatable order: by rank (a scrambled hash code), then by their text. Each loop
+ * over the table needs a ranking, and sorting takes over twenty times as long as the loop in plain Java. So a ranking
+ * reuses the previous one for the elements that both have.
  */
 final class Ranking {
 
@@ -18,15 +18,15 @@ final class Ranking {
 
     private static final int KEPT_SIZE_MIN = 32;
 
-    /** An element is ranked anew if more than so many of its neighbours in the table were removed. */
+    /** An element is ranked anew if this many of its neighbours in the table were removed. */
     private static final int LOOKAHEAD = 8;
 
     private static final int REMOVED = -1;
 
-    /** In the table's own order. */
+    /** The elements in the table's own order. */
     private final Object[] elements;
 
-    /** Sorted. Each has a rank in its upper half, and an index into the elements in its lower half. */
+    /** Sorted keys, each with a rank in its upper half, and an index into the elements in its lower half. */
     private final long[] keys;
 
     private final boolean hasFixedRanks;
@@ -77,7 +77,7 @@ final class Ranking {
         return REMOVED;
     }
 
-    /** Only identity hash codes never change, and run none of the submission's code, whose steps count. */
+    /** Only ranks from identity hash codes can be reused: they never change, and cost the submission no steps. */
     boolean isWorthKeeping() {
         return hasFixedRanks && elements.length >= KEPT_SIZE_MIN;
     }

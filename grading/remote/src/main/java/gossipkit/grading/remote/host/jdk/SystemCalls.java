@@ -68,7 +68,7 @@ public final class SystemCalls {
         return new PrintingSystemLogger(Objects.requireNonNull(name, "name"));
     }
 
-    /** All members print to it, so none can close it or see what another did to it. */
+    /** All members print to this stream, so none may close it or see the state that another left. */
     private static final class SharedStream extends PrintStream {
 
         SharedStream(Supplier<PrintStream> real) {
